@@ -244,7 +244,9 @@ final class AdminVerbsTest {
                 .isEqualTo(11);
         assertThat(served.lbclient("restore", "--from", path("backup"), "--data", path("back")))
                 .describedAs(served.err())
-                .isZero();
+                .isEqualTo(11);
+        assertThat(served.out()).contains("revision=", "damage=journal/00000001.seg");
+        assertThat(served.err()).contains("no other backup", "lbserver recover --data " + path("back"));
     }
 
     @Test

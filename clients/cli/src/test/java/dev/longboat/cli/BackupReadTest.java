@@ -100,8 +100,9 @@ final class BackupReadTest {
         assertThat(it.run(0, "get shop/lock --backup BACKUP --as-of " + moment + key))
                 .contains("held")
                 .doesNotContain("backups/0000000001");
-        assertThat(it.run(10, "revert --prefix shop/ --yes --backup BACKUP --rev 4" + key))
-                .contains("purged");
+        assertThat(it.run(0, "revert --prefix shop/ --yes --backup BACKUP --rev 4" + key))
+                .contains("backups/0000000001");
+        assertThat(it.values("shop/")).containsOnlyKeys("a", "gone");
         assertThat(it.run(10, "get shop/a --backup BACKUP --as-of 2999-01-01" + key))
                 .contains("leave out --as-of", "in place of --as-of");
         assertThat(it.run(10, "get shop/a --backup BACKUP")).contains("--backup-key-file");
@@ -111,6 +112,8 @@ final class BackupReadTest {
     @Test
     void wrongInput_isNamed() throws IOException {
         assertThat(it.run(10, "get shop/a --backup BACKUP")).contains("does not exist");
+        Files.write(Path.of(it.place + ".tgz"), new byte[] {0x1f, (byte) 0x8b, 8});
+        assertThat(it.run(10, "get shop/a --backup BACKUP.tgz")).contains("unpack");
         it.backUp();
         assertThat(it.run(4, "get shop/a --backup BACKUP --rev 99")).contains("in the future");
         assertThat(it.run(2, "get shop/a --backup=")).contains("PLACE");

@@ -12,11 +12,14 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
+import dev.longboat.engine.Store;
+import dev.longboat.engine.StoreOptions;
 import dev.longboat.proto.v1.LongboatGrpc;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,6 +61,52 @@ final class BackupRevertTest {
         it.run(0, "revert --prefix twin/ -o table --rev " + revision + option);
         assertThat(counts).hasSize(4).isEqualTo(counts());
         assertThat(it.values("shop/")).isEqualTo(it.values("twin/")).isNotEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", " --backup BACKUP --yes"})
+    void onlyMissing_createsWhatIsGone_andTouchesNoOtherKey(String source) {
+        long lease = it.store.grant(Duration.ofHours(1)).id();
+        String film = "a".repeat(5 << 20);
+        it.store.put("shop/film", film);
+        STATES.forEach(then -> STATES.forEach(now -> set(then + ">" + now, then, lease)));
+        String revert = "revert --prefix shop/ --only-missing -o table --rev " + it.backUp() + source;
+        STATES.forEach(then -> STATES.forEach(now -> set(then + ">" + now, now, lease)));
+        it.store.delete("shop/film");
+        Map<String, String> wanted = new HashMap<>(it.values("shop/"));
+
+        it.run(0, revert + " --dry-run");
+        assertThat(it.values("shop/")).isEqualTo(wanted);
+        assertThat(it.run(0, revert)).containsPattern("created +3\nkeys changed +0\nkeys deleted +0\n");
+        wanted.putAll(Map.of("one>absent", "one", "two>absent", "two", "film", film));
+        assertThat(wanted.equals(it.values("shop/"))).isTrue();
+    }
+
+    @Test
+    void onlyMissing_withoutABackup_namesAPurgedKey() {
+        it.store.put("shop/a", "old");
+        it.run(0, "purge shop/a");
+
+        assertThat(it.run(4, "revert --prefix shop/ --only-missing --rev 2"))
+                .contains("no longer kept: 1 (shop/a)")
+                .doesNotContain("nothing to do");
+        it.run(3, "revert --prefix none/ --only-missing --rev 2");
+    }
+
+    @Test
+    void anotherStore_andAnEmptyPrefix_getWarnings(@TempDir Path directory) {
+        try (Store staging = Store.open(directory, StoreOptions.tiny())) {
+            staging.put("theirs", "1");
+            staging.backup(Path.of(it.place + "2"));
+        }
+        it.store.put("ours", "1");
+        it.backUp();
+
+        assertThat(it.run(0, "revert --prefix= --backup BACKUP2 --yes")).contains("another store", "--prefix is empty");
+        assertThat(it.values("")).containsOnlyKeys("theirs");
+        assertThat(it.run(0, "revert --all --backup BACKUP --yes")).doesNotContain("warning");
+        assertThat(it.values("")).containsOnlyKeys("ours");
+        assertThat(it.run(0, "revert --from= --to p --rev 2")).contains("--from is empty");
     }
 
     private List<String> counts() {

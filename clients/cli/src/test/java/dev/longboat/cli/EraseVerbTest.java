@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.engine.StoreOptions;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// `lbclient erase` removes exactly the version that it is given.
 final class EraseVerbTest {
@@ -22,6 +26,23 @@ final class EraseVerbTest {
     @AfterEach
     void close() throws Exception {
         served.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 1 << 20})
+    @Tag("ci")
+    void versionsWithTheSameValue_areNamed_untilNoneIsLeft(int repeats, @TempDir Path directory) throws Exception {
+        BackedUpStore it = new BackedUpStore(directory);
+        try {
+            Stream.of("LEAKED", "LEAKED", "sealed", "LEAKED")
+                    .forEach(text -> it.store.put("tok", text.repeat(repeats)));
+
+            assertThat(it.run(0, "erase tok --rev 3")).contains("same_value_revisions=2,5\n", "warning");
+            assertThat(it.run(0, "erase tok --rev 5")).contains("same_value_revisions=2\n");
+            assertThat(it.run(0, "erase tok --rev 2")).doesNotContain("same");
+        } finally {
+            it.close();
+        }
     }
 
     @Test

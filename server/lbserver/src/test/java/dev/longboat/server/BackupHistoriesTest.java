@@ -27,6 +27,7 @@ import dev.longboat.peers.FoundingRule;
 import dev.longboat.s3.BackupKey;
 import dev.longboat.s3.BackupLocation;
 import dev.longboat.s3.S3Options;
+import dev.longboat.s3.schedule.BackupLog;
 import dev.longboat.s3.schedule.BackupOrigin;
 import dev.longboat.s3.schedule.BackupPolicy;
 import dev.longboat.s3.schedule.BackupSchedule;
@@ -34,13 +35,18 @@ import dev.longboat.server.backup.Founding;
 import dev.longboat.server.config.ConfigException;
 import dev.longboat.server.config.Setting;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -385,6 +391,32 @@ final class BackupHistoriesTest {
         restore("next");
         run("next", "c");
         assertThat(decision(named, 3)).isInstanceOf(FoundingRule.Wait.class);
+    }
+
+    @Test
+    void founding_fromADamagedBackup_namesTheLastSoundOne() throws Exception {
+        run("lost", "a");
+        try (Store store = open("lost")) {
+            store.put("long", "long".repeat(1 << 19));
+            Path segment = folder.resolve("lost/journal/00000001.seg");
+            try (FileChannel file = FileChannel.open(segment, StandardOpenOption.WRITE)) {
+                file.write(ByteBuffer.allocate(4), 1 << 19);
+            }
+            schedule(store, "lost").step();
+        }
+        List<String> lines = new CopyOnWriteArrayList<>();
+        Logger logger = Logger.getLogger(BackupLog.LOGGER.getName());
+        logger.setFilter(record -> lines.add(record.getMessage()));
+        try (EtcdServers servers = new EtcdServers(folder);
+                Founding founding = new Founding(servers.config(Map.of(Setting.FOUND_FROM, place().toString()))
+                        .backups())) {
+            var _ = founding.open(_ -> {});
+        } finally {
+            logger.setFilter(null);
+        }
+
+        assertThat(String.join("\n", lines))
+                .contains("journal/00000001.seg", "--found-from " + place() + "/backups/0000000001");
     }
 
     @Test

@@ -169,7 +169,8 @@ public final class BackupLocation {
     ///     newest
     /// @throws dev.longboat.api.StoreException when there is no such backup, or it cannot be read
     public OpenBackup openBackup(S3Options options, Optional<Instant> since) throws IOException {
-        BackupReader reader = new BackupReader(this, open(options), Optional.empty(), name -> "--found-from " + name);
+        BackupReader reader =
+                new BackupReader(this, open(options), Optional.empty(), (_, name) -> "--found-from " + name);
         try {
             return new OpenBackup(reader.open(since), reader);
         } catch (RuntimeException e) {

@@ -2,11 +2,13 @@ package dev.longboat.s3;
 
 import dev.longboat.api.BackupException;
 import dev.longboat.api.CorruptionException;
+import dev.longboat.api.RevisionException;
 import dev.longboat.api.StoreException;
 import dev.longboat.backup.FinishedBackup;
 import dev.longboat.backup.ObjectStore;
 import dev.longboat.backup.internal.BackupIndex;
 import dev.longboat.backup.internal.BackupListing;
+import dev.longboat.backup.internal.BackupOffers;
 import dev.longboat.backup.internal.IndexCodec;
 import dev.longboat.backup.internal.IndexHeader;
 import dev.longboat.backup.internal.MomentLostException;
@@ -20,11 +22,10 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -38,7 +39,7 @@ public final class BackupReader implements AutoCloseable {
     private final BackupLocation location;
     private final ObjectStore objects;
     private final Optional<String> line;
-    private final UnaryOperator<String> command;
+    private final BackupOffers offers;
     private final BackupListing listing = new BackupListing();
     private Optional<ReaderPin> pin = Optional.empty();
 
@@ -54,13 +55,16 @@ public final class BackupReader implements AutoCloseable {
     }
 
     /// @param line chooses among overlapping histories
-    /// @param command returns what a user types to use the backup of a name
+    /// @param command returns what a user types to use a backup, from it and its name
     public BackupReader(
-            BackupLocation location, ObjectStore objects, Optional<String> line, UnaryOperator<String> command) {
+            BackupLocation location,
+            ObjectStore objects,
+            Optional<String> line,
+            BiFunction<IndexHeader, String, String> command) {
         this.location = location;
         this.objects = objects;
         this.line = line;
-        this.command = command;
+        this.offers = new BackupOffers(objects, listing, command);
     }
 
     /// Writes no pin for a while, so that a short read writes nothing at all. A schedule keeps the
@@ -71,6 +75,10 @@ public final class BackupReader implements AutoCloseable {
 
     /// Opens the backup that the location names, or else the first since a time, or the newest.
     public Disk open(Optional<Instant> since) {
+        return open(BackupMoment.of(since));
+    }
+
+    private Disk open(BackupMoment since) {
         for (int attempt = 1; ; attempt++) {
             try {
                 return openNumber(
@@ -85,7 +93,7 @@ public final class BackupReader implements AutoCloseable {
         }
     }
 
-    private long choose(Optional<Instant> since) throws IOException {
+    private long choose(BackupMoment since) throws IOException {
         listing.refresh(objects);
         if (listing.isEmpty()) {
             throw new BackupException(objects + " holds no backup, or one that was never finished");
@@ -104,15 +112,26 @@ public final class BackupReader implements AutoCloseable {
         long newest = Math.max(
                 current.isEmpty() ? 0 : current.getFirst().number(),
                 listing.damaged().isEmpty() ? 0 : listing.damaged().lastKey());
-        return since.flatMap(time -> candidates().stream()
-                        .filter(backup -> covers(backup, time))
-                        .findFirst())
-                .map(IndexHeader::number)
-                .orElse(newest);
+        return firstSince(since).map(IndexHeader::number).orElse(newest);
     }
 
-    private static boolean covers(IndexHeader backup, Instant time) {
-        return !backup.taken().isBefore(time.truncatedTo(ChronoUnit.SECONDS));
+    /// A store that was rolled back gives out its revisions again, and their last use counts.
+    private Optional<IndexHeader> firstSince(BackupMoment moment) {
+        return moment.revision() != 0
+                ? candidates().reversed().stream()
+                        .takeWhile(moment::isReachedBy)
+                        .reduce((_, earlier) -> earlier)
+                : moment.time()
+                        .flatMap(_ -> candidates().stream()
+                                .filter(moment::isReachedBy)
+                                .findFirst());
+    }
+
+    /// Returns the backups before the one that was opened last, the oldest first.
+    public List<IndexHeader> earlier() throws IOException {
+        listing.refresh(objects);
+        return (listing.lines().current().size() > 1 ? sameLine() : candidates())
+                .stream().filter(other -> other.number() < chosen).toList();
     }
 
     private List<IndexHeader> candidates() {
@@ -128,7 +147,7 @@ public final class BackupReader implements AutoCloseable {
                 location.path().isEmpty() || index.header().provenance().isPresent() || location.isEncrypted();
         pin = Optional.of(new ReaderPin(objects, number, Clock.system())).filter(_ -> isPinned);
         return new RepositoryDisk(
-                objects,
+                offers,
                 index,
                 () -> pin.filter(_ -> Clock.system().monotonicNanos() - pinFromNanos >= 0)
                         .ifPresent(ReaderPin::renew));
@@ -144,27 +163,34 @@ public final class BackupReader implements AutoCloseable {
                         + " If that was a clone of the disk, the original's last is " + offer(before));
     }
 
-    /// Restores the newest state, or that of a time from whichever backup has it.
+    /// Restores the newest state, or that of a moment from whichever backup has it.
     ///
     /// @param notes is told the [#warning], and when another backup is tried
-    public <T> T restore(Optional<Instant> time, Restorer<T> restorer, Consumer<String> notes) throws IOException {
-        Disk backup = open(time);
+    public <T> T restore(BackupMoment moment, Restorer<T> restorer, Consumer<String> notes) throws IOException {
+        Disk backup = open(moment);
         warning().ifPresent(notes);
         for (int attempt = 1; ; attempt++) {
             try {
-                return restorer.restore(backup, time);
+                return restorer.restore(backup, moment.time());
             } catch (CorruptionException e) {
                 List<IndexHeader> later = sameLine().stream()
                         .filter(other -> other.number() > chosen)
                         .toList();
-                if (time.isEmpty() || later.isEmpty() || location.number().isPresent()) {
+                if (!moment.isPast() || later.isEmpty() || location.number().isPresent()) {
                     throw advised(e);
                 }
                 IndexHeader next = attempt == 1 ? later.getFirst() : later.getLast();
                 notes.accept(e.getMessage() + "; trying " + next.describe());
                 backup = openNumber(next.number());
+            } catch (RevisionException e) {
+                if (e.reason() != RevisionException.Reason.FUTURE) {
+                    lastBefore(moment)
+                            .ifPresent(
+                                    before -> notes.accept("the last backup before that moment is " + offer(before)));
+                }
+                throw e;
             } catch (BackupException e) {
-                IndexHeader earlier = earlierWithMoment(time.orElseThrow(() -> e), e);
+                IndexHeader earlier = earlierWithMoment(moment, e);
                 notes.accept("backup " + chosen + " no longer has that moment, but " + earlier.describe() + " has");
                 try {
                     return restorer.restore(openNumber(earlier.number()), Optional.empty());
@@ -176,17 +202,11 @@ public final class BackupReader implements AutoCloseable {
     }
 
     /// Returns a backup that was taken at the very revision of a moment, or throws the refusal.
-    private IndexHeader earlierWithMoment(Instant time, BackupException refusal) throws IOException {
-        if (refusal.getCause() instanceof IOException) {
+    private IndexHeader earlierWithMoment(BackupMoment moment, BackupException refusal) throws IOException {
+        if (!moment.isPast() || refusal.getCause() instanceof IOException) {
             throw refusal;
         }
-        if (listing.isEmpty()) {
-            listing.refresh(objects);
-        }
-        IndexHeader before = Stream.concat(sameLine().reversed().stream(), candidates().reversed().stream())
-                .filter(other -> !covers(other, time) && other.number() <= chosen)
-                .findFirst()
-                .orElseThrow(() -> refusal);
+        IndexHeader before = lastBefore(moment).orElseThrow(() -> refusal);
         if (refusal.getCause() instanceof MomentLostException lost) {
             if (before.revision() == lost.revision() && sameLine().contains(before)) {
                 return before;
@@ -196,6 +216,23 @@ public final class BackupReader implements AutoCloseable {
         }
         throw new BackupException(
                 refusal.getMessage() + ". The last one before that moment is " + offer(before), refusal);
+    }
+
+    private Optional<IndexHeader> lastBefore(BackupMoment moment) throws IOException {
+        if (listing.isEmpty()) {
+            listing.refresh(objects);
+        }
+        return nearestFirst()
+                .filter(other -> moment.isReachedBy(other)
+                        ? other.number() < chosen && other.revision() == moment.revision()
+                        : other.number() <= chosen)
+                .findFirst();
+    }
+
+    /// Returns the backups of the chosen one's line and then the others, each the newest first.
+    private Stream<IndexHeader> nearestFirst() {
+        return Stream.concat(sameLine().reversed().stream(), candidates().reversed().stream())
+                .distinct();
     }
 
     /// Returns the backups of the chosen one's line; all if that is unknown.
@@ -215,9 +252,7 @@ public final class BackupReader implements AutoCloseable {
         try {
             listing.refresh(objects);
             IndexCodec codec = new IndexCodec(objects);
-            for (IndexHeader other : Stream.concat(sameLine().reversed().stream(), candidates().reversed().stream())
-                    .distinct()
-                    .toList()) {
+            for (IndexHeader other : nearestFirst().toList()) {
                 if (other.number() < chosen && isSpared(codec, other, damage)) {
                     return new CorruptionException(
                             failure.getMessage() + ". The newest one before it without that damage is " + offer(other),
@@ -233,7 +268,11 @@ public final class BackupReader implements AutoCloseable {
 
     private boolean isSpared(IndexCodec codec, IndexHeader backup, DamagedFileException damage) throws IOException {
         try {
-            for (Piece piece : codec.read(backup.number()).storedPieces().toList()) {
+            BackupIndex index = codec.read(backup.number());
+            if (index.catalogue().damaged().stream().anyMatch(damage.file()::endsWith)) {
+                return false;
+            }
+            for (Piece piece : index.storedPieces().toList()) {
                 String place = objects instanceof EncryptedObjects encrypted
                         ? encrypted.storedName(piece.place())
                         : piece.place();
@@ -247,8 +286,9 @@ public final class BackupReader implements AutoCloseable {
         }
     }
 
-    private String offer(IndexHeader backup) {
-        return backup.describe() + ": " + command.apply(objects + "/" + BackupIndex.placeOf(backup.number()));
+    /// Describes a backup, and ends with the words that select it.
+    public String offer(IndexHeader backup) {
+        return offers.of(backup);
     }
 
     @Override

@@ -64,9 +64,9 @@ final class BackupReaderTest {
     private long restoredRevision(Optional<Instant> time) throws IOException {
         Path data = folder.resolve("data");
         try (BackupReader reader = new BackupReader(
-                BackupLocation.parse("place").orElseThrow(), objects, Optional.empty(), name -> "use " + name)) {
+                BackupLocation.parse("place").orElseThrow(), objects, Optional.empty(), (_, name) -> "use " + name)) {
             return reader.restore(
-                    time,
+                    BackupMoment.of(time),
                     (disk, at) -> at.isPresent()
                             ? StoreRestore.restoreAsOf(
                                             FinishedBackup.on(disk), data, at.get(), OptionalLong.empty(), _ -> {})

@@ -83,8 +83,9 @@ final class Archive {
             throw new ForeignFormatException(
                     new String(found, StandardCharsets.ISO_8859_1).startsWith(NAME)
                             ? name + " is an archive of a newer format; restore it with the build that wrote it"
-                            : name + " is neither the directory of a backup nor a snapshot of Longboat. For a"
-                                    + " snapshot of etcd itself, start etcd on it and run lbclient import");
+                            : name + " is neither the directory of a backup nor a snapshot of Longboat. If it is"
+                                    + " packed, as by tar, gzip or zip, unpack it first. A snapshot of etcd itself goes"
+                                    + " into a server by lbclient import");
         }
     }
 

@@ -6,6 +6,7 @@ import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.StoreFormatException;
 import dev.longboat.backup.internal.BackupMark;
+import dev.longboat.backup.internal.RepositoryDisk;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
@@ -82,6 +83,21 @@ public final class FinishedBackup {
     /// The list of the backup's files.
     public BackupCatalogue catalogue() {
         return catalogue;
+    }
+
+    /// Returns a warning for people if the store had damage when this backup was taken. It names
+    /// the files, and the last sound backup of the same place, for which a repository is listed.
+    public Optional<String> damageWarning() {
+        if (catalogue.damaged().isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "the backup " + disk + archive.map(name -> "/" + name).orElse("")
+                        + " was taken from a damaged store, and has its damage in "
+                        + String.join(", ", catalogue.damaged()) + ". "
+                        + (disk instanceof RepositoryDisk repository
+                                ? repository.lastSound()
+                                : "That place holds no other backup"));
     }
 
     /// Compares every file with the catalogue, and returns the catalogue.

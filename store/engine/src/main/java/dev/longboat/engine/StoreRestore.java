@@ -23,6 +23,7 @@ import dev.longboat.manifest.ManifestEdit;
 import dev.longboat.manifest.ManifestState;
 import dev.longboat.upgrade.Upgrade;
 import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -48,8 +49,13 @@ import java.util.function.Consumer;
 /// revision, it is refused ([dev.longboat.manifest.Restoration]). Ordinals continue from those of
 /// the backup. The directory only becomes a store when everything in it is whole and durable.
 ///
+/// A backup of a damaged store is restored with that damage, and a warning is logged. A program can
+/// ask [FinishedBackup#damageWarning] first.
+///
 /// Confined to the thread that calls it.
 public final class StoreRestore {
+    private static final System.Logger LOGGER = System.getLogger(StoreRestore.class.getName());
+
     /// How far the revision moves on at least if the clock cannot be used. A store changes less
     /// often than this between a backup and the loss of its disk.
     private static final long REVISION_BUMP = 1_000_000_000;
@@ -170,7 +176,15 @@ public final class StoreRestore {
             checkBump(bump);
             try (StagedDirectory staged =
                     StagedDirectory.begin(target, place.getFileName().toString())) {
-                return new StoreRestore(backup, staged, ports, OPTIONS, progress).restore(bump, time);
+                RestoredAsOf restored = new StoreRestore(backup, staged, ports, OPTIONS, progress).restore(bump, time);
+                if (!backup.catalogue().damaged().isEmpty()) {
+                    LOGGER.log(
+                            Level.WARNING,
+                            "the restored store has the damage of its backup, so some reads may fail."
+                                    + " To salvage what is readable, stop it and run: lbserver recover --data " + place
+                                    + " --to NEW");
+                }
+                return restored;
             }
         } catch (IOException e) {
             throw FinishedBackup.failure(e);
@@ -238,6 +252,7 @@ public final class StoreRestore {
     }
 
     private RestoredAsOf restore(long revisionBump, Optional<Instant> time) throws IOException {
+        backup.damageWarning().ifPresent(warning -> LOGGER.log(Level.WARNING, warning));
         backup.copyTo(staged);
         Identity old = DataDirectory.identityOn(staged.disk())
                 .orElseThrow(() -> new DamagedFileException(BackupCatalogue.NAME, 0, "it lists no IDENTITY"));

@@ -38,8 +38,7 @@ final class FolderRecipeTest {
                         LongboatClient.connect(shell.localized("localhost:50051,localhost:50052,localhost:50053"));
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             shell.export(service.variables());
-            // By default only the last backup of a minute stays, and that may follow the purge.
-            shell.run("mkdir scratch; export TMPDIR=$PWD/scratch LB_BACKUP_KEEP=1000");
+            shell.run("mkdir scratch; export TMPDIR=$PWD/scratch");
             shell.follow("docs/recovery.md", "Before anything is lost");
             IntStream.range(0, KEYS)
                     .mapToObj(i -> Operation.put(key("shop/", i), value(i)))

@@ -119,7 +119,7 @@ public final class GlobalOptions {
             names = "--all",
             scope = ScopeType.INHERIT,
             description =
-                    "With --help: show the options that every verb has, and the exit codes, too. With del, purge and trim: every key.")
+                    "With --help: show the options that every verb has, and the exit codes, too. With del, purge, trim and revert: every key.")
     private boolean all;
 
     private Map<String, String> env = Map.of();

@@ -33,6 +33,11 @@ public interface Backup extends KeySource, AutoCloseable {
     /// values. The stream must be closed.
     Stream<KeyEvent> lastEvents(KeyRange keys);
 
+    /// Returns the id of its store, as `stat` shows it; empty for a snapshot of etcd.
+    default Optional<String> storeId() {
+        return Optional.empty();
+    }
+
     /// Opens the value of a key that the view sees.
     default InputStream openValue(Key key, View view) {
         return new ByteArrayInputStream(get(key, view).orElseThrow().value().bytes());

@@ -10,6 +10,9 @@ import dev.longboat.client.RangeQuery;
 import dev.longboat.client.View;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -29,4 +32,15 @@ public interface KeySource {
     Optional<KeyVersion> getStream(Key key, View view, OutputStream sink, Progress progress) throws IOException;
 
     HistoryPage history(HistoryQuery query);
+
+    /// Returns the SHA-256 of a value of any length.
+    default byte[] digest(Key key, View view) throws IOException {
+        try (DigestOutputStream sink =
+                new DigestOutputStream(OutputStream.nullOutputStream(), MessageDigest.getInstance("SHA-256"))) {
+            var _ = getStream(key, view, sink, Progress.SILENT);
+            return sink.getMessageDigest().digest();
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java has SHA-256", e);
+        }
+    }
 }

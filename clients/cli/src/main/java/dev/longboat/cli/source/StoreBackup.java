@@ -120,6 +120,17 @@ public final class StoreBackup implements Backup {
     ///
     /// @throws BackupException with the cause by which a `BackupReader` looks for an earlier backup
     public void requireWhole(KeyRange keys, long revision) {
+        if (!isWhole(keys, revision)) {
+            throw new BackupException(
+                    "the backup cannot tell what all of these keys were at that moment: versions were purged, forgotten or damaged before it was taken",
+                    new MomentLostException(revision));
+        }
+    }
+
+    /// Whether the backup knows what some keys were at a revision.
+    ///
+    /// @throws RevisionException when that revision cannot be read at all
+    public boolean isWhole(KeyRange keys, long revision) {
         long lost = revision == revision() ? 0 : leftAloneByRevert(keys, revision);
         if (lost > 0) {
             try (Stream<KeyValue> then =
@@ -131,16 +142,17 @@ public final class StoreBackup implements Backup {
                 // A version is forgotten, which the refusal says too.
             }
         }
-        if (lost > 0) {
-            throw new BackupException(
-                    "the backup cannot tell what all of these keys were at that moment: versions were purged, forgotten or damaged before it was taken",
-                    new MomentLostException(revision));
-        }
+        return lost <= 0;
     }
 
     /// A revert leaves a key alone if its old version is lost, or had a lease.
     private long leftAloneByRevert(KeyRange keys, long revision) {
         return store.foreseeRevert(EngineTypes.range(keys), revision).unknown();
+    }
+
+    @Override
+    public Optional<String> storeId() {
+        return Optional.of(store.id().toString().replace("-", ""));
     }
 
     @Override

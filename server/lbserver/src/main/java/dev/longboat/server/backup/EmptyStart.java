@@ -97,12 +97,13 @@ public final class EmptyStart {
     private void restore() throws IOException {
         Consumer<String> progress = line -> note(Level.INFO, "the server restores " + founding.name() + ": " + line);
         try (Founding source = founding) {
-            Disk disk = source.open(progress);
+            Disk disk = source.openSource(progress);
             FinishedBackup backup = FinishedBackup.on(disk);
             sourceRevision = OptionalLong.of(backup.catalogue().revision());
             if (source.decide(sourceRevision) instanceof FoundingRule.FromSource) {
                 try {
                     var _ = StoreRestore.restore(backup, data, OptionalLong.empty(), progress);
+                    source.adviseIfDamaged(backup);
                 } catch (StoreException e) {
                     throw source.explain(e);
                 }

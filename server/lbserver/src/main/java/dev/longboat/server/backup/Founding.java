@@ -3,6 +3,7 @@ package dev.longboat.server.backup;
 import dev.longboat.api.BackupException;
 import dev.longboat.api.StoreException;
 import dev.longboat.backup.BackupCatalogue;
+import dev.longboat.backup.FinishedBackup;
 import dev.longboat.backup.ObjectStore;
 import dev.longboat.backup.internal.BackupIndex;
 import dev.longboat.backup.internal.BackupListing;
@@ -107,8 +108,35 @@ public final class Founding implements FoundingRule {
 
     @Override
     public Disk open(Consumer<String> progress) throws IOException {
+        Disk disk = openSource(progress);
+        if (disk.exists(BackupCatalogue.NAME)) {
+            FinishedBackup source = FinishedBackup.on(disk);
+            source.damageWarning().ifPresent(warning -> BackupLog.LOGGER.log(Level.WARNING, warning));
+            adviseIfDamaged(source);
+        }
+        return disk;
+    }
+
+    /// Says how to take another backup after all. `--found-from` alone would not do: it counts only
+    /// for an empty server, and not once the new store has backups in the same place.
+    void adviseIfDamaged(FinishedBackup source) {
+        if (!source.catalogue().damaged().isEmpty()) {
+            BackupLog.LOGGER.log(
+                    Level.WARNING,
+                    "to begin from a sound backup instead, stop the server or all nodes, move their data aside,"
+                            + " and start with that backup in --found-from"
+                            + (config.to().isPresent() ? " and with a new --backup-to" : ""));
+        }
+    }
+
+    /// Does what [#open] does, but leaves the warning of known damage to the restore.
+    Disk openSource(Consumer<String> progress) throws IOException {
         BackupLocation location = config.foundFrom().orElseThrow();
         if (!location.isRepository()) {
+            if (location.path().filter(Files::isRegularFile).isPresent()) {
+                throw new BackupException(
+                        "it is a file: unpack it if it is packed, or else make a data directory of it with lbclient restore");
+            }
             Disk disk = SeedSource.at(location.path().orElseThrow()).open(progress);
             if (location.isEncrypted() && disk.exists(BackupCatalogue.NAME)) {
                 throw new BackupException(location

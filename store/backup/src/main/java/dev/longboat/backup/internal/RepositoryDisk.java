@@ -21,6 +21,7 @@ import java.util.TreeMap;
 /// So whatever reads a backup directory reads a repository too. Confined to one thread at a time.
 public final class RepositoryDisk implements Disk {
     private final ObjectStore objects;
+    private final BackupOffers offers;
     private final BackupIndex index;
     private final Runnable beforeFetch;
     private final Map<String, HeldFile> files = new TreeMap<>();
@@ -32,10 +33,21 @@ public final class RepositoryDisk implements Disk {
 
     /// @param beforeFetch runs before each piece is read
     public RepositoryDisk(ObjectStore objects, BackupIndex index, Runnable beforeFetch) {
+        this(BackupOffers.forPrograms(objects), index, beforeFetch);
+    }
+
+    /// @param offers has the objects, and the words with which its user selects another backup
+    public RepositoryDisk(BackupOffers offers, BackupIndex index, Runnable beforeFetch) {
+        this.offers = offers;
         this.beforeFetch = beforeFetch;
-        this.objects = objects;
+        this.objects = offers.objects();
         this.index = index;
         index.catalogue().files().forEach(file -> files.put(storedName(file), file));
+    }
+
+    /// Returns a sentence about the backup to take if this one has known damage.
+    public String lastSound() {
+        return offers.lastSound(index.header());
     }
 
     /// Returns the name under which a backup directory holds a file.

@@ -96,6 +96,9 @@ public final class BackupVerb implements Verb {
             } catch (IOException e) {
                 call.say("the backup is made, but the one before stays: %s", FileErrors.describe(e));
             }
+            if (!published.catalogue().damaged().isEmpty()) {
+                bucket.warnOfDamage(call, objects, BackupListing.of(objects));
+            }
             return report(call, published.catalogue(), receiver);
         }
     }

@@ -1,11 +1,13 @@
 package dev.longboat.cli.verbs.admin;
 
 import dev.longboat.api.BackupException;
+import dev.longboat.backup.FinishedBackup;
 import dev.longboat.backup.ObjectStore;
 import dev.longboat.backup.internal.BackupIndex;
 import dev.longboat.backup.internal.BackupListing;
 import dev.longboat.backup.internal.IndexHeader;
 import dev.longboat.backup.internal.PieceSweep;
+import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.Records;
 import dev.longboat.cli.process.ExitCode;
@@ -62,14 +64,16 @@ public final class BackupsVerb implements LocalVerb {
         BackupLocation location = bucket.location(call, place);
         boolean deletes = line != null || before != null;
         if (!location.isRepository() && !deletes) {
+            FinishedBackup backup = BucketOptions.plain(location);
             Records rows = records();
             add(
                     rows,
                     location.toString(),
-                    IndexHeader.of(
-                            1, IndexHeader.MANUAL, BucketOptions.plain(location).catalogue(), Optional.empty()),
+                    IndexHeader.of(1, IndexHeader.MANUAL, backup.catalogue(), Optional.empty()),
                     true);
             call.report().records(new Facts(), rows);
+            call.stdout().flush();
+            BucketOptions.warnOfDamage(call, backup);
             return ExitCode.OK;
         }
         try (ObjectStore objects = location.open(bucket.s3(call))) {
@@ -79,14 +83,26 @@ public final class BackupsVerb implements LocalVerb {
             }
             Set<Long> numbers = selected(listing);
             show(call, objects, listing, numbers);
+            call.stdout().flush();
             if (deletes) {
+                warnIfOnlyDamageStays(call, listing, numbers);
                 return delete(call, objects, numbers, listing.nextNumber() - 1);
             }
             listing.damaged().values().forEach(damage -> call.say("damaged: %s", FileErrors.describe(damage)));
             if (listing.lines().current().size() > 1) {
                 call.say("these histories overlap, so a restore needs --line or the name of a backup");
             }
+            bucket.warnOfDamage(call, objects, listing);
             return listing.damaged().isEmpty() ? ExitCode.OK : ExitCode.DAMAGED;
+        }
+    }
+
+    private static void warnIfOnlyDamageStays(Call call, BackupListing listing, Set<Long> deleted) {
+        List<IndexHeader> rest = listing.headers().stream()
+                .filter(backup -> !deleted.contains(backup.number()))
+                .toList();
+        if (!rest.isEmpty() && rest.stream().noneMatch(IndexHeader::isSound)) {
+            call.say("warning: %s", Phrase.of("every backup that stays has known damage"));
         }
     }
 

@@ -2,6 +2,7 @@ package dev.longboat.cli.verbs.admin;
 
 import dev.longboat.backup.FinishedBackup;
 import dev.longboat.backup.Restored;
+import dev.longboat.backup.internal.IndexHeader;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.process.ExitCode;
@@ -13,14 +14,19 @@ import dev.longboat.cli.verbs.options.PastTime;
 import dev.longboat.engine.RestoredAsOf;
 import dev.longboat.engine.StoreRestore;
 import dev.longboat.s3.BackupLocation;
+import dev.longboat.s3.BackupMoment;
 import dev.longboat.s3.BackupReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZonedDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,9 +36,10 @@ import picocli.CommandLine.Option;
 @Command(
         name = "restore",
         description = {
-            "Make a data directory from a backup. Every checksum is verified; on any fault nothing is made.",
+            "Make a data directory from a backup. Every checksum is verified; if one fails, nothing is made.",
             "The restored store's revision lies above the backup's, so that no cache or watcher of the lost",
-            "store meets another change under a revision that it has seen."
+            "store meets another change under a revision that it has seen.",
+            "Exit code 11 also when the store is made, but has damage that it already had when it was backed up."
         },
         footer = {
             "",
@@ -80,6 +87,9 @@ public final class RestoreVerb implements LocalVerb {
     @Mixin
     private BucketOptions bucket = new BucketOptions();
 
+    /// The files with known damage in the backup that was tried last.
+    private List<String> damaged = List.of();
+
     @Override
     public ExitCode run(Call call) throws IOException {
         if (bump != null && bump < 0) {
@@ -88,23 +98,54 @@ public final class RestoreVerb implements LocalVerb {
         ZonedDateTime now = ZonedDateTime.now(call.here().zone());
         Optional<Instant> time = Optional.ofNullable(asOf).map(text -> PastTime.parse("--as-of", text, now));
         BackupLocation location = bucket.location(call, from);
-        if (!location.isRepository()) {
-            call.report().facts(restore(call, BucketOptions.plain(location), time));
+        Logger engine = Logger.getLogger(StoreRestore.class.getName());
+        engine.setLevel(Level.OFF); // This verb gives the same warnings itself.
+        Facts facts;
+        try {
+            facts = location.isRepository()
+                    ? fromRepository(call, location, BackupMoment.of(time))
+                    : restore(call, BucketOptions.plain(location), time);
+        } finally {
+            engine.setLevel(null);
+        }
+        damaged.forEach(file -> facts.said("damage", BackupReceiver.damageOfTheStoreIn(file)));
+        call.report().facts(facts);
+        if (damaged.isEmpty()) {
             return ExitCode.OK;
         }
-        String command = "lbclient restore --data " + BucketOptions.quoted(data.toString()) + " --from";
-        try (BackupReader reader = bucket.reader(call, location, Optional.ofNullable(line), command)) {
-            call.report()
-                    .facts(reader.restore(
-                            time,
-                            (backup, moment) -> restore(call, FinishedBackup.on(backup), moment)
-                                    .text("backup", backup.toString()),
-                            note -> call.here().say(Phrase.exactly(note))));
+        call.stdout().flush();
+        call.say(
+                "the store is made, but has the damage of its backup, so some reads may fail. To salvage what is readable: lbserver recover --data %s --to NEW",
+                BucketOptions.quoted(data.toString()));
+        return ExitCode.DAMAGED;
+    }
+
+    private Facts fromRepository(Call call, BackupLocation location, BackupMoment moment) throws IOException {
+        try (BackupReader reader =
+                bucket.reader(call, location, Optional.ofNullable(line), other -> commandFor(other, moment))) {
+            return reader.restore(
+                    moment,
+                    (backup, time) ->
+                            restore(call, FinishedBackup.on(backup), time).text("backup", backup.toString()),
+                    note -> call.here().say(Phrase.exactly(note)));
         }
-        return ExitCode.OK;
+    }
+
+    /// A backup with known damage is restored all the same, so another one needs another directory.
+    private String commandFor(IndexHeader other, BackupMoment moment) {
+        String target =
+                damaged.isEmpty() ? data.toString() : data.toAbsolutePath().normalize() + ".sound";
+        return "lbclient restore --data " + BucketOptions.quoted(target)
+                + moment.time()
+                        .filter(_ -> moment.isReachedBy(other))
+                        .map(time -> " --as-of " + time.truncatedTo(ChronoUnit.SECONDS))
+                        .orElse("")
+                + " --from";
     }
 
     private Facts restore(Call call, FinishedBackup backup, Optional<Instant> time) {
+        damaged = backup.catalogue().damaged();
+        BucketOptions.warnOfDamage(call, backup);
         OptionalLong distance = bump == null ? OptionalLong.empty() : OptionalLong.of(bump);
         Consumer<String> progress = note -> call.here().say(Phrase.exactly(note));
         if (time.isEmpty()) {

@@ -60,7 +60,7 @@ public final class VerifyVerb implements LocalVerb {
         if (!location.isRepository()) {
             return verifyBackup(call, BucketOptions.plain(location), Optional.empty());
         }
-        try (BackupReader reader = bucket.reader(call, location, Optional.empty(), "lbclient verify --backup")) {
+        try (BackupReader reader = bucket.reader(call, location, Optional.empty(), _ -> "lbclient verify --backup")) {
             Disk disk = reader.open(Optional.empty());
             try {
                 return verifyBackup(call, FinishedBackup.on(disk), Optional.of(disk.toString()));
@@ -71,6 +71,7 @@ public final class VerifyVerb implements LocalVerb {
     }
 
     private static ExitCode verifyBackup(Call call, FinishedBackup finished, Optional<String> name) throws IOException {
+        BucketOptions.warnOfDamage(call, finished);
         BackupCatalogue catalogue = finished.verify();
         boolean sound = catalogue.damaged().isEmpty();
         Facts facts = Facts.listingDamage()

@@ -47,6 +47,10 @@ public final class EraseVerb implements Verb {
         Key asked = call.key(key);
         boolean isNewest = isLastChangeBefore(call, asked, Long.MAX_VALUE);
         boolean exists = isNewest || (revision < Long.MAX_VALUE && isLastChangeBefore(call, asked, revision + 1));
+        ValueCopies copies = new ValueCopies(call, asked);
+        if (exists) {
+            copies.search(revision);
+        }
         if (!exists || (!dryRun && !call.client().erase(asked, revision))) {
             call.say(
                     "%s has no version of revision %d; lbclient history lists its versions",
@@ -58,7 +62,9 @@ public final class EraseVerb implements Verb {
             call.say("this is the newest version: without it, the key has the one before, or ends if none is kept");
             call.say("if the one before had a lease, it may come back without an end; delete the key then");
         }
-        call.report().facts(new Facts().number(dryRun ? "would_erase_revision" : "erased_revision", revision));
+        Facts facts = new Facts().number(dryRun ? "would_erase_revision" : "erased_revision", revision);
+        copies.report(facts);
+        call.report().facts(facts);
         return ExitCode.OK;
     }
 

@@ -3,12 +3,10 @@ package dev.longboat.cli.verbs.history;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.StatusLine;
 import dev.longboat.cli.run.Call;
-import dev.longboat.cli.source.KeySource;
 import dev.longboat.cli.source.ScratchDisk;
 import dev.longboat.cli.source.ServerSource;
 import dev.longboat.client.Key;
 import dev.longboat.client.KeyValue;
-import dev.longboat.client.Progress;
 import dev.longboat.client.RangeCursor;
 import dev.longboat.client.RangeQuery;
 import dev.longboat.client.Revert;
@@ -20,12 +18,8 @@ import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
-import java.security.DigestOutputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -33,9 +27,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What must be written to give some keys of the server the values that they have in a backup. It
-/// follows the rules of the server's own revert. Its steps lie in a temporary file, so there may be
-/// any number of them. Confined to the main thread.
+/// What must be written to give some keys of the server the values that they had, in a backup or in
+/// its own past. It follows the rules of the server's own revert. Its steps lie in a temporary
+/// file, so there may be any number of them. Confined to the main thread.
 final class RevertPlan implements AutoCloseable {
     /// Longer values are streamed, and compared by their digests.
     private static final int COMPARED_BYTES_MAX = 256 << 10;
@@ -47,7 +41,7 @@ final class RevertPlan implements AutoCloseable {
     /// The put or the delete of a key.
     ///
     /// @param revision that of the key at the server; 0 if it is missing there
-    /// @param valueBytes the length of its value in the backup; -1 if it is missing there
+    /// @param valueBytes the length of its value in the source; -1 if it is missing there
     record Step(Key key, long revision, long valueBytes) {
         boolean isDelete() {
             return valueBytes < 0;
@@ -61,6 +55,7 @@ final class RevertPlan implements AutoCloseable {
 
     private final Call call;
     private final Revert revert;
+    private final boolean onlyMissing;
     private final int itemsMax;
     private final FileChannel file;
     private final DataOutputStream out;
@@ -69,9 +64,10 @@ final class RevertPlan implements AutoCloseable {
     private final RevertTally tally = new RevertTally();
     private long bytes;
 
-    /// @param call reads the backup
-    /// @param revert has a revision of the backup
-    RevertPlan(Call call, Revert revert, int itemsMax) throws IOException {
+    /// @param revert has a revision of the call's source
+    /// @param onlyMissing whether every key that exists stays as it is
+    RevertPlan(Call call, Revert revert, boolean onlyMissing, int itemsMax) throws IOException {
+        this.onlyMissing = onlyMissing;
         this.call = call;
         this.revert = revert;
         this.itemsMax = Math.min(itemsMax, LISTED_MAX);
@@ -80,11 +76,11 @@ final class RevertPlan implements AutoCloseable {
         this.in = new DataInputStream(new BufferedInputStream(Channels.newInputStream(file)));
     }
 
-    /// Walks the keys of the backup and of the server side by side, and returns how they differ.
+    /// Walks the keys of the source and of the server side by side, and returns how they differ.
     RevertPreview make() throws IOException {
         RangeQuery query = RangeQuery.of(revert.keys()).valueBytesMax(COMPARED_BYTES_MAX);
         try (Stream<KeyValue> backup = call.source().range(query.in(View.at(revert.revision())));
-                RangeCursor server = call.client().range(query);
+                RangeCursor server = call.client().range(onlyMissing ? query.withoutValues() : query);
                 StatusLine status = new StatusLine(call.here())) {
             Iterator<KeyValue> past = backup.iterator();
             Optional<KeyValue> old = next(past);
@@ -114,7 +110,8 @@ final class RevertPlan implements AutoCloseable {
 
     /// A version with a lease does not come back, because its holder may be long gone.
     private void decide(Optional<KeyValue> live, Optional<KeyValue> old) throws IOException {
-        boolean stays = old.isEmpty() ? revert.keepsNewer() : live.isPresent() && isSame(live.get(), old.get());
+        boolean stays = live.isPresent()
+                && (onlyMissing || (old.isEmpty() ? revert.keepsNewer() : isSame(live.get(), old.get())));
         if (stays) {
             tally.keep();
         } else if (old.isPresent() && hasLease(old.get())) {
@@ -135,19 +132,9 @@ final class RevertPlan implements AutoCloseable {
         }
         return (live.valueOmitted() || old.valueOmitted())
                 ? Arrays.equals(
-                        digest(new ServerSource(call.client()), live.key(), View.NEWEST),
-                        digest(call.source(), old.key(), View.at(revert.revision())))
+                        new ServerSource(call.client()).digest(live.key(), View.NEWEST),
+                        call.source().digest(old.key(), View.at(revert.revision())))
                 : live.value().equals(old.value());
-    }
-
-    private static byte[] digest(KeySource source, Key key, View view) throws IOException {
-        try (DigestOutputStream sink =
-                new DigestOutputStream(OutputStream.nullOutputStream(), MessageDigest.getInstance("SHA-256"))) {
-            var _ = source.getStream(key, view, sink, Progress.SILENT);
-            return sink.getMessageDigest().digest();
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
     }
 
     private static KeyValue listed(KeyValue pair) {

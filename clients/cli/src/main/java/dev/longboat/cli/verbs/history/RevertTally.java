@@ -5,7 +5,7 @@ import dev.longboat.client.Reverted;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Counts what a revert from a backup does with its keys. Confined to the main thread.
+/// Counts what a [ClientRevert] does with its keys. Confined to the main thread.
 final class RevertTally {
     private static final int NAMED_MAX = 10;
 

@@ -9,9 +9,9 @@ import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
-import dev.longboat.cli.source.Backup;
 import dev.longboat.cli.verbs.options.BackupOptions;
 import dev.longboat.cli.verbs.options.KeyChoice;
+import dev.longboat.cli.verbs.options.SweepKeys;
 import dev.longboat.cli.verbs.options.ViewOptions;
 import dev.longboat.client.KeyRange;
 import dev.longboat.client.KeyValue;
@@ -44,6 +44,7 @@ import picocli.CommandLine.Option;
             "  lbclient revert --prefix config/ --as-of yesterday --dry-run  (what it would change)",
             "  lbclient revert --prefix config/ --as-of 'yesterday 14:03'",
             "  lbclient revert --prefix config/ --as-of 10m --keep-newer     (deletes nothing)",
+            "  lbclient revert --prefix config/ --as-of 3d --only-missing",
             "  lbclient revert --prefix config/ --as-of 7d --backup s3://bucket/prefix"
         })
 public final class RevertVerb implements Verb {
@@ -60,6 +61,12 @@ public final class RevertVerb implements Verb {
 
     @Option(names = "--keep-newer", description = "Keep keys that were not there then.")
     private boolean keepNewer;
+
+    @Option(
+            names = "--only-missing",
+            description =
+                    "Only create the keys that are missing now; change and delete none. Many keys take several revisions.")
+    private boolean onlyMissing;
 
     @Option(
             names = "--if-unchanged-since",
@@ -82,6 +89,11 @@ public final class RevertVerb implements Verb {
     private int limit = LISTED;
 
     @Override
+    public boolean takesAll() {
+        return true;
+    }
+
+    @Override
     public ExitCode run(Call call) throws IOException {
         if (!past.isGiven() && !backup.isGiven()) {
             throw new UsageException("say to when: --at-rev or --as-of");
@@ -89,24 +101,51 @@ public final class RevertVerb implements Verb {
         if (limit < 0) {
             throw new UsageException("--limit: a limit is never negative: %d", limit);
         }
-        if (backup.isGiven()) {
+        KeyRange range = keys.keys(call);
+        boolean isByClient = backup.isGiven() || onlyMissing;
+        if (isByClient) {
             if (unchangedSince != null) {
-                throw new UsageException("%s does not belong to %s", "--if-unchanged-since", "--backup");
+                throw new UsageException(
+                        "%s does not belong to %s",
+                        "--if-unchanged-since", onlyMissing ? "--only-missing" : "--backup");
             }
-            BackupRevert.requireRights(call, keys.keys(call), dryRun);
+            ClientRevert.requireRights(call, range, dryRun);
         }
-        return backup.read(
-                call, past, List.of(keys.keys(call)), backup.isGiven() ? this::fromBackup : this::fromHistory);
+        warnOfEmptyOption(call);
+        return backup.read(call, past, List.of(range), isByClient ? this::byClient : this::byServer);
     }
 
-    private ExitCode fromBackup(Call call) throws IOException {
-        Backup source = call.backup().orElseThrow();
-        long revision = past.isGiven() ? past.view(call).revision() : source.revision();
-        return new BackupRevert(call, source, new Revert(keys.keys(call), revision, keepNewer, 0), limit, dryRun, yes)
-                .run();
+    /// A revert from a backup asks after its plan anyway.
+    private void warnOfEmptyOption(Call call) throws IOException {
+        Optional<String> empty = keys.emptyOption(call);
+        if (empty.isEmpty()) {
+            return;
+        }
+        Phrase danger = keys.isNarrowed()
+                ? Phrase.of("--from is empty, so this reverts from the first key on")
+                : Phrase.of("%s is empty, so this reverts every key; --all says so on purpose", empty.get());
+        if (backup.isGiven() || dryRun || yes) {
+            call.say("warning: %s", danger);
+        } else {
+            SweepKeys.confirm(call, danger);
+        }
     }
 
-    private ExitCode fromHistory(Call call) throws IOException {
+    private ExitCode byClient(Call call) throws IOException {
+        long revision = past.isGiven()
+                ? past.view(call).revision()
+                : call.backup().orElseThrow().revision();
+        ClientRevert revert = new ClientRevert(
+                call,
+                new Revert(keys.keys(call), revision, keepNewer, 0),
+                onlyMissing,
+                limit,
+                dryRun,
+                yes || !backup.isGiven());
+        return backup.isGiven() ? revert.fromBackup(backup) : revert.fromHistory();
+    }
+
+    private ExitCode byServer(Call call) throws IOException {
         Revert revert = new Revert(keys.keys(call), past.view(call).revision(), keepNewer, seen());
         if (dryRun) {
             RevertPreview preview = call.client().foreseeRevert(revert, limit);

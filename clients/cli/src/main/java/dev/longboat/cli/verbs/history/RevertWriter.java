@@ -1,9 +1,10 @@
 package dev.longboat.cli.verbs.history;
 
+import dev.longboat.api.RevisionException;
 import dev.longboat.cli.output.StatusLine;
 import dev.longboat.cli.run.Batches;
 import dev.longboat.cli.run.Call;
-import dev.longboat.cli.source.Backup;
+import dev.longboat.cli.source.ScratchDisk;
 import dev.longboat.cli.verbs.history.RevertPlan.Step;
 import dev.longboat.cli.verbs.options.RevisionRanges;
 import dev.longboat.client.Commit;
@@ -12,6 +13,7 @@ import dev.longboat.client.Key;
 import dev.longboat.client.KeyRange;
 import dev.longboat.client.LongboatException;
 import dev.longboat.client.Operation;
+import dev.longboat.client.Progress;
 import dev.longboat.client.RangeCursor;
 import dev.longboat.client.RangeQuery;
 import dev.longboat.client.Reverted;
@@ -20,6 +22,8 @@ import dev.longboat.client.View;
 import dev.longboat.formats.ImportPlan;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -30,15 +34,13 @@ import java.util.Map;
 /// that somebody has written since the plan is left alone. Confined to the main thread.
 final class RevertWriter {
     private final Call call;
-    private final Backup backup;
     private final View view;
     private final RevisionRanges revisions = new RevisionRanges();
     private final RevertTally tally = new RevertTally();
 
-    /// @param view the moment of the backup
-    RevertWriter(Call call, Backup backup, View view) {
+    /// @param view the moment of the call's source
+    RevertWriter(Call call, View view) {
         this.call = call;
-        this.backup = backup;
         this.view = view;
     }
 
@@ -114,17 +116,45 @@ final class RevertWriter {
         return step.isDelete()
                 ? Operation.delete(step.key())
                 : Operation.put(
-                        step.key(), backup.get(step.key(), view).orElseThrow().value());
+                        step.key(),
+                        call.source()
+                                .get(step.key(), view)
+                                .orElseThrow(this::removed)
+                                .value());
     }
 
     /// An upload takes no condition, so its key is compared only before it begins.
     private void stream(Step step) throws IOException {
-        try (InputStream value = backup.openValue(step.key(), view)) {
+        try (InputStream value = openValue(step.key())) {
             revisions.add(call.withProgress(
                             progress -> call.client().putStream(step.key(), value, step.valueBytes(), progress))
                     .revision());
             tally.count(step);
         }
+    }
+
+    /// A value of the server's past goes through a temporary file.
+    private InputStream openValue(Key key) throws IOException {
+        if (call.backup().isPresent()) {
+            return call.backup().get().openValue(key, view);
+        }
+        FileChannel file =
+                ScratchDisk.openUnnamed(ScratchDisk.directory(call.here().env()));
+        try {
+            if (call.source()
+                    .getStream(key, view, Channels.newOutputStream(file), Progress.SILENT)
+                    .isEmpty()) {
+                throw removed();
+            }
+            return Channels.newInputStream(file.position(0));
+        } catch (IOException | RuntimeException e) {
+            file.close();
+            throw e;
+        }
+    }
+
+    private RevisionException removed() {
+        return RevisionException.removed(view.revision());
     }
 
     /// Returns the steps whose keys are as the plan found them, and gives the others up.

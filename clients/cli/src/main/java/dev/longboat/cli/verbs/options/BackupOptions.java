@@ -18,7 +18,9 @@ import dev.longboat.cli.source.ScratchDisk;
 import dev.longboat.cli.source.StoreBackup;
 import dev.longboat.cli.source.etcd.EtcdSnapshot;
 import dev.longboat.client.KeyRange;
+import dev.longboat.client.View;
 import dev.longboat.s3.BackupLocation;
+import dev.longboat.s3.BackupMoment;
 import dev.longboat.s3.BackupReader;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -48,7 +50,7 @@ public final class BackupOptions {
             names = "--backup",
             paramLabel = "PLACE",
             description =
-                    "Read from a backup: a directory, s3://BUCKET/PREFIX, or a snapshot file. Of several, the newest is taken, or the one for --as-of. It needs space for a copy in TMPDIR.")
+                    "Read from a backup: a directory, s3://BUCKET/PREFIX, or a snapshot file. Of several, the newest is taken, or the one for --as-of or --rev. It needs space for a copy in TMPDIR.")
     private @Nullable String place;
 
     @Option(
@@ -59,6 +61,9 @@ public final class BackupOptions {
 
     @Mixin
     private BucketOptions bucket = new BucketOptions();
+
+    /// Present while a backup of a repository is read.
+    private Optional<EarlierBackups> earlier = Optional.empty();
 
     /// What a verb does with [Call#source].
     public interface Reading {
@@ -86,9 +91,15 @@ public final class BackupOptions {
         } else if (place.isEmpty()) {
             throw new UsageException("missing: %s", "PLACE");
         }
-        try (Backup backup =
-                open(call, bucket.location(call, place), new Moment(past.revision(), past.time(call), keys))) {
-            return reading.run(call.reading(backup));
+        BackupLocation location = bucket.location(call, place);
+        Moment moment = new Moment(past.revision(), past.time(call), keys);
+        try {
+            if (location.isRepository()) {
+                return readRepository(call, location, moment, reading);
+            }
+            try (Backup backup = openPlain(call, location, moment)) {
+                return reading.run(call.reading(backup));
+            }
         } catch (IOException | StoreException | CancellationException e) {
             if (!Thread.currentThread().isInterrupted()) {
                 throw e;
@@ -98,12 +109,24 @@ public final class BackupOptions {
         }
     }
 
+    /// Points to an earlier backup that may have more of the keys, while a verb reads. After a
+    /// reading that has found nothing, this happens by itself.
+    ///
+    /// @param isMissed whether the backup has not had what the user looks for
+    public void suggestEarlier(boolean isMissed) {
+        earlier.ifPresent(backups -> backups.suggest(isMissed));
+    }
+
     /// What is asked of a backup.
     ///
     /// @param revision 0 if none is named
     private record Moment(long revision, Optional<Instant> time, List<KeyRange> keys) {
+        long revisionIn(Backup backup) {
+            return time.map(it -> revisionAt(backup, it)).orElse(revision);
+        }
+
         void requireIn(StoreBackup backup) {
-            long at = time.map(it -> revisionAt(backup, it)).orElse(revision);
+            long at = revisionIn(backup);
             if (at != 0) {
                 keys.forEach(range -> backup.requireWhole(range, at));
             }
@@ -120,22 +143,38 @@ public final class BackupOptions {
         }
     }
 
-    private Backup open(Call call, BackupLocation location, Moment moment) throws IOException {
-        if (!location.isRepository()) {
-            return openPlain(call, location, moment);
+    private ExitCode readRepository(Call call, BackupLocation location, Moment moment, Reading reading)
+            throws IOException {
+        BackupMoment wanted = new BackupMoment(moment.time(), moment.revision());
+        String instead = "in place of " + (moment.time().isPresent() ? "--as-of" : "--rev") + ", give --backup";
+        String list = "lbclient backups " + BucketOptions.quoted(location.toString()) + bucket.given();
+        try (BackupReader reader = bucket.reader(
+                        call,
+                        location,
+                        Optional.ofNullable(line),
+                        other -> wanted.isReachedBy(other) ? "--backup" : instead);
+                StoreBackup backup = download(call, reader, wanted, moment.keys())) {
+            EarlierBackups others = new EarlierBackups(call, reader, backup, moment.keys(), list);
+            earlier = Optional.of(others);
+            ExitCode code = reading.run(call.reading(backup));
+            if (code == ExitCode.NOT_FOUND || others.lacksKeys(View.at(moment.revisionIn(backup)))) {
+                call.stdout().flush();
+                others.suggest(true);
+            }
+            return code;
+        } finally {
+            earlier = Optional.empty();
         }
-        String offer = moment.time().isPresent() ? "in place of --as-of, give --backup" : "--backup";
-        try (BackupReader reader = bucket.reader(call, location, Optional.ofNullable(line), offer)) {
-            reader.deferPin(UNPINNED);
-            return reader.restore(
-                    moment.time(),
-                    (disk, time) -> copy(
-                            call,
-                            FinishedBackup.on(disk),
-                            disk.toString(),
-                            new Moment(moment.revision(), time, moment.keys())),
-                    note -> call.here().say(Phrase.exactly(note)));
-        }
+    }
+
+    private static StoreBackup download(Call call, BackupReader reader, BackupMoment wanted, List<KeyRange> keys)
+            throws IOException {
+        reader.deferPin(UNPINNED);
+        return reader.restore(
+                wanted,
+                (disk, time) ->
+                        copy(call, FinishedBackup.on(disk), disk.toString(), new Moment(wanted.revision(), time, keys)),
+                note -> call.here().say(Phrase.exactly(note)));
     }
 
     /// Opens the one backup of a directory or a file.
@@ -147,7 +186,7 @@ public final class BackupOptions {
         return copy(call, BucketOptions.plain(location), location.toString(), moment);
     }
 
-    private static Backup copy(Call call, FinishedBackup backup, String name, Moment moment) {
+    private static StoreBackup copy(Call call, FinishedBackup backup, String name, Moment moment) {
         Instant taken = Instant.ofEpochSecond(backup.catalogue().takenMillis() / 1000);
         Instant asked = moment.time().orElse(taken).truncatedTo(ChronoUnit.SECONDS);
         if (asked.isAfter(taken)) {
@@ -157,6 +196,7 @@ public final class BackupOptions {
         call.say(
                 "reading the backup %s, taken at %s with revision %d",
                 name, taken, backup.catalogue().revision());
+        BucketOptions.warnOfDamage(call, backup);
         StoreBackup copy;
         try (StatusLine status = new StatusLine(call.here())) {
             copy = StoreBackup.open(backup, ScratchDisk.directory(call.here().env()), (done, total) -> {

@@ -2,9 +2,17 @@ package dev.longboat.cli.verbs.options;
 
 import dev.longboat.api.BackupException;
 import dev.longboat.backup.FinishedBackup;
+import dev.longboat.backup.ObjectStore;
+import dev.longboat.backup.internal.BackupIndex;
+import dev.longboat.backup.internal.BackupListing;
+import dev.longboat.backup.internal.BackupOffers;
+import dev.longboat.backup.internal.IndexCodec;
+import dev.longboat.backup.internal.IndexHeader;
+import dev.longboat.backup.internal.RepositoryDisk;
 import dev.longboat.cli.process.PathConverter;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
+import dev.longboat.disk.FileErrors;
 import dev.longboat.s3.BackupLocation;
 import dev.longboat.s3.BackupReader;
 import dev.longboat.s3.S3Options;
@@ -12,6 +20,8 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -66,11 +76,35 @@ public final class BucketOptions {
 
     /// Opens a repository to read one of its backups.
     ///
-    /// @param command the words that a message puts before the name of another backup
-    public BackupReader reader(Call call, BackupLocation location, Optional<String> line, String command)
+    /// @param command returns the words that a message puts before the name of another backup
+    public BackupReader reader(
+            Call call, BackupLocation location, Optional<String> line, Function<IndexHeader, String> command)
             throws IOException {
-        return new BackupReader(
-                location, location.open(s3(call)), line, name -> command + " " + quoted(name) + given());
+        return new BackupReader(location, location.open(s3(call)), line, selector(command));
+    }
+
+    private BiFunction<IndexHeader, String, String> selector(Function<IndexHeader, String> command) {
+        return (backup, name) -> command.apply(backup) + " " + quoted(name) + given();
+    }
+
+    /// Names the known damage of a backup, if it has any, and the last sound one.
+    public static void warnOfDamage(Call call, FinishedBackup backup) {
+        backup.damageWarning().ifPresent(warning -> call.say("damaged: %s", warning));
+    }
+
+    /// Does so for each history of a repository whose newest backup has known damage.
+    public void warnOfDamage(Call call, ObjectStore objects, BackupListing listing) {
+        BackupOffers offers = new BackupOffers(objects, listing, selector(_ -> "lbclient restore --data NEW --from"));
+        for (IndexHeader newest : listing.lines().current()) {
+            try {
+                if (!newest.isSound()) {
+                    BackupIndex index = new IndexCodec(objects).read(newest.number());
+                    warnOfDamage(call, FinishedBackup.on(new RepositoryDisk(offers, index, () -> {})));
+                }
+            } catch (IOException e) {
+                call.say("damaged: %s", newest.describe() + ": " + FileErrors.describe(e));
+            }
+        }
     }
 
     /// Returns these options as they would be typed again.

@@ -41,12 +41,15 @@ public final class KeyChoice {
     }
 
     /// Returns whether a key or an option narrows the choice.
-    boolean isNarrowed() {
+    public boolean isNarrowed() {
         return key != null || to != null || (prefix != null && !prefix.isEmpty()) || (from != null && !from.isEmpty());
     }
 
     /// Returns the option that was given an empty argument, as by a variable that is not set.
-    Optional<String> emptyOption() {
+    public Optional<String> emptyOption(Call call) {
+        if (call.options().all()) {
+            return Optional.empty();
+        }
         return "".equals(prefix) ? Optional.of("--prefix") : "".equals(from) ? Optional.of("--from") : Optional.empty();
     }
 
@@ -54,6 +57,12 @@ public final class KeyChoice {
     ///
     /// @throws UsageException when they are not chosen in exactly one way
     public KeyRange keys(Call call) {
+        if (call.options().all()) {
+            if (isNarrowed()) {
+                throw new UsageException("--all is every key; leave KEY, --prefix, --from and --to out");
+            }
+            return KeyRange.prefix("");
+        }
         boolean range = from != null || to != null;
         if ((key != null ? 1 : 0) + (prefix != null ? 1 : 0) + (range ? 1 : 0) != 1) {
             throw new UsageException("name the keys in one way: a KEY, --prefix, or --from and --to");

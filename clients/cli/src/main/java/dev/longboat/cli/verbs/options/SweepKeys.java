@@ -27,14 +27,8 @@ public final class SweepKeys {
 
     /// Runs the sweep on the chosen keys, batch by batch, and reports how many keys were changed.
     public ExitCode run(Call call, Sweep action) throws IOException {
-        if (call.options().all()) {
-            if (keys.isNarrowed()) {
-                throw new UsageException("--all is every key; leave KEY, --prefix, --from and --to out");
-            }
-            return run(call, new SweepQuery(new KeyRange.Prefix(Key.of("")), action, dryRun));
-        }
         SweepQuery sweep = new SweepQuery(keys.keys(call), action, dryRun);
-        Optional<String> empty = keys.emptyOption();
+        Optional<String> empty = keys.emptyOption(call);
         if (empty.isPresent() && !dryRun) {
             confirm(
                     call,

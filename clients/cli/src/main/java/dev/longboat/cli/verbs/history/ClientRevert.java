@@ -10,6 +10,7 @@ import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Confirmation;
 import dev.longboat.cli.run.SweepStoppedException;
 import dev.longboat.cli.source.Backup;
+import dev.longboat.cli.verbs.options.BackupOptions;
 import dev.longboat.client.KeyRange;
 import dev.longboat.client.KeyValue;
 import dev.longboat.client.LongboatException;
@@ -20,15 +21,18 @@ import dev.longboat.client.RevertPreview;
 import dev.longboat.client.Reverted;
 import dev.longboat.client.View;
 import java.io.IOException;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Shows the plan of `revert --backup`, asks, and carries it out. It keeps no state: after an
-/// interruption, a new plan has what is still missing. Confined to the main thread.
+/// A revert that the server cannot work out by itself: one from a backup, or of only the missing
+/// keys. It shows its plan, asks, and carries it out. It keeps no state: after an interruption, a
+/// new plan has what is still missing. Confined to the main thread.
 ///
-/// @param revert has a revision of the backup
+/// @param revert has a revision of the call's source
 /// @param limit the most keys that the plan lists
-record BackupRevert(Call call, Backup backup, Revert revert, int limit, boolean dryRun, boolean isConfirmed) {
+record ClientRevert(Call call, Revert revert, boolean onlyMissing, int limit, boolean dryRun, boolean isConfirmed) {
     /// Fails unless the server answers and lets the user revert all these keys, so that neither
     /// shows only after the download, or midway. The server judges the rights before it refuses a
     /// revision that it will never have.
@@ -45,7 +49,30 @@ record BackupRevert(Call call, Backup backup, Revert revert, int limit, boolean 
         }
     }
 
-    ExitCode run() throws IOException {
+    /// Takes the keys from the server's own past. A read of it passes over what was purged, so the
+    /// server is asked for that.
+    ExitCode fromHistory() throws IOException {
+        Reverted whole = call.client().foreseeRevert(revert, 0).counts();
+        if (whole.keys() + whole.unchanged() + whole.unknown() == 0) {
+            call.say("there are no such keys, and there were none then");
+            return ExitCode.NOT_FOUND;
+        }
+        if (whole.unknown() > 0) {
+            call.say(
+                    "keys left alone, because they had a lease then, or what they were is no longer kept: %d (%s)",
+                    whole.unknown(), names(whole));
+        }
+        ExitCode code = run(
+                planned -> new Reverted(
+                        0, planned.created(), 0, 0, planned.unchanged(), whole.unknown(), whole.unknownKeys()),
+                _ -> {});
+        return whole.keys() + whole.unchanged() == 0 ? ExitCode.REFUSED : code;
+    }
+
+    /// Takes the keys from the backup that some options have opened.
+    ExitCode fromBackup(BackupOptions options) throws IOException {
+        Backup backup = call.backup().orElseThrow();
+        backup.storeId().ifPresent(this::warnIfOfAnotherStore);
         View view = View.at(revert.revision());
         if (backup.first(RangeQuery.of(revert.keys()).in(view).withoutValues()).isEmpty()) {
             call.say(
@@ -57,15 +84,40 @@ record BackupRevert(Call call, Backup backup, Revert revert, int limit, boolean 
             call.say("refused: all these keys had a lease in the backup, so none comes back; nothing was changed");
             return ExitCode.REFUSED;
         }
-        try (RevertPlan plan = new RevertPlan(call, revert, limit)) {
+        return run(UnaryOperator.identity(), planned -> {
+            if (planned.unknown() > 0) {
+                call.say("keys left alone, because they had a lease then: %d (%s)", planned.unknown(), names(planned));
+            }
+            options.suggestEarlier(planned.keys() == 0);
+        });
+    }
+
+    private void warnIfOfAnotherStore(String id) {
+        try {
+            String served = call.client().stat().storeId();
+            if (!served.equals(id)) {
+                call.say(
+                        "warning: %s",
+                        Phrase.of("the backup is of another store: its id is %s, and the server's is %s", id, served));
+            }
+        } catch (LongboatException.NotPermitted _) {
+            call.say("whether the backup is of this store is not checked, because you may not read every key");
+        }
+    }
+
+    /// @param correction adds to the counts of the plan what its source could not show
+    /// @param remarks says more about the plan, before the question
+    private ExitCode run(UnaryOperator<Reverted> correction, Consumer<Reverted> remarks) throws IOException {
+        try (RevertPlan plan = new RevertPlan(call, revert, onlyMissing, limit)) {
             RevertPreview preview = plan.make();
-            Reverted planned = preview.counts();
+            Reverted planned = correction.apply(preview.counts());
             if (dryRun || !isConfirmed || planned.keys() == 0) {
                 call.report().records(facts(planned, planned.unknown()), RevertVerb.items(preview.items()));
                 call.stdout().flush();
                 RevertVerb.sayWhatIsLeftOut(call, preview.items());
             }
             explain(planned, plan.bytes());
+            remarks.accept(planned);
             if (dryRun || planned.keys() == 0) {
                 return ExitCode.OK;
             }
@@ -77,23 +129,26 @@ record BackupRevert(Call call, Backup backup, Revert revert, int limit, boolean 
                                 planned.created(), planned.changed(), planned.deleted()));
             }
             try (ShutdownGuard _ = new ShutdownGuard()) {
-                return carryOut(plan, planned, new RevertWriter(call, backup, view));
+                return carryOut(plan, planned, new RevertWriter(call, View.at(revert.revision())));
             }
         }
     }
 
     private boolean hasKeyWithoutLease(View view) {
         try (Stream<KeyValue> keys =
-                backup.range(RangeQuery.of(revert.keys()).in(view).withoutValues())) {
+                call.source().range(RangeQuery.of(revert.keys()).in(view).withoutValues())) {
             return keys.anyMatch(pair -> pair.version().lease() == 0);
         }
     }
 
     private void explain(Reverted planned, long bytes) {
-        if (planned.unknown() > 0) {
-            call.say("keys left alone, because they had a lease then: %d (%s)", planned.unknown(), names(planned));
-        } else if (planned.keys() == 0) {
-            call.say("nothing to do: everything is as it was then");
+        if (planned.keys() + planned.unknown() == 0) {
+            call.say(
+                    onlyMissing
+                            ? "nothing to do: no key of that moment is missing"
+                            : "nothing to do: everything is as it was then");
+        } else if ((dryRun || !isConfirmed) && planned.created() > 0 && planned.keys() > planned.created()) {
+            call.say("--only-missing would create the missing keys, and change no other");
         }
         if (!RevertWriter.fitsOneRevision(planned.keys(), bytes)) {
             call.say("this takes several revisions, so readers see it in parts; after an interruption, run it again");
