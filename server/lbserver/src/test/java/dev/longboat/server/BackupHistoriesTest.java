@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Sweep;
 import dev.longboat.backup.BackupPart;
@@ -45,12 +49,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /// Copies, rolled-back directories and empty servers beside the backups of a store, in real
 /// directories.
@@ -395,8 +398,8 @@ final class BackupHistoriesTest {
 
     @Test
     void founding_fromADamagedBackup_namesTheLastSoundOne() throws Exception {
-        run("lost", "a");
-        try (Store store = open("lost")) {
+        try (Store store = open("lost", "a")) {
+            schedule(store, "lost").step();
             store.put("long", "long".repeat(1 << 19));
             Path segment = folder.resolve("lost/journal/00000001.seg");
             try (FileChannel file = FileChannel.open(segment, StandardOpenOption.WRITE)) {
@@ -404,18 +407,22 @@ final class BackupHistoriesTest {
             }
             schedule(store, "lost").step();
         }
-        List<String> lines = new CopyOnWriteArrayList<>();
-        Logger logger = Logger.getLogger(BackupLog.LOGGER.getName());
-        logger.setFilter(record -> lines.add(record.getMessage()));
+        ListAppender<ILoggingEvent> events = new ListAppender<>();
+        events.start();
+        Logger logger = (Logger) LoggerFactory.getLogger(BackupLog.LOGGER.getName());
+        Level before = logger.getLevel();
+        logger.setLevel(Level.WARN);
+        logger.addAppender(events);
         try (EtcdServers servers = new EtcdServers(folder);
                 Founding founding = new Founding(servers.config(Map.of(Setting.FOUND_FROM, place().toString()))
                         .backups())) {
             var _ = founding.open(_ -> {});
         } finally {
-            logger.setFilter(null);
+            logger.detachAppender(events);
+            logger.setLevel(before);
         }
 
-        assertThat(String.join("\n", lines))
+        assertThat(events.list.toString())
                 .contains("journal/00000001.seg", "--found-from " + place() + "/backups/0000000001");
     }
 

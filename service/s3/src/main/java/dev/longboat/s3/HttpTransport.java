@@ -107,7 +107,6 @@ final class HttpTransport implements SdkHttpClient {
             pending = client.sendAsync(translated(), this::receiver);
             HttpResponse<Void> response = awaitResponse();
             if (response.statusCode() == CONTINUE) {
-                asksFirst = false;
                 throw new IOException(route() + ": it has sent 100 Continue twice");
             }
             if (response.statusCode() == PROXY_AUTHENTICATION_REQUIRED) {
@@ -128,6 +127,7 @@ final class HttpTransport implements SdkHttpClient {
         /// response. That attempt fails, and [S3Retries] repeats it without the question.
         private HttpResponse.BodySubscriber<Void> receiver(HttpResponse.ResponseInfo response) {
             if (response.statusCode() == CONTINUE) {
+                asksFirst = false;
                 return HttpResponse.BodySubscribers.mapping(
                         HttpResponse.BodySubscribers.ofInputStream(), Exchange::hangUp);
             }
