@@ -249,11 +249,15 @@ final class ServerRun {
             }
             case CorruptionException _ -> {
                 tell(data + "is damaged: " + e.getMessage()
-                        + ". Nothing was changed; keep a copy of it, and "
+                        + ". Nothing was changed"
+                        + (config.node().isEmpty() && config.backups().to().isPresent()
+                                ? " but for the repairs that the log names"
+                                : "")
+                        + "; keep a copy of it, and "
                         + (config.node().isPresent()
                                 ? "start the node with an empty one only if lbclient cluster status shows a leader and no"
                                         + " damage at another node. Otherwise this may be the last good copy: see lbserver recover"
-                                : "bring it back from a backup"));
+                                : "salvage it or bring it back from a backup"));
                 yield ExitCode.DATA_DAMAGED;
             }
             case CompressionException _ -> {

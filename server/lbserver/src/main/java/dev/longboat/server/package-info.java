@@ -26,7 +26,8 @@
 /// - `lb-timer` looks for stalled callers, and checks whether a node is ready. It never waits.
 /// - `lb-certs` follows the certificates, and renews the server's own.
 /// - Of `lb-backup-N`, one takes backups, one reports stalls and gives a backup up if the store
-///   needs its space, and one prunes and reads back. `lb-founding` restores an empty server.
+///   needs its space, one prunes and reads back, and one repairs files. At a start, `lb-repair`
+///   does that, and `lb-founding` restores an empty server.
 /// - `lb-backup-0` records the start of a node, and ends after the next commit.
 /// - `lb-node` reopens the APIs after a snapshot, and gives a cluster its first user and settings.
 /// - `lb-epoch` waits for space to end the epoch of a site that is served without `--site`.

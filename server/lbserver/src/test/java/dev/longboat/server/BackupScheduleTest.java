@@ -516,7 +516,9 @@ final class BackupScheduleTest {
 
     @Test
     void server_backsUpToADirectory_andReportsTheAgeAfterARestart(@TempDir Path folder) throws Exception {
-        Map<Setting, String> settings = Map.of(Setting.BACKUP_TO, folder + "/kept", Setting.HTTP_PORT, "0");
+        Map<Setting, String> settings =
+                Map.of(Setting.BACKUP_TO, folder + "/kept", Setting.HTTP_PORT, "0", Setting.BACKUP_ON_STOP, "5m");
+        List<Set<String>> afterStops = new ArrayList<>();
         for (int start = 0; start < 2; start++) {
             try (EtcdServers servers = new EtcdServers(folder)) {
                 int port =
@@ -529,8 +531,9 @@ final class BackupScheduleTest {
 
                 assertThat(page(port, "/api/v1/status")).contains("\"backup\":{\"taken_ms\":");
             }
+            afterStops.add(Set.of(folder.resolve("kept/backups").toFile().list()));
         }
-        assertThat(folder.resolve("kept/backups").toFile().list()).containsExactly("0000000001");
+        assertThat(afterStops.getLast()).contains("0000000001").isEqualTo(afterStops.getFirst());
     }
 
     private static String page(int port, String path) throws IOException {

@@ -43,7 +43,8 @@ final class FoundFromTest {
                 new BackupPolicy(Duration.ZERO, KeepPolicy.DEFAULT, Duration.ofDays(7)),
                 options,
                 Optional.empty(),
-                BackupLocation.parse("s3://bucket/prefix")))) {
+                BackupLocation.parse("s3://bucket/prefix"),
+                Duration.ZERO))) {
             Exception failure = catchException(() -> source.open(_ -> {}));
             assertThat(failure).hasMessageContaining("s3://bucket/prefix");
             return source.isTemporary(failure);

@@ -46,15 +46,18 @@ import org.jspecify.annotations.Nullable;
 /// deleted. If an attempt is interrupted, the next one continues with what was received.
 ///
 /// If a file is damaged in the store, the bytes that the old backup has of it stay. So the only
-/// good copy survives, even if the new backup comes from a restored store or a checkpoint.
+/// good copy survives, even if the new backup comes from a restored store or a checkpoint. If the
+/// new backup is damaged all the same, a sound old one stays in `last-sound` until the next sound
+/// one.
 ///
 /// Confined to one thread. Lifetime: owns the directory's lock and the file that is being received
 /// until closed.
 public final class BackupDirectory implements Closeable {
-    private static final String FILES = "files";
+    static final String FILES = "files";
     private static final String LOCK = "LOCK";
     private static final String CATALOGUE_BEING_MADE = BackupCatalogue.NAME + ".new";
-    private static final Set<String> NAMES = Set.of(FILES, LOCK, BackupCatalogue.NAME, CATALOGUE_BEING_MADE);
+    private static final Set<String> NAMES =
+            Set.of(FILES, LOCK, BackupCatalogue.NAME, CATALOGUE_BEING_MADE, LastSoundBackup.DIRECTORY);
 
     private final Disk disk;
     private final Closeable lock;
@@ -284,6 +287,12 @@ public final class BackupDirectory implements Closeable {
         BackupCatalogue catalogue =
                 new BackupCatalogue(started.store(), started.revision(), takenMillis, received, List.copyOf(damaged));
         disk.syncDirectory(FILES);
+        LastSoundBackup lastSound = new LastSoundBackup(disk);
+        Optional<BackupCatalogue> sound =
+                before.filter(last -> last.damaged().isEmpty() && last.files().size() == stored.size());
+        if (!damaged.isEmpty() && sound.isPresent()) {
+            lastSound.keep(sound.get());
+        }
         if (disk.exists(CATALOGUE_BEING_MADE)) {
             disk.delete(CATALOGUE_BEING_MADE);
         }
@@ -295,6 +304,9 @@ public final class BackupDirectory implements Closeable {
         disk.syncDirectory("");
         finished = Optional.of(catalogue);
         deleteOthers();
+        if (damaged.isEmpty()) {
+            lastSound.delete();
+        }
     }
 
     private void deleteOthers() throws IOException {

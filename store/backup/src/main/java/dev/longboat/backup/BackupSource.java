@@ -10,13 +10,14 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /// The sending side of a backup: it sends the image of a store in parts, and leaves out what the
 /// receiver has.
 ///
-/// Each file is checked against its own checksums before any part of it is sent. A damaged file is
+/// Each file is checked against its own checksums once it has been read. A damaged file is
 /// reported, and the other files are sent all the same. If a finished backup of this store has the
 /// damaged bytes from an earlier time, those stay, so that damaged bytes never replace good ones.
 /// Otherwise the file is sent as it is. Unless the [BackupDirectory] finds better bytes of it, a
@@ -55,6 +56,9 @@ public final class BackupSource implements AutoCloseable {
     /// What is damaged in the file as the receiver will have it.
     private Optional<ScrubFinding> damage = Optional.empty();
 
+    /// Where the check after the last chunk begins; empty if the file needs none.
+    private OptionalLong checkFrom = OptionalLong.empty();
+
     private long offset;
     private long sentBytes;
     private boolean begun;
@@ -90,7 +94,7 @@ public final class BackupSource implements AutoCloseable {
         }
         ImageFile sending = file;
         if (sending != null) {
-            return Optional.of(offset < sending.bytes() ? chunk(sending) : end());
+            return Optional.of(offset < sending.bytes() ? chunk(sending) : end(sending));
         }
         if (files.hasNext()) {
             return Optional.of(begin(files.next()));
@@ -128,17 +132,16 @@ public final class BackupSource implements AutoCloseable {
         if (differs == 0) {
             offset = there.bytes();
         }
-        if (offset < next.bytes() || !there.listed() || image.isKnownAsDamaged(next)) {
-            damage = image.damageIn(next, 0, next.bytes());
-        }
+        boolean needsCheck = offset < next.bytes() || !there.listed() || image.isKnownAsDamaged(next);
+        checkFrom = needsCheck ? OptionalLong.of(0) : OptionalLong.empty();
         if (differs != 0) {
-            if (damage.isPresent()
-                    && isFromHere
+            if (isFromHere
                     && there.listed()
+                    && image.damageIn(next, 0, next.bytes()).isPresent()
                     && image.damageIn(next, 0, there.bytes()).isPresent()) {
                 offset = there.bytes();
                 difference = differs;
-                damage = image.damageIn(next, offset, next.bytes());
+                checkFrom = OptionalLong.of(offset);
             } else {
                 crc.reset();
             }
@@ -195,7 +198,10 @@ public final class BackupSource implements AutoCloseable {
         return (int) sum.getValue();
     }
 
-    private BackupPart end() {
+    private BackupPart end(ImageFile sent) {
+        if (checkFrom.isPresent()) {
+            damage = image.damageIn(sent, checkFrom.getAsLong(), sent.bytes()).or(() -> damage);
+        }
         file = null;
         return new BackupPart.FileEnd((int) crc.getValue() ^ difference, damage);
     }

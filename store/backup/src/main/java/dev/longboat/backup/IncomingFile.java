@@ -66,7 +66,7 @@ final class IncomingFile implements Closeable {
         return new IncomingFile(disk, part, expected, null, file, StoredFile.sum(file, expected.from()));
     }
 
-    private static void copy(Disk disk, StoredFile from, String to) throws IOException {
+    static void copy(Disk disk, StoredFile from, String to) throws IOException {
         if (disk.exists(to)) {
             disk.delete(to);
         }

@@ -6,6 +6,7 @@ import dev.longboat.api.Transaction;
 import dev.longboat.backup.ImageFile;
 import dev.longboat.backup.internal.BackupMark;
 import dev.longboat.backup.internal.MarkedImage;
+import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.DataDirectory;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
@@ -28,8 +29,10 @@ import dev.longboat.table.Table;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -78,6 +81,9 @@ final class StoreImage implements MarkedImage.Source {
     private final List<ImageFile> files = new ArrayList<>();
     private final RevisionScan reached;
 
+    /// The replacement stamp of each file before the first read since its last check.
+    private final Map<String, Integer> readStamps = new HashMap<>();
+
     private @Nullable DiskFile open;
     private boolean closed;
 
@@ -124,6 +130,29 @@ final class StoreImage implements MarkedImage.Source {
         StoreImage image = store.isReplica() ? ofCommitted(store, plan) : of(store.parts, plan);
         image.ancestry = store.ancestry;
         return image;
+    }
+
+    /// Like [#forBackup], but a replica needs no leader if it has applied all of its entries. It
+    /// may lag behind other nodes.
+    static StoreImage ofApplied(Store store, Optional<RevisionScan> earlier) {
+        OpenStore parts = store.parts;
+        Position truncation = parts.log().truncation();
+        StoreImage image = of(parts, new Plan(store.segmentBytes, earlier));
+        if (store.isReplica() && !image.isApplied(truncation)) {
+            image.close();
+            return forBackup(store, earlier);
+        }
+        image.ancestry = store.ancestry;
+        return image;
+    }
+
+    /// Whether all of its entries are applied, and none has been taken back.
+    ///
+    /// @param truncation the last one before the image was taken
+    private boolean isApplied(Position truncation) {
+        return store.state().index() >= reached.index()
+                && store.log().truncation().equals(truncation)
+                && isBehindTables(truncation, state);
     }
 
     @Override
@@ -186,9 +215,7 @@ final class StoreImage implements MarkedImage.Source {
                 if (store.state().index() < image.reached.index()) {
                     store.replicator().awaitCurrent();
                 }
-                isGood = store.state().index() >= image.reached.index()
-                        && store.log().truncation().equals(truncation)
-                        && isBehindTables(truncation, image.state);
+                isGood = image.isApplied(truncation);
             } finally {
                 if (!isGood) {
                     image.close();
@@ -316,6 +343,9 @@ final class StoreImage implements MarkedImage.Source {
             } catch (IOException _) {
                 damage = readByBlocks(file, from, offset, target.position(start));
             }
+        } catch (NoSuchFileException e) {
+            var _ = found(file, new DamagedFileException(file.name(), 0, "the file is missing"));
+            throw Failures.ofRead(e);
         } catch (IOException e) {
             throw Failures.ofRead(e);
         }
@@ -349,6 +379,7 @@ final class StoreImage implements MarkedImage.Source {
         DiskFile file = open;
         if (file == null || !file.name().equals(name)) {
             letGo();
+            readStamps.putIfAbsent(name, store.damaged().replacementStamp(name));
             file = disk().openToRead(name);
             open = file;
         }
@@ -365,9 +396,21 @@ final class StoreImage implements MarkedImage.Source {
     @Override
     public Optional<ScrubFinding> damageIn(ImageFile file, long from, long to) {
         try {
+            letGo();
+            Integer stamp = readStamps.remove(file.name());
             return UnreadableException.unlessDamaged(() -> {
                 verify(file, from, to);
-                return Optional.empty();
+                // The check of a good copy says nothing about what was read before the repair.
+                boolean isReplaced = stamp != null
+                        && (stamp % 2 == 1 || stamp != store.damaged().replacementStamp(file.name()));
+                return isReplaced
+                        ? Optional.of(new ScrubFinding(
+                                file.name(),
+                                from,
+                                "it was being repaired while it was copied",
+                                "unknown",
+                                reached.commitMillis()))
+                        : Optional.empty();
             });
         } catch (UnreadableException e) {
             return Optional.of(found(file, e));

@@ -4,10 +4,15 @@ import dev.longboat.backup.BackupCatalogue;
 import dev.longboat.backup.Image;
 import dev.longboat.backup.internal.BackupMark;
 import dev.longboat.engine.internal.check.RevisionScan;
+import dev.longboat.engine.internal.commit.LessorDriver;
+import dev.longboat.engine.internal.repair.FileRepair;
 import dev.longboat.journal.JournalFiles;
 import dev.longboat.manifest.ManifestState;
 import dev.longboat.table.Table;
+import java.io.IOException;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -17,6 +22,7 @@ import java.util.Set;
 public final class StoreImages {
     private final Store store;
     private Optional<RevisionScan> last = Optional.empty();
+    private boolean isStopping;
 
     public StoreImages(Store store) {
         this.store = store;
@@ -27,9 +33,33 @@ public final class StoreImages {
     /// @param isIncremental whether the caller has a copy of the last one, so that damage in what
     ///     that has does not matter
     public Image take(boolean isIncremental) {
-        StoreImage image = StoreImage.forBackup(store, last.filter(_ -> isIncremental));
+        Optional<RevisionScan> earlier = last.filter(_ -> isIncremental);
+        StoreImage image = isStopping ? StoreImage.ofApplied(store, earlier) : StoreImage.forBackup(store, earlier);
         last = Optional.of(image.reached());
         return image;
+    }
+
+    /// Says that the server takes no more calls. From now on an image of a replica has what that
+    /// has applied, so that the last node of a cluster can still take one.
+    public void noteStop() {
+        isStopping = true;
+    }
+
+    /// Ends compaction and the expiry of leases, and flushes the store, so that an image has the
+    /// files that a close leaves. The store must be closed soon.
+    public void settleForClose() throws IOException {
+        store.parts.lessorDriver().ifPresent(LessorDriver::close);
+        store.parts.lessor().close();
+        store.parts.background().stopCompacting();
+        store.parts.settle();
+        if (!store.parts.state().active().isEmpty()) {
+            store.parts.settle(); // The last entry of the lessor has come after the seal.
+        }
+    }
+
+    /// Returns an internal part, without making its type public. The only one is `FileRepair`.
+    public <T> T unwrap(Class<T> type) {
+        return type.cast(FileRepair.of(store.parts.files(), store.parts.pins(), store.parts.writer()));
     }
 
     /// Whether an image of this class keeps old files while the disk is short or a vacuum waits.
@@ -63,6 +93,18 @@ public final class StoreImages {
                 .filter(file -> file.bytes() > JournalFiles.FIRST_FRAME_OFFSET
                         && !file.name().startsWith("manifest/"))
                 .anyMatch(file -> !live.contains(file.name()));
+    }
+
+    /// Whether a backup lacks bytes of a table or a sealed segment, and so could not repair it.
+    public boolean hasFileBeyond(BackupCatalogue backup) {
+        ManifestState state = store.parts.manifest().state();
+        Map<String, Long> held = new HashMap<>();
+        backup.files().forEach(file -> held.put(file.name(), file.bytes()));
+        long headerBytes = JournalFiles.FIRST_FRAME_OFFSET;
+        return state.tables().stream().anyMatch(table -> !held.containsKey(Table.nameOf(table.id())))
+                || state.segments().stream()
+                        .anyMatch(segment ->
+                                segment.end() > held.getOrDefault(JournalFiles.nameOf(segment.id()), headerBytes));
     }
 
     /// Records that the last image becomes a backup, and returns the id of this run; 0 if that

@@ -392,6 +392,12 @@ public final class Journal implements Closeable {
         }
     }
 
+    /// Lets later reads of a sealed segment use the file that has its name now. Safe for concurrent
+    /// use.
+    public void reopen(int segment) throws IOException {
+        readers.forget(segment);
+    }
+
     /// Deletes the file of a segment that has left the chain. Reads that have already begun can
     /// finish.
     public void delete(int segment) throws IOException {

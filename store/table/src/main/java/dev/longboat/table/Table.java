@@ -104,6 +104,17 @@ public final class Table implements Closeable {
                         FooterLayout.crc32c(last)));
     }
 
+    /// Lets a table from [#openCached] read the file that has its name now, which must be a copy of
+    /// the same table. One thread at a time may call this.
+    public void reopen() throws IOException {
+        pin();
+        try {
+            file.reopen();
+        } finally {
+            release();
+        }
+    }
+
     /// Tells a listener of each failed read of a table from [#openCached], before the reader gets
     /// the exception. The listener must not block.
     public void onFailure(Consumer<IOException> listener) {

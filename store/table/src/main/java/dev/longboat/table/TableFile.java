@@ -7,13 +7,20 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the sections of one table from the cache, or otherwise from the disk. Each section is
 /// verified against the span that points to it (T3). Safe for concurrent use.
 final class TableFile {
-    private final DiskFile file;
+    private volatile DiskFile file;
+
+    /// The files that [#reopen] has replaced. They stay open, because reads may be under way.
+    private final List<DiskFile> replaced = new CopyOnWriteArrayList<>();
+
     private final TableIdentity identity;
     private final Footer footer;
     private final BlockCache cache;
@@ -68,6 +75,12 @@ final class TableFile {
     /// Opens the same file for reads through the page cache.
     TableFile openCached(Disk disk) throws IOException {
         return new TableFile(disk.openToReadCached(name()), identity, footer, cache, disk);
+    }
+
+    void reopen() throws IOException {
+        DiskFile next = Objects.requireNonNull(device).openToReadCached(name());
+        replaced.add(file);
+        file = next;
     }
 
     void onFailure(Consumer<IOException> listener) {
@@ -252,6 +265,9 @@ final class TableFile {
     void close() throws IOException {
         top.release();
         file.close();
+        for (DiskFile former : replaced) {
+            former.close();
+        }
     }
 
     /// Removes the table's sections from the cache.

@@ -112,7 +112,9 @@ final class LayersTest {
 
     /// Returns a file's text without the one layer that the engine exports, if its module gets it.
     private static String withoutExports(Source source) {
-        return source.module().equals("raft") ? source.text().replace(INTERNAL + "repair.", "") : source.text();
+        return Set.of("raft", "s3").contains(source.module())
+                ? source.text().replace(INTERNAL + "repair.", "")
+                : source.text();
     }
 
     /// Returns the layer of a class, or an empty string if it is in none.

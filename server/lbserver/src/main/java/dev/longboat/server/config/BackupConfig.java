@@ -20,17 +20,20 @@ import java.util.function.Function;
 ///
 /// @param to where they go; empty if it takes none
 /// @param foundFrom what an empty server or cluster takes its data from
+/// @param onStop how long a normal stop may take for a last backup; zero if it takes none
 public record BackupConfig(
         Optional<BackupLocation> to,
         BackupPolicy policy,
         S3Options s3,
         Optional<Path> keyFile,
-        Optional<BackupLocation> foundFrom) {
+        Optional<BackupLocation> foundFrom,
+        Duration onStop) {
     /// What is wrong with a location that cannot be parsed.
     private static final String NO_LOCATION = "is neither a directory nor of the form s3://bucket/prefix";
 
     private static final Duration EVERY_MIN = Duration.ofSeconds(1);
     private static final Duration EVERY_MAX = Duration.ofDays(365);
+    private static final Duration ON_STOP_MAX = Duration.ofDays(1);
     private static final int KEEP_COUNT_MAX = 1000;
     private static final Duration KEEP_AGE_MAX = Duration.ofDays(3650);
 
@@ -47,7 +50,9 @@ public record BackupConfig(
         String to = text.apply(Setting.BACKUP_TO);
         Optional<BackupLocation> location = Optional.empty();
         if (to.equals(Setting.BACKUP_TO.fallback())) {
-            List.of(Setting.BACKUP_EVERY, Setting.BACKUP_KEEP, Setting.BACKUP_VERIFY_EVERY).stream()
+            List.of(Setting.BACKUP_EVERY, Setting.BACKUP_KEEP, Setting.BACKUP_VERIFY_EVERY, Setting.BACKUP_ON_STOP)
+                    .stream()
+                    .filter(setting -> !text.apply(setting).equals("off"))
                     .filter(setting -> !text.apply(setting).equals(setting.fallback()))
                     .filter(setting -> !text.apply(setting).equals(String.valueOf(KeepPolicy.DEFAULT.count())))
                     .filter(_ -> !given.containsKey(Setting.BACKUP_TO))
@@ -77,7 +82,8 @@ public record BackupConfig(
                         period(Setting.BACKUP_VERIFY_EVERY, text, fault)),
                 s3,
                 keyFile,
-                source.map(it -> it.withKeyFile(keyFile)));
+                source.map(it -> it.withKeyFile(keyFile)),
+                onStop(text.apply(Setting.BACKUP_ON_STOP), fault));
     }
 
     /// Returns a warning if a count of backups covers less than an hour.
@@ -87,6 +93,18 @@ public record BackupConfig(
         return Optional.of("--backup-keep " + keep.count() + " covers only " + covered.toSeconds()
                         + " s, so a mistake is soon in all backups; give it an age such as 7d")
                 .filter(_ -> keep.age().isZero() && covered.toHours() < 1);
+    }
+
+    private static Duration onStop(String text, BiConsumer<Setting, String> fault) {
+        if (text.equals("off")) {
+            return Duration.ZERO;
+        }
+        Duration time = Durations.parse(text).orElse(Duration.ZERO);
+        if (time.compareTo(EVERY_MIN) < 0 || time.compareTo(ON_STOP_MAX) > 0) {
+            fault.accept(
+                    Setting.BACKUP_ON_STOP, "is \"" + text + "\", neither off nor a time from 1s to 1d, such as 30s");
+        }
+        return time;
     }
 
     private static KeepPolicy keep(String text, BiConsumer<Setting, String> fault) {

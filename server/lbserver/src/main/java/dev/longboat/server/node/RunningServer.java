@@ -1,5 +1,6 @@
 package dev.longboat.server.node;
 
+import dev.longboat.api.StoreException;
 import dev.longboat.calls.ByteBudget;
 import dev.longboat.calls.CallResources;
 import dev.longboat.calls.CallStatistics;
@@ -13,6 +14,7 @@ import dev.longboat.engine.StoreVerifier;
 import dev.longboat.grpc.method.DamageFailover;
 import dev.longboat.server.backup.EmptyStart;
 import dev.longboat.server.backup.RunningBackups;
+import dev.longboat.server.backup.StartRepair;
 import dev.longboat.server.config.ConfigException;
 import dev.longboat.server.config.ServerConfig;
 import dev.longboat.server.config.TlsFiles;
@@ -86,7 +88,7 @@ public final class RunningServer implements Running {
         return start(config, version, new CompletableFuture<>());
     }
 
-    /// Does the same, but `stop` ends the wait of an [EmptyStart].
+    /// Does the same, but `stop` ends the wait of an [EmptyStart] or a [StartRepair].
     public static RunningServer start(ServerConfig config, String version, CompletableFuture<?> stop)
             throws ConfigException, IOException {
         Protection.check(config);
@@ -106,7 +108,7 @@ public final class RunningServer implements Running {
                     .waitsFor(() -> isOlder
                             ? "the store has an older format, and is being upgraded"
                             : "the store is being opened");
-            return start(config, version, listening, startup);
+            return start(config, version, listening, startup, new StartRepair(config, startup.webPort(), stop));
         } catch (ConfigException | IOException | RuntimeException e) {
             startup.webPort().close();
             throw e;
@@ -130,7 +132,8 @@ public final class RunningServer implements Running {
         }
     }
 
-    private static RunningServer start(ServerConfig config, String version, Listening listening, Startup startup)
+    private static RunningServer start(
+            ServerConfig config, String version, Listening listening, Startup startup, StartRepair repair)
             throws ConfigException, IOException {
         CompletableFuture<GrpcServer.Prepared> network = CompletableFuture.supplyAsync(
                 () -> {
@@ -138,15 +141,26 @@ public final class RunningServer implements Running {
                     return GrpcServer.prepare(config, listening);
                 },
                 work -> Thread.ofPlatform().daemon().name("lb-network").start(work));
-        Store store = Store.open(config.data(), storeOptions(config));
+        while (true) {
+            try {
+                return serve(config, version, listening, network, open(config, repair), startup, Optional.empty());
+            } catch (StoreException e) {
+                if (!repair.repairs(e)) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private static Backing open(ServerConfig config, StartRepair repair) throws ConfigException {
+        Store store = repair.open(storeOptions(config));
         try {
             new TrimSetup(config).begin(store);
         } catch (ConfigException | RuntimeException e) {
             store.close();
             throw e;
         }
-        return serve(
-                config, version, listening, network, new Backing(store, Optional.empty()), startup, Optional.empty());
+        return new Backing(store, Optional.empty());
     }
 
     private static RunningServer serve(
@@ -336,12 +350,19 @@ public final class RunningServer implements Running {
 
     @Override
     public void abandon() {
+        backups.close();
         refuseNew();
         listeners.drain(Duration.ofSeconds(1));
     }
 
-    /// Stops the server in order (V3): it refuses new calls, waits for those in flight, then syncs
-    /// and closes the store.
+    /// Closes the services of a store that has been exchanged, and so has no last backup.
+    void closeExchanged() {
+        backups.close();
+        close();
+    }
+
+    /// Stops the server in order (V3): it refuses new calls, waits for those in flight, takes a
+    /// last backup, then syncs and closes the store.
     @Override
     public void close() {
         if (!closed.compareAndSet(false, true)) {
@@ -359,11 +380,12 @@ public final class RunningServer implements Running {
         calls.metrics().close();
         site.ifPresent(RunningSite::close);
         protection.close();
+        backups.finish();
+        backups.close();
         backing.release();
     }
 
     private void refuseNew() {
-        backups.close();
         listeners.refuseNew();
         calls.draining().begin();
     }

@@ -1,6 +1,7 @@
 package dev.longboat.s3.schedule;
 
 import dev.longboat.api.NotLeadingException;
+import dev.longboat.api.ScrubStatus;
 import dev.longboat.api.StoreClosedException;
 import dev.longboat.backup.Image;
 import dev.longboat.backup.internal.BackupIndex;
@@ -21,6 +22,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -28,7 +30,8 @@ import java.util.function.Predicate;
 
 /// Takes the backups of `--backup-to` when they are due and the store has changed. The repository
 /// alone says when the last one was taken, so that a restart or another sender keeps the rhythm,
-/// and every node knows the age. Confined to one thread, but for [#upkeep], [#guard] and [#stop].
+/// and every node knows the age. Confined to one thread, but for [#upkeep], [#guard], [#coverage],
+/// [#beginStop] and [#stop].
 public final class BackupSchedule {
     /// How long a server at most goes without a look at its store, and how old a listing may be
     /// while a backup is due.
@@ -41,6 +44,11 @@ public final class BackupSchedule {
 
     /// An election that is over within this time is no failure.
     private static final long ELECTION_MILLIS = 15_000;
+
+    /// How long the last backup waits for a leader. The other nodes may have stopped already.
+    private static final long LAST_BARRIER_MILLIS = 1000;
+
+    private static final int LAST_ATTEMPTS_MAX = 3;
 
     private final BackupOrigin origin;
     private final long everyMillis;
@@ -72,9 +80,22 @@ public final class BackupSchedule {
     private long retryMillis = RETRY_MILLIS_MIN;
     private boolean wasLeading;
 
+    /// How many files the store had healed before the last backup of this run; -1 before the first.
+    private long healedAtBackup = -1;
+
+    private volatile BackupCoverage coverage = BackupCoverage.UNKNOWN;
+    private volatile boolean isStopping;
+
+    /// The barrier that a step waits for.
+    private volatile CompletableFuture<?> barrier = new CompletableFuture<>();
+
     /// Says that another writer has published a backup meanwhile.
     private static final class OvertakenException extends IOException {
         private static final long serialVersionUID = 1L;
+
+        OvertakenException() {
+            super("somebody else has published a backup meanwhile");
+        }
     }
 
     /// @param listener is told each new status, the first one at once
@@ -118,11 +139,16 @@ public final class BackupSchedule {
         try {
             list();
             long beganMillis = clock.wallMillis();
-            origin.store().barrier().join();
+            barrier = origin.store().barrier().copy();
+            if (isStopping) {
+                return 0;
+            }
+            barrier.join();
             Optional<String> objection = lineage.objection(listing.lines(), beganMillis);
             if (objection.isPresent()) {
                 upkeep.pause();
                 log.protectedUntil(OptionalLong.empty());
+                coverage = BackupCoverage.of(listing.lines().of(lineage.series()), choice::continues);
                 return failed(Level.ERROR, "no backup is taken: " + objection.get());
             }
             long pauseMillis = look(beganMillis);
@@ -130,11 +156,9 @@ public final class BackupSchedule {
             retryMillis = RETRY_MILLIS_MIN;
             log.works();
             return Math.min(pauseMillis, LOOK_MILLIS);
-        } catch (OvertakenException _) {
+        } catch (OvertakenException e) {
             place.close();
-            return origin.store().isReplica()
-                    ? 0
-                    : failed(Level.WARNING, "somebody else has published a backup meanwhile");
+            return origin.store().isReplica() ? 0 : failed(Level.WARNING, FileErrors.describe(e));
         } catch (IOException | RuntimeException e) {
             Throwable cause = e instanceof CompletionException && e.getCause() != null ? e.getCause() : e;
             if (cause instanceof NotLeadingException || cause instanceof StoreClosedException) {
@@ -189,7 +213,8 @@ public final class BackupSchedule {
         Optional<IndexHeader> last = lines.newestOf(lineage.series());
         boolean isOwn = last.filter(choice::continues).isPresent();
         Optional<BackupIndex> own = isOwn ? indexOf(last.orElseThrow()) : Optional.empty();
-        boolean isUrgent = last.isEmpty() || (isOwn && (lineage.reportRival(lines, last.get()) || isSpoilt(own)));
+        boolean isUrgent = last.isEmpty()
+                || (isOwn && (lineage.reportRival(lines, last.get()) || isSpoilt(own) || isHealedSince(last.get())));
         boolean hasChanged = isUrgent || hasChanged(last.orElseThrow());
         if (!hasChanged && last.orElseThrow().isSound()) {
             confirmedMillis = beganMillis;
@@ -200,14 +225,24 @@ public final class BackupSchedule {
         if (last.filter(it -> lineage.isRetired(lines, it)).isPresent()) {
             return everyMillis;
         }
-        long millisLeft = isUrgent ? 0 : millisUntilNext(last.orElseThrow());
+        long millisLeft = isUrgent || isStopping ? 0 : millisUntilNext(last.orElseThrow());
         if (millisLeft > 0) {
             return millisLeft;
         }
-        boolean isWanted = hasChanged
-                || own.filter(index -> images.hasDroppedFileOf(index.catalogue()))
-                        .isPresent();
+        boolean isWanted = hasChanged || own.filter(this::hasOtherFiles).isPresent();
         return isWanted && choice.sends(last, listing.nextNumber()) ? millisUntilNext(take(lines, last)) : everyMillis;
+    }
+
+    /// A single server also sends files that have no new change, so that it can repair them.
+    private boolean hasOtherFiles(BackupIndex last) {
+        return images.hasDroppedFileOf(last.catalogue())
+                || (!origin.store().isReplica() && images.hasFileBeyond(last.catalogue()));
+    }
+
+    /// Whether a backup has damage that the store may have lost since.
+    private boolean isHealedSince(IndexHeader last) {
+        ScrubStatus damage = origin.store().scrub().status();
+        return !last.isSound() && damage.findings().isEmpty() && damage.healed() != healedAtBackup;
     }
 
     /// Whether a restore would fail, because the newest index or a piece of this one is damaged.
@@ -222,8 +257,8 @@ public final class BackupSchedule {
     }
 
     private void reportAge() throws IOException {
-        log.protectedUntil(listing.lines().of(lineage.series()).reversed().stream()
-                .filter(IndexHeader::isSound)
+        coverage = BackupCoverage.of(listing.lines().of(lineage.series()), choice::continues);
+        log.protectedUntil(coverage.sound().stream()
                 .mapToLong(good -> Math.max(good.takenMillis(), confirmedMillis))
                 .findFirst());
     }
@@ -258,6 +293,7 @@ public final class BackupSchedule {
         Map<String, Long> present = isSteady ? Map.of() : place.list(Piece.FOLDER);
         Predicate<Piece> isLost = piece -> upkeep.isLost(piece) || !(isSteady || piece.isIn(present));
         long takenMillis = clock.wallMillis();
+        long healed = origin.store().scrub().status().healed();
         BackupIndex index;
         try (Image image = source.take(isSteady && !isSpoilt(before))) {
             index = new ImageUpload(
@@ -272,6 +308,7 @@ public final class BackupSchedule {
         if (!BackupListing.publish(place, index)) {
             throw new OvertakenException();
         }
+        healedAtBackup = healed;
         notePublished(index);
         return index.header();
     }
@@ -311,7 +348,6 @@ public final class BackupSchedule {
         upkeep.tend(listing.lines().prunable(header.series(), clock.wallMillis()), index);
         if (header.isSound()) {
             confirmedMillis = header.takenMillis();
-            reportAge();
             log.published(header, place);
         } else {
             log.failure(
@@ -319,6 +355,63 @@ public final class BackupSchedule {
                     "the backup in " + place + " has the damage of the store: "
                             + index.catalogue().damaged());
         }
+        reportAge();
+    }
+
+    public BackupCoverage coverage() {
+        return coverage;
+    }
+
+    /// Says that the server takes no more calls, and ends the wait of a step for a leader.
+    public void beginStop() {
+        isStopping = true;
+        barrier.completeExceptionally(new StoreClosedException("the server stops"));
+    }
+
+    /// Takes the last backup, after [#beginStop] and the last step. This may wait for the bucket.
+    ///
+    /// A single server then flushes, and sends the files that its next start needs. They come
+    /// second, so that a slow link is used for the writes first.
+    ///
+    /// @return why it has failed; empty if it has not
+    public Optional<String> finish() {
+        images.noteStop();
+        Optional<String> failure = Optional.empty();
+        for (int attempt = 0; attempt < LAST_ATTEMPTS_MAX; attempt++) {
+            try {
+                var _ = place.renew();
+                listing.refresh(place);
+                failure = lastObjection();
+                if (failure.isEmpty()) {
+                    var _ = look(clock.wallMillis());
+                    if (!origin.store().isReplica()) {
+                        images.settleForClose();
+                        var _ = look(clock.wallMillis());
+                    }
+                }
+                break;
+            } catch (IOException | RuntimeException e) {
+                failure = Optional.of(FileErrors.describe(e));
+                place.close();
+            }
+        }
+        return failure;
+    }
+
+    /// Without a leader, a node may lag, and cannot judge the backups of others. So it only goes on
+    /// from one that it has found to be its own.
+    private Optional<String> lastObjection() throws IOException {
+        boolean isCurrent = origin.store()
+                .barrier()
+                .handle((_, failure) -> failure == null)
+                .completeOnTimeout(false, LAST_BARRIER_MILLIS, TimeUnit.MILLISECONDS)
+                .join();
+        Lines lines = listing.lines();
+        Optional<String> objection = isCurrent || lineage.isSettled(lines)
+                ? lineage.objection(lines, clock.wallMillis())
+                : Optional.of("this node has no leader");
+        reportAge();
+        return objection;
     }
 
     /// Returns the work that must not hold up a backup, and so belongs on another thread.

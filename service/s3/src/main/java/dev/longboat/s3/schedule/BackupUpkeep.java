@@ -1,5 +1,6 @@
 package dev.longboat.s3.schedule;
 
+import dev.longboat.api.ScrubFinding;
 import dev.longboat.backup.internal.BackupIndex;
 import dev.longboat.backup.internal.IndexHeader;
 import dev.longboat.backup.internal.KeepPolicy;
@@ -27,6 +28,7 @@ public final class BackupUpkeep {
     /// How long a piece outlives its last backup, for readers that cannot write a pin.
     private static final long GRACE_NANOS = TimeUnit.MINUTES.toNanos(10);
 
+    private final Store store;
     private final BackupConnection place;
     private final KeepPolicy keep;
     private final Clock clock;
@@ -45,10 +47,12 @@ public final class BackupUpkeep {
     private volatile @Nullable Tended tended;
     private long nextSweepNanos;
     private boolean hasFailed;
+    private long damagedSinceMillis = Long.MIN_VALUE;
 
     private record Tended(List<IndexHeader> line, BackupIndex newest) {}
 
     BackupUpkeep(Store store, BackupConnection place, BackupPolicy policy, Clock clock, BackupLog log) {
+        this.store = store;
         this.place = place;
         this.keep = policy.keep();
         this.indexReads = new ReadSchedule<>(policy.verifyEvery(), clock);
@@ -85,7 +89,7 @@ public final class BackupUpkeep {
                 nextSweepNanos = clock.monotonicNanos() + SWEEP_NANOS;
                 sweep(now.newest());
             }
-            prune(now.line());
+            prune(now.line(), now.newest().header());
             hasFailed = false;
         } catch (IOException | RuntimeException e) {
             hasFailed = true;
@@ -94,14 +98,31 @@ public final class BackupUpkeep {
         }
     }
 
-    private void prune(List<IndexHeader> line) throws IOException {
+    private void prune(List<IndexHeader> line, IndexHeader newest) throws IOException {
         deleted.retainAll(new HashSet<>(line));
         List<IndexHeader> left =
                 line.stream().filter(backup -> !deleted.contains(backup)).toList();
+        long heldUntilMillis = heldUntilMillis(newest);
         for (IndexHeader expired : keep.expired(left, clock.wallMillis())) {
-            place.delete(BackupIndex.placeOf(expired.number()));
-            deleted.add(expired);
+            if (!expired.isSound() || expired.takenMillis() > heldUntilMillis) {
+                place.delete(BackupIndex.placeOf(expired.number()));
+                deleted.add(expired);
+            }
         }
+    }
+
+    /// Returns the time up to which sound backups stay because of known damage. The last of them is
+    /// not enough, since it may have the damage unnoticed, or lose a piece that nothing can mend.
+    private long heldUntilMillis(IndexHeader newest) {
+        long foundMillis = store.scrub().status().findings().stream()
+                .filter(finding -> !finding.file().isEmpty())
+                .mapToLong(ScrubFinding::foundMillis)
+                .min()
+                .orElse(Long.MIN_VALUE);
+        // Each scrub renews the time of a finding.
+        damagedSinceMillis =
+                damagedSinceMillis == Long.MIN_VALUE ? foundMillis : Math.min(damagedSinceMillis, foundMillis);
+        return newest.isSound() ? damagedSinceMillis : Long.MAX_VALUE;
     }
 
     private void sweep(BackupIndex newest) throws IOException {

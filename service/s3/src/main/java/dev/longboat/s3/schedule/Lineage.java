@@ -125,6 +125,13 @@ final class Lineage {
         return true;
     }
 
+    /// Whether the store is known to have the newest backup's changes, so that [#objection] needs
+    /// no barrier.
+    boolean isSettled(Lines lines) {
+        return !lines.headers().isEmpty()
+                && lastContained.equals(Optional.of(lines.headers().getLast()));
+    }
+
     /// Notes a backup that was taken from this store.
     void published(IndexHeader backup) {
         lastContained = Optional.of(backup);

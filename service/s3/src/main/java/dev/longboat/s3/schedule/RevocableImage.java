@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 /// and never while a piece is sent. Lifetime: keeps the store's files from [#take] until it is
 /// closed or revoked.
 final class RevocableImage implements Image {
+    private static final long STOP_WAIT_MILLIS = 500;
+
     private final StoreImages images;
 
     /// It is fair, so that a sender who never has to wait cannot keep out the other thread.
@@ -49,8 +52,8 @@ final class RevocableImage implements Image {
     private <T> T use(Function<Image, T> call) {
         lock.lock();
         try {
-            if (image == null) {
-                throw new BackupException(revocation);
+            if (image == null || isStopped) {
+                throw new BackupException(isStopped ? "the server stops" : revocation);
             }
             return call.apply(image);
         } finally {
@@ -100,10 +103,21 @@ final class RevocableImage implements Image {
         }
     }
 
-    /// Revokes the image for good.
+    /// Revokes the image for good. A reader that is busy with the store, perhaps waiting for a
+    /// leader, is not waited for long: it fails at its next call, and closes the image itself.
     void stop() {
         isStopped = true;
-        revoke("the server stops");
+        try {
+            if (lock.tryLock(STOP_WAIT_MILLIS, TimeUnit.MILLISECONDS)) {
+                try {
+                    revoke("the server stops");
+                } finally {
+                    lock.unlock();
+                }
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     @Override

@@ -2,7 +2,8 @@
 ///
 /// A [BackupSchedule] uploads what has changed in the store of a [BackupOrigin]. [Lineage] chooses
 /// the line, and [SenderChoice] the node that uploads. [BackupUpkeep] prunes old backups, and
-/// [BackupScrub] reads them back. All of them report to the [BackupLog].
+/// [BackupScrub] reads them back. All of them report to the [BackupLog]. [BackupRepair] brings
+/// damaged files of the store back from them.
 @NullMarked
 package dev.longboat.s3.schedule;
 

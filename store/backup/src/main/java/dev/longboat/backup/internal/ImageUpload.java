@@ -125,13 +125,17 @@ public final class ImageUpload {
         if (kept.bytes() > 0 && wasDamaged(name)) {
             damaged.add(name);
         }
-        if (kept.bytes() < file.bytes()) {
-            image.damageIn(file, kept.bytes(), file.bytes()).ifPresent(_ -> damaged.add(name));
-        }
         PieceWriter writer = new PieceWriter(this::store, kept, own, file.bytes());
         writer.joinShortPieces((piece, at) -> read(image, file, at, piece.bytes()));
         writer.append(
                 writer.bytesLeft(), (at, target) -> image.read(file, at, target).ifPresent(_ -> damaged.add(name)));
+        // A check before the reads would miss the damage that comes while pieces are sent.
+        if (kept.bytes() < file.bytes()) {
+            image.damageIn(file, kept.bytes(), file.bytes()).ifPresent(_ -> damaged.add(name));
+        }
+        if (damaged.contains(name)) {
+            known.fingerprints().remove(name); // A repair may change it.
+        }
         pieces.put(name, writer.pieces());
         return writer.file();
     }

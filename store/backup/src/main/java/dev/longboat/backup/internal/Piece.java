@@ -49,7 +49,8 @@ public record Piece(String name, int bytes) {
         return listing.getOrDefault(name, -1L) == bytes;
     }
 
-    boolean matches(byte[] content) {
+    /// Whether these are its bytes.
+    public boolean matches(byte[] content) {
         return content.length == bytes && name.endsWith(Checksums.sha256(content));
     }
 

@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 
 /// A disk that can only be read, and that asks a [Throttle] before each read. With it, a store can
 /// be examined slowly and without any change. Safe for concurrent use.
@@ -20,6 +21,7 @@ public final class ReadingDisk implements Disk {
     private final Disk disk;
     private final Throttle throttle;
     private final boolean isSalvage;
+    private final Map<String, String> standIns;
 
     /// Decides when a read may go on.
     @FunctionalInterface
@@ -34,16 +36,22 @@ public final class ReadingDisk implements Disk {
     }
 
     public ReadingDisk(Disk disk, Throttle throttle) {
-        this(disk, throttle, false);
+        this(disk, throttle, false, Map.of());
     }
 
     /// Returns a disk for a salvage. It reads through the page cache, and a block that the device
     /// cannot read gives bytes that fail every checksum, so the others can still be used.
     public static ReadingDisk pastBadBlocks(Disk disk, Throttle throttle) {
-        return new ReadingDisk(disk, throttle, true);
+        return new ReadingDisk(disk, throttle, true, Map.of());
     }
 
-    private ReadingDisk(Disk disk, Throttle throttle, boolean isSalvage) {
+    /// Returns a disk that opens a copy whenever it is asked for a certain file.
+    public static ReadingDisk withCopy(Disk disk, String file, String copy) {
+        return new ReadingDisk(disk, Throttle.NONE, false, Map.of(file, copy));
+    }
+
+    private ReadingDisk(Disk disk, Throttle throttle, boolean isSalvage, Map<String, String> standIns) {
+        this.standIns = standIns;
         this.isSalvage = isSalvage;
         this.disk = disk;
         this.throttle = throttle;
@@ -51,7 +59,8 @@ public final class ReadingDisk implements Disk {
 
     @Override
     public DiskFile openToRead(String name) throws IOException {
-        return new ReadFile(isSalvage ? disk.openToReadCached(name) : disk.openToRead(name));
+        String opened = standIns.getOrDefault(name, name);
+        return new ReadFile(isSalvage ? disk.openToReadCached(opened) : disk.openToRead(opened));
     }
 
     @Override

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
@@ -57,6 +58,9 @@ public final class DamagedFiles implements Salvage.Listener, ReadFailures {
 
     /// How often a site has passed damage by.
     private final AtomicLong passedBy = new AtomicLong();
+
+    /// See [#replacementStamp].
+    private final Map<String, Integer> stamps = new ConcurrentHashMap<>();
 
     public DamagedFiles(Manifest manifest, Writer writer, Clock clock) {
         this.manifest = manifest;
@@ -145,6 +149,21 @@ public final class DamagedFiles implements Salvage.Listener, ReadFailures {
     public ScrubFinding addIfNew(String file, Exception met, String keys) {
         Optional<ScrubFinding> known = of(file);
         return known.isPresent() ? known.get() : add(file, met, keys);
+    }
+
+    /// To be called before a file is replaced by a good copy, and again afterwards.
+    public void noteReplacement(String file) {
+        stamps.merge(file, 1, Integer::sum);
+    }
+
+    /// Returns a number that grows with each replacement of a file, and is odd during one.
+    public int replacementStamp(String file) {
+        return stamps.getOrDefault(file, 0);
+    }
+
+    /// How often a file has been replaced by a good copy.
+    public long replacementCount() {
+        return stamps.values().stream().mapToLong(stamp -> stamp / 2).sum();
     }
 
     /// Whether no damage is listed. This is cheap.

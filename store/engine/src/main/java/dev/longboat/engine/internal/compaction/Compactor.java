@@ -124,7 +124,8 @@ public final class Compactor implements WorkerDriver.Work {
         TableSet set = state.hold();
         try {
             ageing.step(set);
-            passed.noteReplacements(values.replacements().count());
+            passed.noteReplacements(values.replacements().count() + damaged.replacementCount());
+            collector.noteReplacements(damaged.replacementCount());
             eager.observe(set, manifest.state().nextTable());
             if (collector.retire(set)) {
                 return true;

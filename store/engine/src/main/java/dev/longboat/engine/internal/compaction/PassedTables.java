@@ -42,8 +42,8 @@ public final class PassedTables {
                 runs, table -> since.containsKey(table.entry().id()));
     }
 
-    /// Lets all be tried again if a value has got a good copy, because a merge may have failed for
-    /// the map of that value.
+    /// Lets all be tried again if a file or a value has got a good copy. A merge may have failed
+    /// for the map of that value.
     void noteReplacements(long count) {
         if (count != replacementCount) {
             replacementCount = count;

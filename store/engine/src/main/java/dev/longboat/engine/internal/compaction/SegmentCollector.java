@@ -76,6 +76,8 @@ public final class SegmentCollector {
     /// again.
     private final Map<Integer, Set<Long>> stubborn = new HashMap<>();
 
+    private long replacementCount;
+
     /// Tables that merges have retired, and that readers or copies may still keep.
     private final List<LiveTable> retired = new ArrayList<>();
 
@@ -393,6 +395,14 @@ public final class SegmentCollector {
                             .add(table.entry().id());
                 }
             }
+        }
+    }
+
+    /// Lets stubborn segments be tried again if a damaged file has been replaced.
+    void noteReplacements(long count) {
+        if (count != replacementCount) {
+            replacementCount = count;
+            stubborn.clear();
         }
     }
 
