@@ -72,7 +72,7 @@ public final class Losses {
                     shown(keys.get()) + " may be missing, outdated or back from a deletion" + unless + ": changes of "
                             + changes);
         }
-        if (hole.keysIn(StoredKeys.SYSTEM).isPresent()) {
+        if (hole.keysIn(StoredKeys.SYSTEM).isPresent() && !hole.keys().equals(Hole.EVERYTHING)) {
             add(SalvageLoss.Kind.HISTORY, Optional.empty(), "times, authors or leases of " + changes);
         }
         for (Keyspace space : List.of(Keyspace.ACCESS, Keyspace.SITES)) {

@@ -1,5 +1,6 @@
 package dev.longboat.engine.internal.salvage;
 
+import dev.longboat.api.Retention;
 import dev.longboat.disk.DataDirectory;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.ForeignFormatException;
@@ -21,6 +22,7 @@ import dev.longboat.table.TableOptions;
 import dev.longboat.table.TableRemains;
 import dev.longboat.upgrade.Upgrade;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -143,12 +145,17 @@ public final class SalvageJob {
     }
 
     private void nameSettings(Applied replayed) {
+        String kept = switch (replayed.settings().retention()) {
+            case Retention.All _ -> "all versions";
+            case Retention.Versions(int count) -> "the newest " + count + " of each key's versions";
+            case Retention.Age(Duration age) -> "the past of " + age.toSeconds() + " s";
+        };
         losses.add(
                 SalvageLoss.Kind.SETTINGS,
                 Optional.empty(),
-                "a trim or a change of the settings may be lost, and then reads of a trimmed past lack versions. The new store has "
-                        + (replayed.horizon() == 0 ? "no horizon" : "the horizon " + replayed.horizon())
-                        + ", and these settings: " + replayed.settings());
+                "a trim or a change of the settings may be lost, and then reads of the trimmed past lack versions."
+                        + " The new store keeps " + kept + ", and can be read from revision "
+                        + Math.max(1, replayed.horizon()) + " on");
     }
 
     /// Returns how many keys of programs exist.
