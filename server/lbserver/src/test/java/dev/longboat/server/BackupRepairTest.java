@@ -384,6 +384,8 @@ final class BackupRepairTest {
         damage(files("tables").getLast(), "body");
         for (int round = 0; round < 2; round++) {
             assertThat(store.backup(folder).damaged()).isNotEmpty();
+            assertThat(FinishedBackup.at(folder).damageWarning().orElseThrow())
+                    .endsWith("is in " + folder.resolve("last-sound"));
             BackupCatalogue kept = FinishedBackup.on(LinuxDisk.at(folder.resolve("last-sound")))
                     .verify();
             assertThat(kept.revision()).isEqualTo(revision);

@@ -14,6 +14,7 @@ import dev.longboat.disk.DiskFullException;
 import dev.longboat.disk.FileErrors;
 import dev.longboat.disk.ForeignFormatException;
 import dev.longboat.disk.LinuxDisk;
+import dev.longboat.disk.Subtree;
 import dev.longboat.disk.SyncKind;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -91,13 +92,24 @@ public final class FinishedBackup {
         if (catalogue.damaged().isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(
-                "the backup " + disk + archive.map(name -> "/" + name).orElse("")
-                        + " was taken from a damaged store, and has its damage in "
-                        + String.join(", ", catalogue.damaged()) + ". "
-                        + (disk instanceof RepositoryDisk repository
-                                ? repository.lastSound()
-                                : "That place holds no other backup"));
+        return Optional.of("the backup " + disk
+                + archive.map(name -> "/" + name).orElse("")
+                + " was taken from a damaged store, and has its damage in "
+                + String.join(", ", catalogue.damaged()) + ". "
+                + (disk instanceof RepositoryDisk repository ? repository.lastSound() : lastSoundInDirectory()));
+    }
+
+    private String lastSoundInDirectory() {
+        try {
+            Optional<BackupCatalogue> kept = archive.isEmpty() && disk.exists(LastSoundBackup.DIRECTORY)
+                    ? BackupDirectory.catalogueOn(new Subtree(disk, LastSoundBackup.DIRECTORY))
+                    : Optional.empty();
+            return kept.map(sound -> "The last sound one has revision " + sound.revision() + ", and is in " + disk + "/"
+                            + LastSoundBackup.DIRECTORY)
+                    .orElse("That place holds no other backup");
+        } catch (IOException e) {
+            return "The last sound one cannot be read: " + FileErrors.describe(e);
+        }
     }
 
     /// Compares every file with the catalogue, and returns the catalogue.

@@ -1,5 +1,5 @@
-/// Copies what can be checked of a damaged store into a new one, and names the rest. Start with
-/// [dev.longboat.engine.internal.salvage.SalvageJob].
+/// The salvage: [SalvageJob] copies what can be checked of a damaged store into a new one, and
+/// names the rest.
 @NullMarked
 package dev.longboat.engine.internal.salvage;
 
