@@ -2,6 +2,7 @@ package dev.longboat.client;
 
 import dev.longboat.proto.v1.AccessGrpc;
 import dev.longboat.proto.v1.AuditRequest;
+import dev.longboat.proto.v1.ConfirmUsersRequest;
 import dev.longboat.proto.v1.CreateTokenRequest;
 import dev.longboat.proto.v1.DeleteRoleRequest;
 import dev.longboat.proto.v1.DeleteUserRequest;
@@ -218,6 +219,16 @@ public final class AccessCalls {
                 Effect.WRITE,
                 RevokeTokenRequest.newBuilder().setId(id).build(),
                 wire -> wire.getRevoked()));
+    }
+
+    /// Lets the users of a store in again that was recovered from damage. Check them and their
+    /// roles first. Returns false if they were not waiting for this.
+    public boolean confirmUsers() {
+        return calls.run(new UnaryCall<>(
+                AccessGrpc.getConfirmUsersMethod(),
+                Effect.WRITE,
+                ConfirmUsersRequest.getDefaultInstance(),
+                wire -> wire.getConfirmed()));
     }
 
     /// Ends all certificates of a user that were made until now. Later ones are valid. Returns

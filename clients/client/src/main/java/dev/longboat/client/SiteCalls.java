@@ -87,6 +87,12 @@ public final class SiteCalls {
         return change(SiteChange.newBuilder().setRecover(name));
     }
 
+    /// Lets a site that was recovered from damage send updates again, as soon as it has compared
+    /// its keys with the sites in reach. This does not wait for that.
+    public String publish() {
+        return change(SiteChange.newBuilder().setPublish(true));
+    }
+
     /// Like [#remove], and deletes the keys that have a lease at that site, which would never end.
     public String retire(String name) {
         return change(SiteChange.newBuilder().setRetire(name));

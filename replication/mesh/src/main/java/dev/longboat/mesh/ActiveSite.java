@@ -42,6 +42,9 @@ final class ActiveSite implements AutoCloseable {
     private long troubleMillis;
     private Trust trust = Trust.ANYBODY;
 
+    /// The introduced sites that are ignored because a salvage may have lost their grants.
+    private List<String> doubted = List.of();
+
     /// @param receiver takes the messages that come, which are then to be given to [#take]
     ActiveSite(SiteStore site, SiteOptions options, Keyring keyring, Clock clock, Consumer<byte[]> receiver) {
         this.site = site;
@@ -54,6 +57,7 @@ final class ActiveSite implements AutoCloseable {
         trust(List.of(), false); // Nothing is sent before the grants are known.
         this.broker = BrokerConnection.open(
                 options.broker(), options.name(), options.surroundings().clientId(), listening(), receiver);
+        quarantine().ifPresent(verdict -> LOGGER.log(System.Logger.Level.WARNING, verdict));
     }
 
     /// The way of this site's messages to the broker.
@@ -115,10 +119,31 @@ final class ActiveSite implements AutoCloseable {
     /// @param others sites that count as introduced besides those in the store
     private void trust(List<Introduction> others, boolean acceptsAnybody) {
         Keyring.Entries entries = keyring.entries();
+        List<Introduction> introduced =
+                Stream.concat(entries.introduced().stream(), others.stream()).toList();
+        doubted = introduced.stream()
+                .map(Introduction::site)
+                .filter(name -> !acceptsAnybody && !entries.confined().containsKey(name) && mayHaveLostGrants(name))
+                .distinct()
+                .sorted()
+                .toList();
         verifier.trust(
-                Stream.concat(entries.introduced().stream(), others.stream()).toList(), acceptsAnybody);
+                introduced.stream().filter(it -> !doubted.contains(it.site())).toList(), acceptsAnybody);
         trust = new Trust(verifier.introduced().collect(Collectors.toSet()), entries.confined(), acceptsAnybody);
         mesh.configure(trust, options.heartbeat().toMillis());
+    }
+
+    /// A site without grants may do everything, so their absence needs a second witness.
+    private boolean mayHaveLostGrants(String name) {
+        return mesh.quarantine().filter(it -> !it.isReleased()).isPresent()
+                && !name.equals(site.name())
+                && !mesh.isKnownUnconfined(name)
+                && !keyring.isAddedAfter(name, site.disowned());
+    }
+
+    /// Says why the site publishes nothing; empty if it does.
+    Optional<String> quarantine() {
+        return mesh.quarantine().map(it -> it.verdict(doubted));
     }
 
     private Listening listening() {

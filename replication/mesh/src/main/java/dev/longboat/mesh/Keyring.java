@@ -62,6 +62,15 @@ record Keyring(Store store, String site, Randomness randomness) {
         return new Entries(all, confined);
     }
 
+    /// Whether a site has been introduced after a revision.
+    boolean isAddedAfter(String other, long revision) {
+        try (Snapshot now = store.localSnapshot(View.NEWEST)) {
+            return now.get(Key.of(Keyspace.SITES, PREFIX + other))
+                    .filter(it -> it.version().revision() > revision)
+                    .isPresent();
+        }
+    }
+
     private static Key grantsOf(String site) {
         return Key.of(Keyspace.SITES, GRANTS + site);
     }

@@ -21,6 +21,9 @@ final class LinkCodec {
         if (report.storeAheadMillis() > 0) {
             out.writeNumberProperty("ahead", report.storeAheadMillis());
         }
+        if (report.isQuarantined()) {
+            out.writeBooleanProperty("quarantined", true);
+        }
         if (report.asks()) {
             out.writeBooleanProperty("asks", true);
         }
@@ -31,7 +34,8 @@ final class LinkCodec {
                 terms(in.path("terms")),
                 refused(in),
                 in.has("ahead") ? MessageCodec.number(in, "ahead") : 0,
-                in.has("asks"));
+                in.has("asks"),
+                in.has("quarantined"));
     }
 
     static void write(JsonGenerator out, Agreement agreement) {

@@ -7,6 +7,7 @@ import java.util.List;
 /// @param refused some keys whose updates the sender has refused from the receiver
 /// @param storeAheadMillis how far the sender's last commit is ahead of its clock
 /// @param asks whether the sender wants a heartbeat soon
-record LinkReport(LinkTerms terms, List<String> refused, long storeAheadMillis, boolean asks) {
-    static final LinkReport EARLIER = new LinkReport(LinkTerms.EARLIER, List.of(), 0, false);
+/// @param isQuarantined whether the sender sends no updates; see [SiteQuarantine]
+record LinkReport(LinkTerms terms, List<String> refused, long storeAheadMillis, boolean asks, boolean isQuarantined) {
+    static final LinkReport EARLIER = new LinkReport(LinkTerms.EARLIER, List.of(), 0, false, false);
 }

@@ -28,6 +28,7 @@ final class Mesh implements AutoCloseable {
     private final PeerStates peerStates;
     private final Publishers publishers;
     private final RollbackDetector rollbackDetector;
+    private final Optional<SiteQuarantine> quarantine;
     private final Map<Requester, PullCursor> cursors = new LinkedHashMap<>();
 
     /// A site pulls from one responder at a time, since that one usually has what the others have
@@ -47,11 +48,29 @@ final class Mesh implements AutoCloseable {
 
     Mesh(SiteStore site, Share share, MessageSender sender, Clock clock, MessageLimits limits) {
         this.peerStates = new PeerStates(site, share, this::dropOmissions);
-        this.context = new MeshContext(site, share, peerStates, sender, clock, limits, new AtomicLong());
+        this.quarantine = SiteQuarantine.of(site);
+        this.context = new MeshContext(
+                site, share, peerStates, sender, clock, limits, new AtomicLong(), quarantine.isPresent());
         this.publishers = new Publishers(context);
         this.rollbackDetector = new RollbackDetector(context);
         this.lastNumber = site.epoch(); // Random, so no loan takes a new pull for an old one.
+        if (quarantine.isPresent()) {
+            site.mend();
+            peerStates.restartSalvaged();
+        }
         peerStates.recordShare();
+    }
+
+    Optional<SiteQuarantine> quarantine() {
+        return quarantine;
+    }
+
+    /// Whether the link to a site shows that this one does not confine it.
+    boolean isKnownUnconfined(String name) {
+        return peerStates
+                .find(name)
+                .filter(it -> it.agreement().ours().grants().isEmpty())
+                .isPresent();
     }
 
     /// Says whom the site trusts, and which heartbeat it wants. Until then it accepts anybody.
@@ -86,6 +105,9 @@ final class Mesh implements AutoCloseable {
             publishers.to(peerState.name()).ifPresent(UpdatePublisher::heartbeatSoon);
         }
         peerState.heard(envelope, context.millis(), context.clock().wallMillis());
+        if (peerState.report().isQuarantined()) { // Its silence is no stall.
+            peerState.progressed(context.millis());
+        }
         switch (envelope.message()) {
             case Message.Push push -> {
                 rollbackDetector.check(peerState, push);
@@ -262,6 +284,7 @@ final class Mesh implements AutoCloseable {
         }
         Optional<PeerState> next = peerStates.all().stream()
                 .filter(peerState -> peerState.isBehind() && peerState.isHeard(now) && !isPulling(peerState))
+                .filter(peerState -> !peerState.report().isQuarantined())
                 .filter(peerState -> !queuesBehindAPull(peerState))
                 .filter(peerState -> staying.isEmpty() || peerState.isNear(now))
                 .filter(peerState ->
@@ -351,6 +374,9 @@ final class Mesh implements AutoCloseable {
                     && peerStates.all().stream().anyMatch(it -> it.agreement().isConfined())) {
                 repairConfinedLinks();
             }
+            if (!writesWait) {
+                quarantine.ifPresent(it -> it.endIfDue(peerStates, now));
+            }
         }
     }
 
@@ -365,10 +391,13 @@ final class Mesh implements AutoCloseable {
         });
     }
 
-    /// While dropped keys come back, an old version would get a reprise before the newest has come.
+    /// While dropped or lost keys come back, an old version would get a reprise before the newest
+    /// has come.
     private boolean isRefilling() {
-        return pulls.values().stream().anyMatch(pull -> pull.peerState().has().isEmpty() && !pull.isStuck())
-                && context.site().hasDropped();
+        return context.isQuarantined()
+                || (pulls.values().stream()
+                                .anyMatch(pull -> pull.peerState().has().isEmpty() && !pull.isStuck())
+                        && context.site().hasDropped());
     }
 
     /// Forgets the sites that somebody has removed. One more message would bring such a site back.
@@ -402,7 +431,15 @@ final class Mesh implements AutoCloseable {
                 .map(PeerState::name)
                 .reduce((first, second) -> first + ", " + second)
                 .map(names -> "catching up with " + names + " has made no progress for " + PeerState.STALL_MILLIS / 1000
-                        + " seconds; the network may be too slow, or lose long messages");
+                        + " seconds; the network may be too slow, or lose long messages")
+                .or(this::quarantinedPeer);
+    }
+
+    private Optional<String> quarantinedPeer() {
+        return peerStates.all().stream()
+                .filter(it -> it.report().isQuarantined() && it.isHeard(context.millis()))
+                .findFirst()
+                .map(it -> it.name() + " was recovered from damage, and only receives; see lbclient site status there");
     }
 
     /// Tells how the other sites are.

@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /// What all parts of a [Mesh] work with. Confined to the thread `mesh`.
 ///
 /// @param envelopes how many have been sent
+/// @param isQuarantined whether this epoch has a [SiteQuarantine]
 record MeshContext(
         SiteStore site,
         Share share,
@@ -18,7 +19,8 @@ record MeshContext(
         MessageSender sender,
         Clock clock,
         MessageLimits limits,
-        AtomicLong envelopes) {
+        AtomicLong envelopes,
+        boolean isQuarantined) {
     long millis() {
         return TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos());
     }
@@ -40,7 +42,8 @@ record MeshContext(
                 peerStates.termsFor(to),
                 to.flatMap(peerStates::find).map(it -> it.agreement().refused()).orElse(List.of()),
                 StoreClock.of(site.store()).ahead().toMillis(),
-                asks);
+                asks,
+                isQuarantined);
         Watermark at = new Watermark(site.epoch(), revision);
         sender.send(new Envelope(
                 site.name(), to, at, envelopes.incrementAndGet(), clock.wallMillis(), share, link, message));

@@ -80,6 +80,16 @@ final class PeerStates {
         }
     }
 
+    /// Gives up the watermarks that were saved before a salvage, because they claim lost rows.
+    void restartSalvaged() {
+        long salvaged = site.disowned();
+        for (PeerState peerState : all()) {
+            if (peerState.checkpoint().since() < salvaged) {
+                restart(peerState, peerState.checkpoint().share());
+            }
+        }
+    }
+
     static Key keyOf(String name) {
         return Key.of(Keyspace.SITES, PREFIX + name);
     }

@@ -84,6 +84,9 @@ final class PullCursor implements AutoCloseable {
                 .isPresent()) {
             return end(Message.Outcome.SET_BACK);
         }
+        if (context.isQuarantined()) {
+            return end(Message.Outcome.GIVEN_UP);
+        }
         if (batcher.isEmpty() && predatesGrants()) {
             return end(Message.Outcome.TOO_OLD);
         }

@@ -44,6 +44,7 @@ public final class SiteDriver implements AutoCloseable {
     private final AtomicLong inboxBytes = new AtomicLong();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private volatile SiteStatus status = SiteStatus.SILENT;
+    private volatile Optional<String> quarantine = Optional.empty();
     private volatile long activeNanos = clock.monotonicNanos();
     private volatile boolean isClosing;
 
@@ -76,6 +77,7 @@ public final class SiteDriver implements AutoCloseable {
             unused = unused.or(() -> Optional.of(SiteStore.begin(keyring.store(), options.name())));
             ActiveSite activeSite = new ActiveSite(unused.orElseThrow(), options, keyring, clock, this::receive);
             unused = Optional.empty();
+            quarantine = activeSite.quarantine();
             status = activeSite.status();
             return Optional.of(activeSite);
         } catch (StoreException e) {
@@ -142,6 +144,7 @@ public final class SiteDriver implements AutoCloseable {
             while (!isClosing && options.surroundings().speaks()) {
                 work(activeSite);
                 activeNanos = clock.monotonicNanos();
+                quarantine = activeSite.quarantine();
                 status = activeSite.status();
             }
             if (isClosing && options.surroundings().speaks()) {
@@ -183,6 +186,18 @@ public final class SiteDriver implements AutoCloseable {
     /// Tells how the site was a moment ago. Never blocks.
     public SiteStatus status() {
         return ended.isDone() ? status : status.after(Duration.ofNanos(clock.monotonicNanos() - activeNanos));
+    }
+
+    /// Says why this site publishes nothing after a salvage; empty if it does. Never blocks.
+    public Optional<String> quarantine() {
+        return quarantine.filter(_ -> status.speaks());
+    }
+
+    /// Lets a salvaged site publish, once it has compared its keys with the sites in reach.
+    ///
+    /// @return false if it publishes already
+    public boolean publish() {
+        return SiteQuarantine.release(keyring.store());
     }
 
     /// Returns what introduces this site to another one.

@@ -79,6 +79,9 @@ final class UpdateMerger implements AutoCloseable {
                     "the writes of this site wait, because a disk is slow or too few nodes of a cluster have disk space");
         }
         peerState.receive(at);
+        if (context.isQuarantined()) {
+            parts.stream().filter(part -> part.offset() == 0).forEach(this::mend);
+        }
         List<Transaction> transactions = transactions(admission.admitted(parts));
         try {
             commitQuickly(transactions, watermark);
@@ -89,6 +92,16 @@ final class UpdateMerger implements AutoCloseable {
         watermark.ifPresent(it -> peerState.advance(it, context.millis()));
         while (uploads.size() > (offset == 0 ? 0 : 1)) {
             uploads.removeFirst().close();
+        }
+    }
+
+    /// A confined site is believed about the keys that it may read. It can change no value so.
+    private void mend(UpdatePart part) {
+        Update update = part.update();
+        if (isShared.test(update.key())
+                && peerState.agreement().ours().grants().stream()
+                        .allMatch(it -> it.read().contains(update.key()))) {
+            context.site().mend(update, part.bytes());
         }
     }
 

@@ -141,6 +141,10 @@ final class UpdatePublisher {
                 skip();
                 break;
             }
+            if (context.isQuarantined()) {
+                sendOnlyHeartbeat();
+                break;
+            }
             try {
                 Message.UpdateBatch batch = batcher.take(context.limits().pushBytes());
                 bytes += batch.parts().stream().mapToLong(UpdatePart::size).sum();
@@ -151,6 +155,14 @@ final class UpdatePublisher {
             }
         }
         return bytes;
+    }
+
+    /// The push reaches no revision, so it moves no watermark.
+    private void sendOnlyHeartbeat() {
+        if (isHeartbeatDue()) {
+            skip();
+            send(List.of(), told);
+        }
     }
 
     /// @return whether more waits

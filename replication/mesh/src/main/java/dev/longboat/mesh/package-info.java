@@ -41,6 +41,7 @@
 /// - ME6. A confined site is sent nothing of keys that it may not read, and nothing is accepted
 ///   from it beyond its grants or in another site's name, unless an operator asks for
 ///   [LostWrites].
+/// - ME7. A salvaged site sends no update during its [SiteQuarantine].
 @NullMarked
 package dev.longboat.mesh;
 

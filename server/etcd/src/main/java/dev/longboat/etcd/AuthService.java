@@ -147,6 +147,11 @@ final class AuthService implements BindableService {
         } catch (AccountException e) {
             throw refusal(e);
         } catch (UnauthenticatedException e) {
+            if (e.waitMillis() == 0 && context.resources().access().quarantine().isActive()) {
+                throw new RefusedException(EtcdFailures.verbatim(
+                        Status.Code.INVALID_ARGUMENT,
+                        EtcdError.AUTHENTICATION_FAILED.status().getDescription() + "; " + e.getMessage()));
+            }
             throw e.waitMillis() > 0 ? e : EtcdError.AUTHENTICATION_FAILED.refusal();
         }
     }

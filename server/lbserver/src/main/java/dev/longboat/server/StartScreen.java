@@ -118,8 +118,12 @@ final class StartScreen {
                     "",
                     "This store was served with --secure before. Without it, clients that expect TLS cannot connect."));
         }
+        boolean isQuarantined = protection.access().quarantine().isActive();
+        if (isQuarantined) {
+            lines.addAll(quarantineLines(client, showsLogin));
+        }
         lines.addAll(List.of("", showsLogin ? "Then try:" : invitation(config)));
-        if (!showsLogin && protection.access().isOn()) {
+        if (!showsLogin && !isQuarantined && protection.access().isOn()) {
             lines.add("  " + client + "login USER");
         }
         lines.addAll(List.of(
@@ -133,6 +137,25 @@ final class StartScreen {
                 "",
                 String.format(
                         Locale.ROOT, "ready on %s in %.2f s", listening.names().getFirst(), seconds)));
+        return lines;
+    }
+
+    /// Returns what the operator of a salvaged store must do about its users.
+    ///
+    /// @param isSecure whether the login has been shown, and the server cannot be open to everybody
+    private static List<String> quarantineLines(String client, boolean isSecure) {
+        List<String> lines = new ArrayList<>(List.of(
+                "",
+                "This store was recovered from damage, so only root can log in. If you lack its new password, restart",
+                "with another one in --root-password-file. Check the users and roles, and let them in:"));
+        if (!isSecure) {
+            lines.add("  " + client + "login root");
+        }
+        List.of("user list", "role list", "user confirm").forEach(verb -> lines.add("  " + client + verb));
+        if (!isSecure) {
+            lines.add("If the store never had users, then open it to everybody again:");
+            lines.add("  " + client + "user remove root");
+        }
         return lines;
     }
 

@@ -101,6 +101,11 @@ public final class Access implements Authenticator, AutoCloseable {
         return new CredentialReview(this, store, register, clock);
     }
 
+    /// Returns what shuts out the users of a salvaged store.
+    public UserQuarantine quarantine() {
+        return new UserQuarantine(this, register, passwords);
+    }
+
     /// Returns the alarms that administrators raise.
     public Alarms alarms() {
         return new Alarms(this, store, register);
@@ -234,7 +239,8 @@ public final class Access implements Authenticator, AutoCloseable {
     /// Returns the user whose password this is.
     private StoredUser checkPassword(
             String user, String password, Origin from, Optional<Authorization> before, boolean isRemembered) {
-        Optional<StoredUser> known = register.known().people().user(user);
+        People present = register.known().people();
+        Optional<StoredUser> known = present.user(user).filter(_ -> present.admits(user));
         String tried = NAME.matcher(user).matches() ? user : ""; // Others need no memory of their own.
         Lane lane = before.filter(Authorization::hasToken)
                 .flatMap(shown -> register.token(shown.hash()))
@@ -244,7 +250,7 @@ public final class Access implements Authenticator, AutoCloseable {
         Optional<StoredUser> found = passwords.check(tried, known, password, lane, isRemembered);
         if (found.isEmpty()) {
             trail.noteFailedLogin(user, from);
-            throw new UnauthenticatedException("the name or the password is wrong");
+            throw present.refusal("the name or the password is wrong");
         }
         if (!found.equals(known)) {
             register.await(change(user, people -> PeopleChange.rehash(people, known.orElseThrow(), found.get()))
@@ -294,6 +300,7 @@ public final class Access implements Authenticator, AutoCloseable {
             requireAdmin(by, "change users");
         }
         checkName("user", name);
+        quarantine().requireNew(name, password);
         Optional<String> hash = password.map(text -> isOwn ? passwords.hashOwn(name, text) : passwords.hash(text));
         Committed<Boolean> created = change(by, people -> {
             if (isOwn && people.user(name).isEmpty()) {
@@ -327,8 +334,12 @@ public final class Access implements Authenticator, AutoCloseable {
 
     /// Deletes the user with which a start that then failed has closed the store, and so opens it
     /// again. If there are other users, they were not enforced before, and are not afterwards.
+    /// In a quarantine, `root` only loses its password.
     public void takeBackFirstUser(String name) {
         register.await(change(name, people -> {
+            if (people.isQuarantined()) {
+                return PeopleChange.resetRoot(Optional.empty());
+            }
             PeopleChange deletion = PeopleChange.deleteAnyUser(people, name, clock.wallMillis());
             return deletion.suspending(people.users().size() > 1);
         }));
@@ -543,7 +554,7 @@ public final class Access implements Authenticator, AutoCloseable {
 
     /// Plans a change from what the store has now, and commits it unless somebody else was quicker.
     /// Then it is planned again.
-    private Committed<Boolean> change(String author, Function<People, PeopleChange> plan) {
+    Committed<Boolean> change(String author, Function<People, PeopleChange> plan) {
         while (true) {
             People people;
             long changed;

@@ -10,6 +10,7 @@ import dev.longboat.api.Keyspace;
 /// | key | what it has |
 /// |---|---|
 /// | `who/changes` | the [LastChange] of users or roles |
+/// | `who/quarantine` | the [QuarantineMark] of a salvaged store |
 /// | `who/user/NAME` | a user |
 /// | `who/role/NAME` | a role |
 /// | `who/token/USER/SLOT` | a token of a user |
@@ -26,6 +27,7 @@ final class AccessKeys {
     static final KeyRange TOKENS = range("who/token/");
     static final KeyRange CERTIFICATES = range("who/certificates/");
     static final KeyRange ALARMS = range("who/alarm/");
+    static final Key QUARANTINE = key("who/quarantine");
     static final Key CHANGES = key("who/changes");
 
     private AccessKeys() {}

@@ -65,6 +65,7 @@ public final class Accounts {
     /// @throws RefusedChangeException when this server requires users
     public void suspend(Principal by) {
         change(by, "settings", "users are not enforced: everybody may do everything", people -> {
+            UserQuarantine.requireNone(people);
             if (lastKnown.needsUsers()) {
                 throw RefusedChangeException.invalid("this server always requires a login, because it runs with"
                         + " --secure, or with TLS on an address that other machines reach");
@@ -110,6 +111,7 @@ public final class Accounts {
     /// Gives a user another password, and ends their logins.
     public void changePassword(Principal by, String name, String password) {
         access.requireAdmin(by, "change users");
+        access.quarantine().requireNew(name, Optional.of(password));
         Optional<String> hash = Optional.of(hash(password));
         change(
                 by,

@@ -13,7 +13,9 @@ public final class DeniedException extends RuntimeException {
     private DeniedException(Principal principal, String what) {
         super(
                 principal.name().isEmpty()
-                        ? "this needs credentials: log in, or send a token"
+                        ? (principal.equals(UserQuarantine.STRANGER)
+                                ? UserQuarantine.REFUSAL
+                                : "this needs credentials: log in, or send a token")
                         : "the user " + principal.name() + " may not " + what,
                 null,
                 false,

@@ -72,6 +72,9 @@ final class LastKnown implements Authenticator {
         if (!isOn(known.people())) {
             return withoutCredentials();
         }
+        if (known.people().quarantine().filter(mark -> !mark.admits(shown)).isPresent()) {
+            throw refused(shown, UserQuarantine.REFUSAL);
+        }
         if (clock.wallMillis() > shown.endMillis()) {
             throw refused(
                     shown, "the certificate of the user " + shown.name() + " has expired: connect with a new one");

@@ -49,6 +49,13 @@ final class PasswordChecks {
         }
     }
 
+    /// Whether a password has a hash. Waits while enough others are being hashed.
+    boolean matches(String password, String hash) {
+        try (HashingSlots.Place _ = slots.take()) {
+            return passwords.matches(password, hash);
+        }
+    }
+
     /// Returns the hash of a new password. Waits while enough others are being hashed.
     String hash(String password) {
         return hash(password, BYTES_MIN);

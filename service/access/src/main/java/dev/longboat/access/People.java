@@ -26,6 +26,7 @@ record People(
         NavigableMap<String, StoredRole> storedRoles,
         Map<String, Long> certificatesEnded,
         LastChange lastChange,
+        Optional<QuarantineMark> quarantine,
         boolean isWhole) {
     private static final Role ROOT = new Role(Role.ROOT, List.of(new Grant(Right.ADMIN, KeyRange.all())));
 
@@ -49,6 +50,7 @@ record People(
                 storedRoles,
                 ended.all().stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)),
                 LastChange.read(snapshot),
+                QuarantineMark.read(snapshot),
                 users.isWhole() && ended.isWhole());
     }
 
@@ -60,12 +62,26 @@ record People(
 
     /// Whether the store has the mark "not enforced". It does not count when users are damaged.
     boolean isSuspended() {
-        return isWhole && lastChange.isSuspended();
+        return isWhole && !isQuarantined() && lastChange.isSuspended();
     }
 
     /// Whether there are users, or may have been some that can no longer be read.
     boolean isAny() {
-        return !users.isEmpty() || !isWhole;
+        return !users.isEmpty() || !isWhole || isQuarantined();
+    }
+
+    boolean isQuarantined() {
+        return quarantine.isPresent();
+    }
+
+    /// Whether a user is not shut out by a [UserQuarantine].
+    boolean admits(String name) {
+        return !isQuarantined() || name.equals(UserQuarantine.ROOT);
+    }
+
+    /// Returns the refusal of credentials. A quarantine is the likelier reason, if there is one.
+    UnauthenticatedException refusal(String reason) {
+        return new UnauthenticatedException(isQuarantined() ? UserQuarantine.REFUSAL : reason);
     }
 
     Optional<StoredUser> user(String name) {

@@ -91,6 +91,9 @@ record PeopleChange(List<Operation> operations, boolean result, Optional<Boolean
                 throw RefusedChangeException.notFound("there is no role " + role);
             }
         }
+        if (user.equals(UserQuarantine.ROOT) && !roles.contains(Role.ROOT)) {
+            UserQuarantine.requireNone(people);
+        }
         if (user.equals(StoredUser.GUEST) && roles.contains(Role.ROOT)) {
             throw RefusedChangeException.invalid(
                     "the user guest stands for everybody without credentials, and cannot have the role root");
@@ -115,12 +118,28 @@ record PeopleChange(List<Operation> operations, boolean result, Optional<Boolean
 
     /// Like [#deleteUser], for a caller who sees to it that an administrator remains.
     static PeopleChange deleteAnyUser(People people, String name, long nowMillis) {
+        if (name.equals(UserQuarantine.ROOT)) {
+            UserQuarantine.requireNone(people);
+        }
         return new PeopleChange(
                 List.of(
                         new Operation.Delete(KeyRange.only(AccessKeys.user(name))),
                         new Operation.Purge(AccessKeys.tokens(name)),
                         endCertificates(people, name, nowMillis)),
                 true);
+    }
+
+    /// Makes `root` an administrator with this hash of a password, or with none.
+    static PeopleChange resetRoot(Optional<String> password) {
+        return new PeopleChange(
+                List.of(put(new StoredUser(UserQuarantine.ROOT, password, List.of(Role.ROOT), 0))), true);
+    }
+
+    /// Ends a [UserQuarantine].
+    static PeopleChange confirm(People people) {
+        return people.isQuarantined()
+                ? new PeopleChange(List.of(new Operation.Purge(KeyRange.only(AccessKeys.QUARANTINE))), true)
+                : NOTHING;
     }
 
     /// The end never goes back, even if the clock does.

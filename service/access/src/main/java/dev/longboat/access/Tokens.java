@@ -49,7 +49,7 @@ final class Tokens {
         return register.token(shown.hash())
                 .filter(found -> !found.isExpired(clock.wallMillis()))
                 .flatMap(register.known()::store)
-                .orElseThrow(() -> new UnauthenticatedException("the token is wrong, has expired or was revoked"));
+                .orElseThrow(() -> register.known().people().refusal("the token is wrong, has expired or was revoked"));
     }
 
     /// Returns when a token expires that is good for some time; 0 for never.

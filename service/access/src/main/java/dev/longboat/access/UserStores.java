@@ -19,6 +19,9 @@ record UserStores(
         Map<String, GuardedStore> own = new HashMap<>();
         Map<String, GuardedStore> programs = new HashMap<>();
         for (StoredUser user : people.users().values()) {
+            if (!people.admits(user.name())) {
+                continue;
+            }
             Rights rights = sums.computeIfAbsent(user.roles(), people::rights);
             own.put(user.name(), noted(store, trail, new Principal(user.name(), rights, false, user.createRevision())));
             programs.put(
@@ -27,7 +30,9 @@ record UserStores(
         GuardedStore guest = own.get(StoredUser.GUEST);
         return new UserStores(
                 people,
-                guest != null ? guest : new GuardedStore(store, Principal.NOBODY),
+                guest != null
+                        ? guest
+                        : new GuardedStore(store, people.isQuarantined() ? UserQuarantine.STRANGER : Principal.NOBODY),
                 Map.copyOf(own),
                 Map.copyOf(programs));
     }

@@ -29,6 +29,8 @@
 /// - A7. A node of a cluster admits callers only while it knows every change of users, roles and
 ///   tokens that was acknowledged more than ten seconds ago.
 /// - A8. The mark "not enforced" never opens a server that requires users.
+/// - A9. During a [UserQuarantine], only `root` is admitted, with credentials from after the
+///   salvage.
 @NullMarked
 package dev.longboat.access;
 

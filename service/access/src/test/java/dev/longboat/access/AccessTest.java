@@ -440,6 +440,7 @@ final class AccessTest extends AccessGround {
                     people.storedRoles(),
                     people.certificatesEnded(),
                     people.lastChange(),
+                    people.quarantine(),
                     false);
         })) {
             for (int i = 0; i < 50; i++) {
@@ -464,6 +465,7 @@ final class AccessTest extends AccessGround {
                     people.storedRoles(),
                     people.certificatesEnded(),
                     people.lastChange(),
+                    people.quarantine(),
                     isWhole);
         })) {
             await().pollInSameThread().pollInterval(Duration.ofMillis(100)).until(() -> {

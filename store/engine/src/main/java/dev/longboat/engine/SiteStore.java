@@ -228,6 +228,25 @@ public final class SiteStore {
         return new Operation.Put(SiteKeys.DISOWNED, NewValue.of(new byte[0]));
     }
 
+    /// The revision of the last [#disowning] or salvage; 0 if there was none. What the site has
+    /// noted before it about its progress with others is void.
+    public long disowned() {
+        return read(store, history -> revisionOf(SiteKeys.DISOWNED, history));
+    }
+
+    /// Repeats the removals whose rows a salvage has lost. It reads all notes of removals.
+    public void mend() {
+        new SiteMending(this).repeatRemovals();
+    }
+
+    /// Corrects what a salvage has left of a version, by the copy of another site. Call it before
+    /// the update is merged.
+    ///
+    /// @param value the first bytes of its value
+    public void mend(Update update, byte[] value) {
+        new SiteMending(this).learnFrom(update, value);
+    }
+
     /// Whether the store still has all that it had at a revision of some epoch. If not, it has been
     /// set back since. May block on disk.
     public boolean hasPassed(long epochNumber, long revision) {

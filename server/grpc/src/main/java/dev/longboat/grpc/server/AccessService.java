@@ -20,6 +20,8 @@ import dev.longboat.grpc.method.UnaryMethod;
 import dev.longboat.proto.v1.AccessGrpc;
 import dev.longboat.proto.v1.AuditRequest;
 import dev.longboat.proto.v1.AuditResponse;
+import dev.longboat.proto.v1.ConfirmUsersRequest;
+import dev.longboat.proto.v1.ConfirmUsersResponse;
 import dev.longboat.proto.v1.CreateTokenRequest;
 import dev.longboat.proto.v1.CreateTokenResponse;
 import dev.longboat.proto.v1.DeleteRoleRequest;
@@ -108,6 +110,10 @@ public final class AccessService implements BindableService {
                         AccessGrpc.getRevokeTokenMethod(),
                         received(RevokeTokenRequest.parser()),
                         methods.change(this::revokeToken))
+                .method(
+                        AccessGrpc.getConfirmUsersMethod(),
+                        received(ConfirmUsersRequest.parser()),
+                        methods.change((by, _) -> confirmUsers(by)))
                 .method(
                         AccessGrpc.getRevokeCertificatesMethod(),
                         received(RevokeCertificatesRequest.parser()),
@@ -204,6 +210,12 @@ public final class AccessService implements BindableService {
     private RevokeTokenResponse revokeToken(Principal by, RevokeTokenRequest request) {
         return RevokeTokenResponse.newBuilder()
                 .setRevoked(access.revokeToken(by, request.getId()))
+                .build();
+    }
+
+    private ConfirmUsersResponse confirmUsers(Principal by) {
+        return ConfirmUsersResponse.newBuilder()
+                .setConfirmed(access.quarantine().confirm(by))
                 .build();
     }
 

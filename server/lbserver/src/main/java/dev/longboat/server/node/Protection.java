@@ -86,12 +86,21 @@ public final class Protection implements AutoCloseable {
             throws ConfigException {
         Access access = Access.open(backing.store(), Clock.system());
         try {
-            if ((config.isEncrypted() || rootUser.isWanted()) && backing.holdsOnlyCopy()) {
+            if ((config.isEncrypted()
+                            || rootUser.isWanted()
+                            || access.quarantine().isActive())
+                    && backing.holdsOnlyCopy()) {
                 backing.await(access.whenCurrent()); // Only then is it known whether there are users.
             }
             Protection protection = open(config, listening, access, backing, rootUser, former);
             if (backing.member().isEmpty()) {
                 protection.noteSettings(config);
+            }
+            if (access.quarantine().isActive()) {
+                LOGGER.log(
+                        System.Logger.Level.WARNING,
+                        "this store was recovered from damage: only root can log in, with its new password, until it has"
+                                + " checked the users and roles and run `lbclient user confirm`");
             }
             if (access.isSuspended()) {
                 LOGGER.log(
@@ -116,9 +125,9 @@ public final class Protection implements AutoCloseable {
             throws ConfigException {
         boolean lacksUsers = backing.holdsOnlyCopy() && !access.isOn();
         if (!config.isEncrypted()) {
-            var _ = rootUser.protect(access, lacksUsers); // Without TLS, a password is always given.
+            Optional<String> password = rootUser.protect(access, backing.holdsOnlyCopy());
             return new Protection(
-                    access, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+                    access, Optional.empty(), Optional.empty(), password, Optional.empty(), Optional.empty());
         }
         Optional<CaSource> caSource = backing.member().flatMap(Member::caSource);
         Optional<OwnCertificates> own;
@@ -140,7 +149,7 @@ public final class Protection implements AutoCloseable {
             }
             caSource.orElseThrow().attach(nodeTls.get());
         }
-        Optional<String> password = rootUser.protect(access, lacksUsers);
+        Optional<String> password = rootUser.protect(access, backing.holdsOnlyCopy());
         if (RootUser.isExposed(config, listening)) {
             access.requireUsers();
         }

@@ -4,6 +4,7 @@ import dev.longboat.access.Access;
 import dev.longboat.access.DeniedException;
 import dev.longboat.access.Principal;
 import dev.longboat.access.UnreadChangeException;
+import dev.longboat.access.UserQuarantine;
 import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.api.StoreClosedException;
@@ -18,8 +19,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// Creates the user `root` in a store without users, at most once in a run. The password is that of
-/// `--root-password-file`, or else a random one, which is shown once. Safe for concurrent use,
-/// except that one thread at a time creates the user.
+/// `--root-password-file`, or else a random one, which is shown once. A salvaged store gets
+/// its new password in the same way, whatever the configuration. Safe for concurrent use, except
+/// that one thread at a time creates the user.
 final class RootUser {
     static final String NAME = "root";
 
@@ -63,19 +65,40 @@ final class RootUser {
 
     /// Closes a store to callers without a user, if the configuration asks for `root`.
     ///
-    /// @param lacksUsers whether the store is known to have none. `root` is then created
+    /// @param holdsOnlyCopy whether all users are known. If there are none, `root` is then created
     /// @return the password, if one was made up
-    Optional<String> protect(Access access, boolean lacksUsers) {
+    Optional<String> protect(Access access, boolean holdsOnlyCopy) {
         Optional<String> password = Optional.empty();
-        if (isWanted && lacksUsers) {
-            password = given.or(() -> Optional.of(randomPassword()));
-            put(access, password.orElseThrow());
+        if (access.quarantine().isActive()) {
+            password = holdsOnlyCopy ? renew(access.quarantine()) : Optional.empty();
+            isPending = !holdsOnlyCopy;
+        } else if (isWanted && holdsOnlyCopy && !access.isOn()) {
+            String chosen = given.orElseGet(RootUser::randomPassword);
+            put(access, chosen);
+            password = Optional.of(chosen).filter(_ -> given.isEmpty());
             isPending = false;
         }
         if (isWanted) {
             access.requireUsers();
         }
-        return password.filter(_ -> given.isEmpty());
+        return password;
+    }
+
+    /// Gives `root` a new password in a salvaged store. That of the file replaces one of an earlier
+    /// start, which may have been missed.
+    ///
+    /// @return the password, if one was made up
+    private Optional<String> renew(UserQuarantine quarantine) {
+        if (given.filter(quarantine::isFormerPassword).isPresent()) {
+            LOGGER.log(
+                    System.Logger.Level.WARNING,
+                    "--root-password-file is ignored, because root had that password before the store was recovered");
+        } else if (given.isPresent() && quarantine.offerPassword(given.get(), true)) {
+            LOGGER.log(System.Logger.Level.INFO, "the user root now has the password of --root-password-file");
+            return Optional.empty();
+        }
+        attempted = Optional.of(attempted.orElseGet(RootUser::randomPassword));
+        return attempted.filter(password -> quarantine.offerPassword(password, false));
     }
 
     /// Whether this node has yet to see that its cluster has users.
@@ -90,11 +113,15 @@ final class RootUser {
             return;
         }
         try {
-            if (!access.isOn()) {
-                attempted = Optional.of(given.or(() -> attempted).orElseGet(RootUser::randomPassword));
-                put(access, attempted.get());
+            if (access.quarantine().isActive()) {
+                renew(access.quarantine()).ifPresent(generated::complete);
+            } else if (isWanted) {
+                if (!access.isOn()) {
+                    attempted = Optional.of(given.or(() -> attempted).orElseGet(RootUser::randomPassword));
+                    put(access, attempted.get());
+                }
+                attempted.filter(_ -> given.isEmpty()).ifPresent(generated::complete);
             }
-            attempted.filter(_ -> given.isEmpty()).ifPresent(generated::complete);
             isPending = false;
         } catch (DeniedException _) {
             // There is a user by now, and the next attempt sees it.

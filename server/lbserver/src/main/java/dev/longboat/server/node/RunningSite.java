@@ -179,13 +179,15 @@ public final class RunningSite implements Sites, AutoCloseable {
     public List<String> describe() {
         SiteOptions options = driver.options();
         List<String> prefixes = options.share().prefixes();
-        return List.of(
+        Stream<String> lines = Stream.of(
                 "  site        " + options.name() + ", sharing "
                         + (options.share().equals(Share.ALL) ? "all keys" : String.join(" and ", prefixes)) + " over "
                         + options.broker().url() + ", topic " + options.broker().topic(),
                 around.isOpen()
                         ? "              it accepts sites that nobody has introduced, because the broker is on this machine"
                         : "              it accepts only sites that have been introduced; see lbclient site invite");
+        return Stream.concat(lines, driver.quarantine().map("              "::concat).stream())
+                .toList();
     }
 
     @Override
@@ -195,7 +197,7 @@ public final class RunningSite implements Sites, AutoCloseable {
         return SiteStatus.newBuilder()
                 .setName(options.name())
                 .setHealth(health(status))
-                .setVerdict(status.verdict() + remarks(status))
+                .setVerdict(driver.quarantine().map(it -> it + " ").orElse("") + status.verdict() + remarks(status))
                 .setBroker(options.broker().url())
                 .setTopic(options.broker().topic())
                 .addAllShare(options.share().prefixes())
@@ -218,7 +220,9 @@ public final class RunningSite implements Sites, AutoCloseable {
 
     private SiteStatus.Health health(dev.longboat.mesh.SiteStatus status) {
         SiteStatus.Health health = SiteStatus.Health.valueOf(status.health().name());
-        return health == SiteStatus.Health.HEALTHY && ClockWarning.of(store).isPresent()
+        return health == SiteStatus.Health.HEALTHY
+                        && (ClockWarning.of(store).isPresent()
+                                || driver.quarantine().isPresent())
                 ? SiteStatus.Health.DEGRADED
                 : health;
     }
@@ -294,6 +298,7 @@ public final class RunningSite implements Sites, AutoCloseable {
                             Introduction.parse(change.getConfine().getIntroduction()),
                             Optional.of(grants(change.getConfine().getGrantsList())));
                 case RECOVER -> recover(change.getRecover());
+                case PUBLISH -> publish(change.getPublish());
                 case RETIRE -> retire(change.getRetire(), author);
                 case REMOVE -> remove(change.getRemove());
                 case CHANGE_NOT_SET -> throw new IllegalArgumentException("the request names no change: add or remove");
@@ -335,6 +340,15 @@ public final class RunningSite implements Sites, AutoCloseable {
                 + (around.isOpen()
                         ? " But this site accepts any other name without an introduction; --site-keys ends that."
                         : "");
+    }
+
+    private String publish(boolean isWanted) {
+        if (!isWanted) {
+            throw new IllegalArgumentException("publish must be true: a site cannot be told to stop");
+        }
+        return driver.publish()
+                ? "This site publishes again once it has compared its keys with the others; see lbclient site status."
+                : "This site publishes already.";
     }
 
     private String recover(String name) {

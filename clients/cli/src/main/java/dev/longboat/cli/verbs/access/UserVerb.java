@@ -51,6 +51,7 @@ public final class UserVerb implements Verb {
         revoke_role,
         get,
         list,
+        confirm,
         remove,
         delete;
 
@@ -63,7 +64,8 @@ public final class UserVerb implements Verb {
     @Parameters(
             index = "0",
             paramLabel = "ACTION",
-            description = "add, set, passwd, grant-role, revoke-role, get, list, or remove (also delete).")
+            description =
+                    "add, set, passwd, grant-role, revoke-role, get, list, remove (also delete), or confirm, which lets the users in again after lbserver recover.")
     private Action action = Action.list;
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "NAME", description = "The name of the user.")
@@ -110,6 +112,7 @@ public final class UserVerb implements Verb {
             case set, passwd -> set(call, access, name());
             case grant_role, revoke_role -> changeRole(call, access, name());
             case get -> get(call, access, name());
+            case confirm -> confirm(call, access);
             case list -> list(call, access);
             case remove, delete -> access.deleteUser(name()) ? ExitCode.OK : missing(call, name());
         };
@@ -225,6 +228,20 @@ public final class UserVerb implements Verb {
             throw new UsageException("list takes no %s", name);
         }
         return show(call, access.users());
+    }
+
+    private ExitCode confirm(Call call, AccessCalls access) {
+        if (name != null) {
+            throw new UsageException("%s takes no %s", action, name);
+        }
+        if (!access.confirmUsers()) {
+            call.say("no users are waiting to be confirmed");
+        } else if (access.users().size() == 1) {
+            call.say("confirmed; root is the only user. If this server needs no logins: lbclient user remove root");
+        } else {
+            call.say("confirmed; all users can log in again. Programs need new tokens: lbclient token add USER");
+        }
+        return ExitCode.OK;
     }
 
     private static ExitCode show(Call call, List<User> shown) throws IOException {

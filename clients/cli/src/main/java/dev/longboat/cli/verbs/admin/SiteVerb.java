@@ -50,6 +50,7 @@ public final class SiteVerb implements Verb {
         add(1),
         remove(1),
         recover(1),
+        publish(0),
         conflicts(1),
         bring_back(2);
 
@@ -69,7 +70,8 @@ public final class SiteVerb implements Verb {
             index = "0",
             arity = "0..1",
             paramLabel = "ACTION",
-            description = "status, list, invite, add, remove, recover, conflicts or bring-back; default status.")
+            description =
+                    "status, list, invite, add, remove, recover, conflicts, bring-back, or publish, which lets a site send again after lbserver recover; default status.")
     private Action action = Action.status;
 
     @Parameters(
@@ -142,6 +144,7 @@ public final class SiteVerb implements Verb {
                         grants.isEmpty() ? sites.add(word(0, "NAME:KEY")) : sites.add(word(0, "NAME:KEY"), grants));
             case remove -> changed(call, retire ? sites.retire(word(0, "NAME")) : sites.remove(word(0, "NAME")));
             case recover -> changed(call, sites.recover(word(0, "NAME")));
+            case publish -> changed(call, sites.publish());
             case conflicts -> conflicts(call, sites.conflicts(call.key(words.isEmpty() ? "" : words.getFirst())));
             case bring_back -> broughtBack(call, sites.bringBack(call.key(word(0, "KEY")), word(1, "SITE"), meant));
         };

@@ -47,6 +47,7 @@ public final class SiteKeyHistory {
     private final VersionReader reader;
     private final ValueReader values;
     private final Points points;
+    private final SiteOrigins origins;
 
     /// The present epoch; null until it has been found.
     private @Nullable Epoch present;
@@ -78,6 +79,7 @@ public final class SiteKeyHistory {
         this.reader = reader;
         this.values = values;
         this.points = points;
+        this.origins = new SiteOrigins(this, values);
     }
 
     /// Returns the history that a read sees at a revision, or now if that is 0.
@@ -101,6 +103,10 @@ public final class SiteKeyHistory {
             }
             return newest;
         };
+    }
+
+    public SiteOrigins origins() {
+        return origins;
     }
 
     /// Whether the store is a site.
@@ -127,18 +133,7 @@ public final class SiteKeyHistory {
         if (!isSite() || present == null) {
             throw new IllegalStateException("the store is no site");
         }
-        if (revision > present.revision()) {
-            return present;
-        }
-        KeyRange earlier = KeyRange.ofStored(SiteKeys.epoch(revision).stored(), SiteKeys.EPOCHS.storedTo());
-        try (ScanCursor epochs = keys(earlier, Order.ASCENDING)) {
-            while (epochs.next()) {
-                if (epochs.current().version().revision() < revision) {
-                    return Epoch.of(epochs.current());
-                }
-            }
-        }
-        return new Epoch(present.site(), 0, 0);
+        return revision > present.revision() ? present : origins.epochAt(present.site(), revision);
     }
 
     /// Whether the store was a site when it made a revision.
@@ -285,13 +280,14 @@ public final class SiteKeyHistory {
     }
 
     /// Only the name of its author tells a row from another site from one of this site.
-    private Rank rank(Key key, Moment at) throws IOException {
+    public Rank rank(Key key, Moment at) throws IOException {
         values.checkAuthor(at);
         return rank(key, at, values.provenance(at));
     }
 
     /// Returns the rank of a row, whose author may still be in flight.
-    public Rank rank(Key key, Moment at, Optional<Provenance> from) throws IOException {
+    public Rank rank(Key key, Moment at, Optional<Provenance> named) throws IOException {
+        Optional<Provenance> from = named.isPresent() ? named : origins.learnt(at);
         if (from.isEmpty()) {
             return ownRank(at);
         }
@@ -303,7 +299,9 @@ public final class SiteKeyHistory {
 
     private String author(Moment at) throws IOException {
         String name = values.author(at);
-        return values.provenance(at).isPresent() ? name : ownAuthor(name);
+        return values.provenance(at).isPresent()
+                ? name
+                : origins.learnt(at).map(Provenance::author).orElse(ownAuthor(name));
     }
 
     /// Returns how other sites are told of an author of this one.
@@ -401,7 +399,7 @@ public final class SiteKeyHistory {
 
     /// Returns the puts and deletes with an ordinal that the tables have, be they removed or
     /// forgotten. Unlike a read, this takes no step for each later removal.
-    private List<Change> writtenAt(Key key, long ordinal) throws IOException {
+    public List<Change> writtenAt(Key key, long ordinal) throws IOException {
         List<Change> written = new ArrayList<>();
         try (RowCursor rows = set.cursor()) {
             rows.seekAtMost(key.stored(), reader.began(), ordinal, Long.MAX_VALUE);
@@ -413,6 +411,13 @@ public final class SiteKeyHistory {
             }
         }
         return written;
+    }
+
+    /// Returns the moment of the last row of a key up to a revision, even of a removal.
+    public Moment lastMoment(Key key, long revision) throws IOException {
+        return set.find(key.stored(), Math.min(revision, reader.began()))
+                .map(Change::at)
+                .orElse(Moment.NEVER);
     }
 
     private static boolean isAt(RowCursor rows, Key key, long ordinal) {

@@ -25,6 +25,8 @@ import java.util.Optional;
 ///
 /// S                               the present epoch: "site epoch"
 /// D                               the epochs that began before this row are disowned
+/// A · author u64                  the lost name of that author, as learnt after a salvage
+/// E · ~revision u64               the epoch of that revision, as learnt after a salvage
 /// Q                               the site is in quarantine after a salvage
 /// R · ~revision u64               every epoch, newest first: "site epoch"
 /// k · key · v · rank · kind u8    a put or a delete that is kept beside the rows; its value
@@ -50,6 +52,8 @@ public record SiteKeys(Key key) {
     public static final Key DISOWNED = Key.of(Keyspace.SITES, "D");
     public static final Key QUARANTINE = Key.of(Keyspace.SITES, "Q");
     public static final KeyRange EPOCHS = KeyRange.prefix(Keyspace.SITES, "R");
+    public static final KeyRange LEARNT_EPOCHS = KeyRange.prefix(Keyspace.SITES, "E");
+    public static final KeyRange FLOORS_ANY = KeyRange.prefix(Keyspace.SITES, "f");
     public static final KeyRange BESIDE_ANY = KeyRange.prefix(Keyspace.SITES, "k");
     public static final KeyRange CONTESTED_ANY = KeyRange.prefix(Keyspace.SITES, "c");
     public static final KeyRange UNTIDY_ANY = KeyRange.prefix(Keyspace.SITES, "t");
@@ -96,6 +100,16 @@ public record SiteKeys(Key key) {
     /// Returns the key of an epoch whose predecessor ends with a revision.
     public static Key epoch(long revision) {
         return Key.ofStored(join(EPOCHS.storedFrom(), u64(~revision)));
+    }
+
+    /// Returns the key for the epoch of a revision, if other sites had to tell it.
+    public static Key learntEpoch(long revision) {
+        return Key.ofStored(join(LEARNT_EPOCHS.storedFrom(), u64(~revision)));
+    }
+
+    /// Returns the key for the name of an author, if other sites had to tell it.
+    public static Key learntAuthor(long number) {
+        return Key.ofStored(join(Key.of(Keyspace.SITES, "A").stored(), u64(number)));
     }
 
     /// Returns the revision that a key of [#epoch] names.

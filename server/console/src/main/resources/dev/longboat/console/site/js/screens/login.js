@@ -30,7 +30,8 @@ export function Login({ user, before }) {
     setBusy(false);
   };
   const where = `${location.host}${location.protocol === 'https:' ? `, ${text.login.encrypted}` : ''}`;
-  const refusal = error && (error.status === 401 ? text.login.refused : explained(error));
+  const isWrong = error?.status === 401 && !error.message.includes('lbclient user confirm');
+  const refusal = error && (isWrong ? text.login.refused : explained(error));
 
   return html`
     <dialog ref=${dialog} class="login" aria-label=${text.login.enter} onCancel=${(event) => event.preventDefault()}
