@@ -394,7 +394,7 @@ final class Mesh implements AutoCloseable {
     /// While dropped or lost keys come back, an old version would get a reprise before the newest
     /// has come.
     private boolean isRefilling() {
-        return context.isQuarantined()
+        return (context.isQuarantined() && !SiteQuarantine.hasCompared(peerStates, context.millis()))
                 || (pulls.values().stream()
                                 .anyMatch(pull -> pull.peerState().has().isEmpty() && !pull.isStuck())
                         && context.site().hasDropped());

@@ -49,7 +49,7 @@ final class SiteQuarantine {
     }
 
     /// Ends the quarantine if it is time. Sites that only the release has let in get some
-    /// heartbeats to be heard. Another salvaged site is not waited for, as it may wait too.
+    /// heartbeats to be heard.
     ///
     /// @throws EpochEndedException when it has ended
     void endIfDue(PeerStates peers, long nowMillis) {
@@ -61,15 +61,17 @@ final class SiteQuarantine {
             }
             return;
         }
-        List<PeerState> heard =
-                peers.all().stream().filter(it -> it.isHeard(nowMillis)).toList();
-        if (nowMillis - releasedMillis.orElseThrow() >= 2 * UpdatePublisher.HEARTBEAT_MILLIS
-                && !heard.isEmpty()
-                && heard.stream()
-                        .allMatch(it -> it.has().isPresent() || it.report().isQuarantined())) {
+if (nowMillis - releasedMillis.orElseThrow() >= 2 * UpdatePublisher.HEARTBEAT_MILLIS && hasCompared(peers, nowMillis)) {
             peers.saveWith(Transaction.of(Operation.delete(MARK)), Map.of());
             throw new EpochEndedException("the recovered site has compared its keys, and publishes again");
         }
+    }
+
+    /// Whether there are sites in reach, and this one has what they hold. Another salvaged site is
+    /// not waited for, as it may wait too.
+    static boolean hasCompared(PeerStates peers, long nowMillis) {
+        List<PeerState> heard = peers.all().stream().filter(it -> it.isHeard(nowMillis)).toList();
+        return !heard.isEmpty() && heard.stream().allMatch(it -> it.has().isPresent() || it.report().isQuarantined());
     }
 
     /// Says what the site waits for.

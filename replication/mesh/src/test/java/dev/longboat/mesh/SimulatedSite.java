@@ -1,5 +1,8 @@
 package dev.longboat.mesh;
 
+import dev.longboat.engine.StoreRecovery;
+import java.nio.file.Path;
+import java.io.IOException;
 import dev.longboat.api.StoreException;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.Randomness;
@@ -207,6 +210,16 @@ final class SimulatedSite implements Clock, MessageSender {
     void restore() {
         disk.cutPower();
         goOnWith(backup.map(copy -> copy.crash(CrashChoice.dropAll())).orElseGet(SimDisk::new));
+    }
+
+    /// Stops the site, damages its files, and goes on with what a salvage gets out of them.
+    void salvage(Consumer<AtRest> damage, Path scratch) throws IOException {
+        cutPower();
+        damage.accept(disk.atRest());
+        disk.atRest().save(scratch.resolve("damaged"));
+        StoreRecovery.salvage(scratch.resolve("damaged"), scratch.resolve("salvaged"), _ -> {}, _ -> {});
+        disk = new SimDisk();
+        disk.atRest().load(scratch.resolve("salvaged"));
     }
 
     private void goOnWith(SimDisk next) {

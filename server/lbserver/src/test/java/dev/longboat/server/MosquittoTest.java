@@ -187,6 +187,35 @@ final class MosquittoTest {
     }
 
     @Test
+    void salvagedSite_thatHasLostItsOwnKeys_receivesOnceIntroduced_andPublishesOnceTold() throws Exception {
+        startBroker("");
+        Map<Setting, String> keys = Map.of(Setting.SITE_KEYS, folder.resolve("keys").toString());
+        RunningServer oslo = site("oslo", keys);
+        try (RunningServer first = RunningServer.start(config("bergen", "damaged", keys), "test")) {
+            first.store().put("before", "1");
+            awaitKey(oslo, "before");
+        }
+        assertThat(LostRows.salvage(folder.resolve("damaged"), "m/link/oslo", folder.resolve("bergen")))
+                .anyMatch(advice -> advice.contains("lbclient site publish"));
+
+        RunningServer bergen = site("bergen", keys);
+        bergen.store().put("held", "2");
+        assertThat(status(bergen).getVerdict()).contains("lbclient site publish", "It ignores oslo");
+        introduce(bergen, oslo);
+        oslo.store().put("news", "3");
+        awaitKey(bergen, "before");
+        awaitKey(bergen, "news");
+        await(() -> status(oslo).getVerdict().contains("bergen was recovered"));
+        assertThat(status(bergen).getHealth()).isEqualTo(SiteStatus.Health.DEGRADED);
+        assertThat(oslo.store().get("held")).isEmpty();
+
+        bergen.site().orElseThrow().change(SiteChange.newBuilder().setPublish(true).build(), "");
+        awaitKey(oslo, "held");
+        await(() -> status(bergen).getVerdict().equals("In step with oslo."));
+        assertThat(status(oslo).getConflicts()).isZero();
+    }
+
+    @Test
     void certificateThatIsRenewed_isUsedWithoutARestart() throws Exception {
         startBroker("");
         Path certificate = folder.resolve("oslo.crt");
