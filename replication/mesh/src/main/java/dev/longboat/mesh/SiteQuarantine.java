@@ -61,7 +61,8 @@ final class SiteQuarantine {
             }
             return;
         }
-if (nowMillis - releasedMillis.orElseThrow() >= 2 * UpdatePublisher.HEARTBEAT_MILLIS && hasCompared(peers, nowMillis)) {
+        if (nowMillis - releasedMillis.orElseThrow() >= 2 * UpdatePublisher.HEARTBEAT_MILLIS
+                && hasCompared(peers, nowMillis)) {
             peers.saveWith(Transaction.of(Operation.delete(MARK)), Map.of());
             throw new EpochEndedException("the recovered site has compared its keys, and publishes again");
         }
@@ -70,8 +71,11 @@ if (nowMillis - releasedMillis.orElseThrow() >= 2 * UpdatePublisher.HEARTBEAT_MI
     /// Whether there are sites in reach, and this one has what they hold. Another salvaged site is
     /// not waited for, as it may wait too.
     static boolean hasCompared(PeerStates peers, long nowMillis) {
-        List<PeerState> heard = peers.all().stream().filter(it -> it.isHeard(nowMillis)).toList();
-        return !heard.isEmpty() && heard.stream().allMatch(it -> it.has().isPresent() || it.report().isQuarantined());
+        List<PeerState> heard =
+                peers.all().stream().filter(it -> it.isHeard(nowMillis)).toList();
+        return !heard.isEmpty()
+                && heard.stream()
+                        .allMatch(it -> it.has().isPresent() || it.report().isQuarantined());
     }
 
     /// Says what the site waits for.

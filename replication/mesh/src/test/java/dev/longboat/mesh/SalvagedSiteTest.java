@@ -26,7 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// Shows ME7, and that a site whose files were damaged gets back what it lost and changes no other.
 @Tag("ci")
 final class SalvagedSiteTest {
-    private static final List<Key> KEYS = IntStream.range(0, 30).mapToObj(i -> Key.of("k" + i)).toList();
+    private static final List<Key> KEYS =
+            IntStream.range(0, 30).mapToObj(i -> Key.of("k" + i)).toList();
 
     @TempDir
     Path folder;
@@ -38,9 +39,14 @@ final class SalvagedSiteTest {
             List<SimulatedSite> sites = new ArrayList<>();
             SimulatedBroker broker = new SimulatedBroker(world, sites);
             SimulatedSite.Habits habits = new SimulatedSite.Habits(
-                    StoreOptions.tiny().toBuilder().memoryBytes(1 << 20).zeroAheadBytes(0).ballastBytes(0).build(),
+                    StoreOptions.tiny().toBuilder()
+                            .memoryBytes(1 << 20)
+                            .zeroAheadBytes(0)
+                            .ballastBytes(0)
+                            .build(),
                     new MessageLimits(8000, 4000, 8000, 20, 10));
-            List.of("bergen", "oslo", "alta").forEach(name -> sites.add(new SimulatedSite(name, world, broker, habits)));
+            List.of("bergen", "oslo", "alta")
+                    .forEach(name -> sites.add(new SimulatedSite(name, world, broker, habits)));
             try {
                 writePast(world, sites);
                 check(world, broker, sites.getFirst(), sites.getLast());
@@ -50,10 +56,14 @@ final class SalvagedSiteTest {
         });
     }
 
-    private void check(World world, SimulatedBroker broker, SimulatedSite salvaged, SimulatedSite other) throws IOException {
+    private void check(World world, SimulatedBroker broker, SimulatedSite salvaged, SimulatedSite other)
+            throws IOException {
         List<String> versions = versions(other);
         List<String> values = values(other);
-        salvaged.salvage(files -> damage(files, world.samples()), Files.createTempDirectory(folder, "site"));
+        while (!salvaged.salvage(files -> damage(files, world.samples()), Files.createTempDirectory(folder, "site"))) {
+            salvaged.start();
+            assertThat(versions(salvaged)).as("versions without a loss").hasSameElementsAs(versions);
+        }
         broker.sieve((envelope, _) -> {
             if (envelope.from().equals(salvaged.name())) {
                 assertThat(partsOf(envelope.message())).isEmpty();
@@ -98,7 +108,10 @@ final class SalvagedSiteTest {
                 case 0, 1 -> store.delete(key);
                 case 2 -> store.sweep(KeyRange.only(key), new Sweep.Purge());
                 case 3 -> store.sweep(KeyRange.only(key), new Sweep.Keep(1));
-                case 4 -> store.get(key).ifPresent(it -> store.commit(Transaction.of(new Operation.Erase(key, it.version().revision()))));
+                case 4 ->
+                    store.get(key)
+                            .ifPresent(it -> store.commit(Transaction.of(
+                                    new Operation.Erase(key, it.version().revision()))));
                 case 5 -> site.cutPower();
                 default -> store.put(key.text(), "v" + i);
             }
@@ -109,7 +122,10 @@ final class SalvagedSiteTest {
 
     /// The journal would give back the rows of a table, so most of it goes too.
     private static void damage(AtRest files, Samples samples) {
-        List<String> journal = files.files().stream().filter(it -> it.startsWith("journal/")).sorted().toList();
+        List<String> journal = files.files().stream()
+                .filter(it -> it.startsWith("journal/"))
+                .sorted()
+                .toList();
         journal.subList(0, journal.size() - 1).forEach(files::remove);
         for (String file : files.files()) {
             if (file.startsWith("tables/")) {
@@ -129,15 +145,18 @@ final class SalvagedSiteTest {
     }
 
     private static List<String> values(SimulatedSite site) {
-        return KEYS.stream().map(key -> Chain.value(site, key.text()).orElse("")).toList();
+        return KEYS.stream()
+                .map(key -> Chain.value(site, key.text()).orElse(""))
+                .toList();
     }
 
     /// Returns the puts of programs. A version that comes back below an erased one gets a reprise.
     private static List<String> versions(SimulatedSite site) {
         return SiteViews.updates(site.site().orElseThrow(), KeyRange.prefix("k")).stream()
                 .filter(held -> held.value().isPresent() && !UpdateTags.isNote(held.update()))
-.filter(held -> !held.update().author().startsWith("version "))
-                .map(held -> held.update().key() + " " + held.update().rank() + " " + held.value().orElseThrow().text())
+                .filter(held -> !held.update().author().startsWith("version "))
+                .map(held -> held.update().key() + " " + held.update().rank() + " "
+                        + held.value().orElseThrow().text())
                 .toList();
     }
 }

@@ -1,8 +1,5 @@
 package dev.longboat.mesh;
 
-import dev.longboat.engine.StoreRecovery;
-import java.nio.file.Path;
-import java.io.IOException;
 import dev.longboat.api.StoreException;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.Randomness;
@@ -10,13 +7,16 @@ import dev.longboat.engine.SiteStore;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.engine.StorePorts;
+import dev.longboat.engine.StoreRecovery;
 import dev.longboat.testkit.AtRest;
 import dev.longboat.testkit.CrashChoice;
 import dev.longboat.testkit.CrashMoment;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
 import dev.longboat.testkit.SimulatedCrash;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -213,13 +213,17 @@ final class SimulatedSite implements Clock, MessageSender {
     }
 
     /// Stops the site, damages its files, and goes on with what a salvage gets out of them.
-    void salvage(Consumer<AtRest> damage, Path scratch) throws IOException {
+    ///
+    /// @return whether anything was lost
+    boolean salvage(Consumer<AtRest> damage, Path scratch) throws IOException {
         cutPower();
         damage.accept(disk.atRest());
         disk.atRest().save(scratch.resolve("damaged"));
-        StoreRecovery.salvage(scratch.resolve("damaged"), scratch.resolve("salvaged"), _ -> {}, _ -> {});
+        long losses = StoreRecovery.salvage(scratch.resolve("damaged"), scratch.resolve("salvaged"), _ -> {}, _ -> {})
+                .losses();
         disk = new SimDisk();
         disk.atRest().load(scratch.resolve("salvaged"));
+        return losses > 0;
     }
 
     private void goOnWith(SimDisk next) {

@@ -1,9 +1,9 @@
 package dev.longboat.server;
 
-import dev.longboat.engine.StoreOptions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.engine.Store;
+import dev.longboat.engine.StoreOptions;
 import dev.longboat.engine.StoreRecovery;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -19,14 +19,15 @@ final class LostRows {
     /// Spoils a text wherever the files have it, and returns the advice of the salvage.
     static List<String> salvage(Path data, String text, Path target) throws IOException {
         try (Store store = Store.open(data, StoreOptions.defaults())) {
-            store.space().vacuum();
+            store.space().vacuum().join();
         }
         int spoilt = 0;
         try (Stream<Path> files = Files.walk(data)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 String bytes = Files.readString(file, StandardCharsets.ISO_8859_1);
                 if (bytes.contains(text)) {
-                    Files.writeString(file, bytes.replace(text, "#".repeat(text.length())), StandardCharsets.ISO_8859_1);
+                    Files.writeString(
+                            file, bytes.replace(text, "#".repeat(text.length())), StandardCharsets.ISO_8859_1);
                     spoilt++;
                 }
             }

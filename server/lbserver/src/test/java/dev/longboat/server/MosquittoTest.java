@@ -189,7 +189,8 @@ final class MosquittoTest {
     @Test
     void salvagedSite_thatHasLostItsOwnKeys_receivesOnceIntroduced_andPublishesOnceTold() throws Exception {
         startBroker("");
-        Map<Setting, String> keys = Map.of(Setting.SITE_KEYS, folder.resolve("keys").toString());
+        Map<Setting, String> keys =
+                Map.of(Setting.SITE_KEYS, folder.resolve("keys").toString());
         RunningServer oslo = site("oslo", keys);
         try (RunningServer first = RunningServer.start(config("bergen", "damaged", keys), "test")) {
             first.store().put("before", "1");
@@ -200,7 +201,7 @@ final class MosquittoTest {
 
         RunningServer bergen = site("bergen", keys);
         bergen.store().put("held", "2");
-        assertThat(status(bergen).getVerdict()).contains("lbclient site publish", "It ignores oslo");
+        await(() -> status(bergen).getVerdict().contains("lbclient site publish. It ignores oslo"));
         introduce(bergen, oslo);
         oslo.store().put("news", "3");
         awaitKey(bergen, "before");
@@ -209,7 +210,9 @@ final class MosquittoTest {
         assertThat(status(bergen).getHealth()).isEqualTo(SiteStatus.Health.DEGRADED);
         assertThat(oslo.store().get("held")).isEmpty();
 
-        bergen.site().orElseThrow().change(SiteChange.newBuilder().setPublish(true).build(), "");
+        bergen.site()
+                .orElseThrow()
+                .change(SiteChange.newBuilder().setPublish(true).build(), "");
         awaitKey(oslo, "held");
         await(() -> status(bergen).getVerdict().equals("In step with oslo."));
         assertThat(status(oslo).getConflicts()).isZero();

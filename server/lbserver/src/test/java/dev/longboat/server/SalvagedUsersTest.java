@@ -1,11 +1,11 @@
 package dev.longboat.server;
 
-import dev.longboat.engine.StoreOptions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.client.LongboatClient;
 import dev.longboat.engine.Store;
+import dev.longboat.engine.StoreOptions;
 import dev.longboat.engine.StoreRestore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,7 +35,9 @@ final class SalvagedUsersTest {
                 LongboatClient root = login(server, "root", OLD)) {
             root.put("greeting", "hello");
             root.access().addUser("ada", Optional.of(OLD), List.of("root"));
-            token = root.access().createToken(Optional.of("ada"), "", Duration.ZERO).token();
+            token = root.access()
+                    .createToken(Optional.of("ada"), "", Duration.ZERO)
+                    .token();
             root.access().createToken(Optional.of("ada"), "to be damaged" + ".".repeat(180), Duration.ZERO);
         }
         assertThat(LostRows.salvage(folder.resolve("old"), "to be damaged", folder.resolve("salvaged")))
@@ -49,7 +51,11 @@ final class SalvagedUsersTest {
         String password;
         try (ServerChild server = ServerChild.start(data, passwordFile)) {
             assertThat(server.log()).contains(VERB, "--root-password-file is ignored");
-            password = server.screen().stream().filter(line -> line.startsWith(SHOWN)).findFirst().orElseThrow().substring(SHOWN.length());
+            password = server.screen().stream()
+                    .filter(line -> line.startsWith(SHOWN))
+                    .findFirst()
+                    .orElseThrow()
+                    .substring(SHOWN.length());
         }
         try (ServerChild server = ServerChild.start(data);
                 LongboatClient stranger = TestClients.connect(server.endpoint());
@@ -74,7 +80,9 @@ final class SalvagedUsersTest {
 
     private static LongboatClient login(ServerChild server, String user, String password) {
         try (LongboatClient stranger = TestClients.connect(server.endpoint())) {
-            return connect(server, stranger.access().login(user, password, Duration.ZERO).token());
+            return connect(
+                    server,
+                    stranger.access().login(user, password, Duration.ZERO).token());
         }
     }
 
