@@ -3,7 +3,11 @@ package dev.longboat.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longboat.client.Grant;
+import dev.longboat.client.KeyRange;
 import dev.longboat.client.LongboatClient;
+import dev.longboat.client.Right;
+import dev.longboat.client.Role;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.engine.StoreRestore;
@@ -38,9 +42,10 @@ final class SalvagedUsersTest {
             token = root.access()
                     .createToken(Optional.of("ada"), "", Duration.ZERO)
                     .token();
-            root.access().createToken(Optional.of("ada"), "to be damaged" + ".".repeat(180), Duration.ZERO);
+            // A long value lies outside the tables, so its damage spares the other rows.
+            root.access().addRole(new Role("long", List.of(new Grant(Right.READ, KeyRange.prefix("z".repeat(900))))));
         }
-        assertThat(LostRows.salvage(folder.resolve("old"), "to be damaged", folder.resolve("salvaged")))
+        assertThat(LostRows.salvage(folder.resolve("old"), "7a".repeat(900), folder.resolve("salvaged")))
                 .anyMatch(advice -> advice.contains(VERB));
         try (Store store = Store.open(folder.resolve("salvaged"), StoreOptions.defaults())) {
             store.backup(folder.resolve("backup"));
