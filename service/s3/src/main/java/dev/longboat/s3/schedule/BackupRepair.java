@@ -115,7 +115,8 @@ public final class BackupRepair implements AutoCloseable {
                     before != Outcome.NO_COPY,
                     file + " cannot be repaired: no backup in " + place
                             + " has a good and complete copy of it. To save all that is left, stop the server and run: lbserver recover --data "
-                            + data + " --to NEW");
+                            + data
+                            + " --to NEW. If lbclient backups shows a sound backup that is new enough, restore that instead");
             return Outcome.NO_COPY;
         } catch (IOException | RuntimeException e) {
             logFailure(

@@ -52,6 +52,19 @@ final class KeepPolicyTest {
     }
 
     @Test
+    void backupsWithTheSameChanges_displaceOnlyOneEarlierState() {
+        List<IndexHeader> line = new ArrayList<>();
+        for (long entry : List.of(1L, 2L, 3L, 3L, 3L)) {
+            var from = Optional.of(new IndexHeader.Provenance(1, 0, "", 0, 1, entry, 0));
+            line.add(new IndexHeader(
+                    line.size() + 1, "line", new UUID(0, 0), entry, 0, 0, true, 0, from, Optional.empty()));
+        }
+        line.removeAll(new KeepPolicy(2, Duration.ZERO).expired(line, 0));
+
+        assertThat(line).extracting(IndexHeader::number).containsExactly(2L, 4L, 5L);
+    }
+
+    @Test
     void count_sparesTheNewestSoundBackup() {
         assertThat(new KeepPolicy(1, Duration.ZERO)
                         .expired(List.of(at(1, true), at(2, true), at(3, false), at(4, false)), 4))
