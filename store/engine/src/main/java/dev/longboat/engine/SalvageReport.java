@@ -12,7 +12,7 @@ import java.util.List;
 /// @param keys how many keys of programs the new store has
 /// @param damage the first damage in each damaged file. It may have cost nothing
 /// @param losses how many [SalvageLoss]es there were. The file [#LOSSES] lists them
-/// @param advice what the operator must do before users or other sites can use the new store
+/// @param advice the next steps, such as those before users or other sites can use the new store
 public record SalvageReport(
         long lastRevision,
         long lastCommitMillis,

@@ -92,10 +92,16 @@ record StoreSalvage(Disk source, StorePorts ports, StoreOptions options, Consume
         progress.begin("reading the new store back");
         verify(ReadingDisk.pastBadBlocks(target, progress::read));
         List<String> advice = new ArrayList<>();
+        long backedUp = EndMarker.backedUpRevision(store);
+        if (losses.count() > 0 && backedUp > 0) {
+            advice.add("A backup of revision " + backedUp
+                    + " was begun from this store, so a restore may lose less. See lbclient backups."
+                    + "\nOr fill the gaps of the new store with lbclient revert --backup PLACE --only-missing.");
+        }
         if (losses.touchUsers()) {
             advice.add(Quarantine.USERS_ADVICE);
         }
-        if (losses.touchSite() && losses.isSite()) {
+        if (losses.touchSite()) {
             advice.add(Quarantine.SITE_ADVICE);
         }
         Totals totals = found.totals();

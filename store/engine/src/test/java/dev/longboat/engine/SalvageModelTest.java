@@ -134,6 +134,11 @@ final class SalvageModelTest {
             if (Collections.disjoint(named, OF_THE_PRESENT) || isWrittenAfterAll(store, key, losses)) {
                 assertThat(value(store, key)).as("%s after %s", key, harm).isEqualTo(model.values.get(key));
             }
+            if (named.isEmpty()) {
+                assertThat(StoreWithPast.history(store, key))
+                        .as("%s after %s", key, harm)
+                        .containsAll(model.histories.get(key));
+            }
             if (named.isEmpty() && knowsSettings) {
                 assertThat(StoreWithPast.history(store, key))
                         .as("%s after %s", key, harm)

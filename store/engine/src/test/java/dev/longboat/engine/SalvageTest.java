@@ -8,6 +8,7 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
+import dev.longboat.api.Retention;
 import dev.longboat.api.Transaction;
 import dev.longboat.disk.DataDirectory;
 import dev.longboat.disk.Disk;
@@ -147,6 +148,50 @@ final class SalvageTest {
         disk.atRest().remove(table);
         disk.atRest().put(table, filled(1500).atRest().bytes(table));
         assertNothingLost(disk, 2000);
+    }
+
+    @Test
+    void tableThatCannotBeOpened_comesFromTheJournal() throws IOException {
+        SimDisk disk = filled(2000);
+        String table = largest(disk, "tables/");
+        disk.atRest().remove(table);
+        disk.atRest().putDirectory(table);
+        assertNothingLost(disk, 2000);
+    }
+
+    @Test
+    void damagedManifestOfAStoreWithoutEndMarker_losesNothing() throws IOException {
+        SimDisk disk = filled(50);
+        disk.atRest().remove(EndMarker.NAME);
+        disk.atRest().overwrite(largest(disk, "manifest/"), 80, NOISE);
+        assertNothingLost(disk, 50);
+    }
+
+    @Test
+    void lostBeginningOfASegment_costsOnlyItsEntries_whichMayHaveMadeUsers() throws IOException {
+        SimDisk disk = filled(300);
+        disk.atRest().overwrite(FIRST_SEGMENT, 0, new byte[2 * Disk.BLOCK_BYTES]);
+        try (Store store = salvaged(disk)) {
+            assertThat(IntStream.range(100, 300)).allMatch(i -> has(store, i));
+            assertThat(losses).extracting(SalvageLoss::kind).contains(SalvageLoss.Kind.USERS);
+        }
+    }
+
+    @Test
+    void retentionThatALostEntryMayHaveReplaced_deletesNoHistory() throws IOException {
+        SimDisk disk = new SimDisk();
+        try (Store store = open(disk)) {
+            store.configure(store.settings().withRetention(Retention.newest()));
+            int second = store.parts.journal().durable().offset();
+            store.configure(store.settings().withRetention(Retention.all()));
+            IntStream.range(0, 20).forEach(i -> store.put(key(0), value(i)));
+            disk = disk.crash(CrashChoice.keepAll());
+            disk.atRest().overwrite(FIRST_SEGMENT, second, NOISE);
+        }
+        try (Store store = salvaged(disk)) {
+            assertThat(StoreWithPast.history(store, key(0))).hasSize(20);
+            assertThat(losses).extracting(SalvageLoss::kind).containsExactly(SalvageLoss.Kind.SETTINGS);
+        }
     }
 
     private void assertNothingLost(SimDisk disk, int keys) throws IOException {

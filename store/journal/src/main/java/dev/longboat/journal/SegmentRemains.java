@@ -7,8 +7,10 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -92,8 +94,8 @@ public final class SegmentRemains {
     }
 
     /// Returns what the salt does to a head: its tag, and by what it changes the checksum. A CRC is
-    /// linear, so that is the same for all heads. If the header is damaged, the first head tells
-    /// it, in whose place no value can be, and the second one must agree.
+    /// linear, so that is the same for all heads. If the header is damaged, it is the last one
+    /// that two heads share. The last frame is usually a mark, so no value can pose as that head.
     private OptionalLong signature() throws IOException {
         int first = SegmentHeader.BYTES;
         if (SegmentHeader.isWhole(window.file())) {
@@ -101,14 +103,15 @@ public final class SegmentRemains {
             SegmentHeader.read(window.file()).codec().encode(any, head, 0);
             return OptionalLong.of(unsalt());
         }
-        if (!loadHead(first)) {
-            return OptionalLong.empty();
+        Set<Long> seen = new HashSet<>();
+        OptionalLong shared = OptionalLong.empty();
+        for (int offset = first; offset < window.limit(); offset += FrameLayout.ALIGNMENT_BYTES) {
+            if (loadHead(offset) && head.getInt(FrameLayout.SEGMENT_OFFSET) == segment) {
+                long signature = unsalt();
+                shared = seen.add(signature) ? shared : OptionalLong.of(signature);
+            }
         }
-        long signature = unsalt();
-        Frame frame = frameAt(first, signature);
-        return frame != null && frame.nextOffset() > first && frameAt(frame.nextOffset(), signature) != null
-                ? OptionalLong.of(signature)
-                : OptionalLong.empty();
+        return shared;
     }
 
     private @Nullable Frame frameAt(int offset, long signature) throws IOException {

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -30,6 +31,9 @@ public final class ManifestRemains {
 
     /// The live tables if damaged records are taken at their word; empty if one makes no sense.
     private Optional<Set<Long>> claimedTables = Optional.empty();
+
+    /// The last segment in the same sense; 0 if it is not known.
+    private int claimedSegment;
 
     private ManifestRemains() {}
 
@@ -103,6 +107,7 @@ public final class ManifestRemains {
                 claim(decode(bytes, from, to));
             } catch (RuntimeException _) {
                 claimedTables = Optional.empty();
+                claimedSegment = 0;
             }
         }
     }
@@ -111,24 +116,27 @@ public final class ManifestRemains {
         if (edit instanceof ManifestEdit.Whole(ManifestState whole)) {
             state = Optional.of(whole);
             applied = Optional.of(whole.applied());
-            lastSegment =
-                    whole.segments().isEmpty() ? 0 : whole.segments().getLast().id();
             isWhole = true;
         } else if (isWhole) {
             state = state.map(before -> before.after(edit));
         }
         if (edit instanceof ManifestEdit.Flushed flushed) {
             applied = Optional.of(flushed.applied());
-        } else if (edit instanceof ManifestEdit.Chained chained) {
-            lastSegment = chained.next().id();
         }
         added(edit).forEach(table -> entries.put(table.id(), table));
         claim(edit);
+        if (edit instanceof ManifestEdit.Whole || edit instanceof ManifestEdit.Chained) {
+            lastSegment = claimedSegment;
+        }
     }
 
     private void claim(ManifestEdit edit) {
-        if (edit instanceof ManifestEdit.Whole) {
+        if (edit instanceof ManifestEdit.Whole(ManifestState whole)) {
             claimedTables = Optional.of(new HashSet<>());
+            claimedSegment =
+                    whole.segments().isEmpty() ? 0 : whole.segments().getLast().id();
+        } else if (edit instanceof ManifestEdit.Chained chained) {
+            claimedSegment = chained.next().id();
         } else if (edit instanceof ManifestEdit.Merged merged) {
             claimedTables.ifPresent(ids -> merged.replaced().forEach(ids::remove));
         }
@@ -163,6 +171,11 @@ public final class ManifestRemains {
     /// list does not also change the directory to match it.
     public boolean lists(Set<Long> tables) {
         return claimedTables.filter(tables::equals).isPresent();
+    }
+
+    /// Like [#lists], whether the journal ends with the last of these segments.
+    public boolean endsWithLastOf(NavigableSet<Integer> segments) {
+        return !segments.isEmpty() && segments.getLast() == claimedSegment;
     }
 
     /// Returns how far the tables reach by the newest whole record that says so.

@@ -44,7 +44,7 @@ public record EndMarker(long node, Position position, long index, long revision)
     }
 
     /// Returns the highest revision that `RUNS` says was in a backup; 0 for none.
-    static long backedUpRevision(Disk disk) {
+    public static long backedUpRevision(Disk disk) {
         try {
             return new RunsFile(disk).highestGiven();
         } catch (IOException _) {

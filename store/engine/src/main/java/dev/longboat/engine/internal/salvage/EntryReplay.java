@@ -1,6 +1,9 @@
 package dev.longboat.engine.internal.salvage;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.Retention;
 import dev.longboat.api.StoreSettings;
+import dev.longboat.api.TrimSettings;
 import dev.longboat.engine.SalvageLoss;
 import dev.longboat.engine.internal.lsm.ChangeTally;
 import dev.longboat.engine.internal.lsm.ClockCorrections;
@@ -40,6 +43,9 @@ final class EntryReplay {
     /// The revisions whose changes are all known from entries, or which have none.
     final Removals known = new Removals();
 
+    /// These, and those of damaged entries that have evidently changed only keys of programs.
+    final Removals knownOfUsers = new Removals();
+
     private final Inventory files;
     private final RowSorter rows;
     private final Losses losses;
@@ -56,6 +62,9 @@ final class EntryReplay {
     private long features;
     private boolean lacksEntries;
 
+    /// Whether an entry is missing after the last known settings.
+    private boolean mayLackSettings;
+
     /// Whether missing entries may have led beyond [#revision].
     private boolean isAfterGap;
 
@@ -71,8 +80,13 @@ final class EntryReplay {
         this.settings = applied.settings();
         this.trimState = applied.trimState();
         this.restorations = new ArrayList<>(files.manifest.state().past().restorations());
-        known.add(0, 1);
-        restorations.forEach(jump -> known.add(jump.backup() + 1, jump.resumed()));
+        know(0, 1);
+        restorations.forEach(jump -> know(jump.backup() + 1, jump.resumed()));
+    }
+
+    private void know(long from, long to) {
+        known.add(from, to);
+        knownOfUsers.add(from, to);
     }
 
     /// Applies an entry with a higher index than all before it.
@@ -86,13 +100,14 @@ final class EntryReplay {
         }
         if (entry.index() != index + 1) {
             lacksEntries |= isNew;
+            mayLackSettings |= isNew;
             isAfterGap = true;
         }
         if (head.baseRevision() >= revision) {
             if (!isAfterGap && head.baseRevision() > revision && !known.cover(head.baseRevision())) {
                 // No entry is missing, so this is a restore of which the manifest no longer tells.
                 restorations.add(new Restoration(revision, head.baseRevision(), head.commitTime()));
-                known.add(revision + 1, head.baseRevision());
+                know(revision + 1, head.baseRevision());
             }
             try {
                 addRows(entry, head, isNew);
@@ -104,7 +119,7 @@ final class EntryReplay {
             revision = EntryCodec.revisionAfter(entry.payload());
             isAfterGap = false;
             if (revision > head.baseRevision()) {
-                known.add(head.baseRevision() + 1, revision);
+                know(head.baseRevision() + 1, revision);
             }
             features |= EntryCodec.features(entry.payload());
             rows.spillIfFull();
@@ -152,6 +167,7 @@ final class EntryReplay {
                             > settings.retention().versionsMax();
                     trimmed(keepsMore && !lacksEntries ? head.baseRevision() : 0);
                     settings = others;
+                    mayLackSettings = false;
                     features |= others.compression().isPresent() ? ManifestState.COMPRESSED_VALUES : 0;
                 }
             }
@@ -179,6 +195,7 @@ final class EntryReplay {
         List<Effect> effects = new ArrayList<>();
         try {
             EntryCodec.decode(entry.payload(), new Places(entry, 0), effects::add);
+            noteIfOfProgramsAlone(entry, effects);
         } catch (RuntimeException _) {
             // The effects before the damage are hints all the same.
         }
@@ -191,6 +208,23 @@ final class EntryReplay {
                         "the damaged revision " + at + " seems to have "
                                 + (effect.change() instanceof Change.Put ? "put" : "deleted or trimmed") + " this key");
             }
+        }
+    }
+
+    /// Damage that has turned a row about users into one of a program would have had to change both
+    /// its keyspace and its key, and to leave all lengths right.
+    private void noteIfOfProgramsAlone(PlacedEntry entry, List<Effect> effects) {
+        EntryCodec.Head head = EntryCodec.head(entry.payload());
+        boolean isNext = entry.index() == index + 1
+                ? head.baseRevision() == revision
+                : entry.index() == applied.index() + 1 && head.baseRevision() == applied.revision();
+        if (isNext
+                && head.transactions() > 0
+                && effects.stream()
+                        .map(Effect::storedKey)
+                        .allMatch(key -> StoredKeys.isData(key)
+                                && !Key.ofStored(key).text().startsWith("who/"))) {
+            knownOfUsers.add(head.baseRevision() + 1, head.baseRevision() + head.transactions());
         }
     }
 
@@ -225,8 +259,17 @@ final class EntryReplay {
     }
 
     /// Returns how far the manifest and the entries together lead. To be called after the last one.
+    ///
+    /// A setting that may have been replaced must not delete history, so all is kept then.
     Applied end() {
         reachManifest();
+        boolean endsEarly = revision < files.lastRevision();
+        if (mayLackSettings || endsEarly) {
+            settings = settings.withRetention(Retention.all());
+        }
+        if ((lacksEntries || endsEarly) && !trimState.equals(TrimState.NONE)) {
+            trimState = trimState.with(TrimSettings.defaults(), horizon);
+        }
         return new Applied(Position.START, index, revision, totals, horizon, settings, trimState, "");
     }
 

@@ -5,6 +5,8 @@ import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.DataDirectory;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
+import dev.longboat.disk.ExhaustedException;
+import dev.longboat.disk.FileErrors;
 import dev.longboat.disk.ForeignFormatException;
 import dev.longboat.disk.Identity;
 import dev.longboat.engine.SalvageLoss;
@@ -18,6 +20,7 @@ import dev.longboat.rows.RangeSet;
 import dev.longboat.table.Table;
 import dev.longboat.table.TableRemains;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -77,8 +80,22 @@ final class Inventory {
         manifest.faults().forEach(losses::damage);
     }
 
+    /// Lists the files that can be opened. The others count as missing, unless the operator can
+    /// remove the obstacle.
     private List<String> list(String directory) throws IOException {
-        return disk.exists(directory) ? disk.list(directory) : List.of();
+        List<String> names = new ArrayList<>();
+        for (String name : disk.exists(directory) ? disk.list(directory) : List.<String>of()) {
+            if (TABLE_NAME.matcher(name).matches() || JournalFiles.idOf(name).isPresent()) {
+                try (DiskFile _ = disk.openToRead(directory + "/" + name)) {
+                    names.add(name);
+                } catch (AccessDeniedException | ExhaustedException e) {
+                    throw e;
+                } catch (IOException e) {
+                    losses.damage(directory + "/" + name, 0, "it cannot be opened: " + FileErrors.describe(e));
+                }
+            }
+        }
+        return names;
     }
 
     /// Finds the id of the store, which every file names, and leaves out the files of other stores.

@@ -6,31 +6,30 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.Keyspace;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.engine.SalvageLoss;
-import dev.longboat.rows.Change;
+import dev.longboat.engine.internal.read.SiteKeys;
 import dev.longboat.rows.StoredKeys;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /// Puts the losses of a salvage into words, and passes each on at once, because there may be
 /// millions. Confined to one thread.
 public final class Losses {
+    /// An earlier salvage may have left these in a store that is no site.
+    private static final Set<Key> MARKS = Set.of(SiteKeys.QUARANTINE, SiteKeys.DISOWNED);
+
     private final Consumer<SalvageLoss> listener;
     private final Map<String, Finding> damage = new TreeMap<>();
     private long count;
 
-    /// The newest revision at which a row about users or sites may be missing; 0 for none.
-    private long usersUpTo;
-
-    private long siteUpTo;
+    private boolean mayLackUserRows;
+    private boolean mayLackSiteRows;
     private boolean hasUsers;
     private boolean isSite;
-
-    /// The newest revision at which a key was put without an author, and so without a login.
-    private long anonymousAt;
 
     public Losses(Consumer<SalvageLoss> listener) {
         this.listener = listener;
@@ -50,18 +49,15 @@ public final class Losses {
     }
 
     /// Learns from a row whether the store has users, and whether it is a site.
-    void see(byte[] key, Change change) {
+    void see(byte[] key) {
         hasUsers |= key[0] == Keyspace.ACCESS.id() && Key.ofStored(key).text().startsWith("who/user/");
-        isSite |= key[0] == Keyspace.SITES.id();
-        if (StoredKeys.isData(key)
-                && change instanceof Change.Put
-                && change.at().author() == 0) {
-            anonymousAt = Math.max(anonymousAt, change.at().revision());
-        }
+        isSite |= key[0] == Keyspace.SITES.id() && !MARKS.contains(Key.ofStored(key));
     }
 
     /// Names a hole that nothing has filled.
-    void hole(Hole hole) {
+    ///
+    /// @param isOfPrograms whether it is known to have had only keys of programs
+    void hole(Hole hole, boolean isOfPrograms) {
         Optional<KeyRange> keys = hole.keysIn(Keyspace.DATA.id());
         String changes = hole.revisions() + " " + hole.cause();
         if (keys.isPresent()) {
@@ -76,7 +72,7 @@ public final class Losses {
             add(SalvageLoss.Kind.HISTORY, Optional.empty(), "times, authors or leases of " + changes);
         }
         for (Keyspace space : List.of(Keyspace.ACCESS, Keyspace.SITES)) {
-            hole.keysIn(space.id()).ifPresent(_ -> touch(space.id(), hole.to()));
+            hole.keysIn(space.id()).filter(_ -> !isOfPrograms).ifPresent(_ -> touch(space.id()));
         }
     }
 
@@ -85,16 +81,13 @@ public final class Losses {
         if (StoredKeys.isData(key)) {
             add(kind, Optional.of(Hole.between(key, key)), StoredKeys.shownWhole(key) + ": " + what);
         } else {
-            touch(key[0], Long.MAX_VALUE);
+            touch(key[0]);
         }
     }
 
-    private void touch(byte keyspace, long revision) {
-        if (keyspace == Keyspace.ACCESS.id()) {
-            usersUpTo = Math.max(usersUpTo, revision);
-        } else if (keyspace == Keyspace.SITES.id()) {
-            siteUpTo = Math.max(siteUpTo, revision);
-        }
+    private void touch(byte keyspace) {
+        mayLackUserRows |= keyspace == Keyspace.ACCESS.id();
+        mayLackSiteRows |= keyspace == Keyspace.SITES.id();
     }
 
     void add(SalvageLoss.Kind kind, Optional<KeyRange> keys, String description) {
@@ -117,7 +110,7 @@ public final class Losses {
                             ? "users, roles or tokens may be missing, outdated or back from a deletion"
                             : "no user was found, but users may have been among what is lost");
         }
-        if (siteUpTo > 0 && (isSite || count == 0)) {
+        if (mayLackSiteRows && (isSite || count == 0)) {
             add(
                     SalvageLoss.Kind.SITE,
                     Optional.empty(),
@@ -129,19 +122,18 @@ public final class Losses {
         return count;
     }
 
-    /// Whether the losses could touch users. They cannot if there is no trace of any, and the store
-    /// took a put without a login after the last change that is lost.
+    /// Whether the losses could touch users. That none is left does not show that there were none.
     public boolean touchUsers() {
-        return usersUpTo > 0 && (hasUsers || anonymousAt < usersUpTo);
+        return mayLackUserRows;
     }
 
     /// Whether there are losses, and the store is or may be that of a site.
     public boolean touchSite() {
-        return count > 0 && (isSite || siteUpTo > 0);
+        return count > 0 && (isSite || mayLackSiteRows);
     }
 
     /// Whether the store is known to be that of a site.
-    public boolean isSite() {
+    boolean isSite() {
         return isSite;
     }
 

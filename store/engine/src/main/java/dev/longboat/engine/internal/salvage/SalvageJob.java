@@ -96,12 +96,14 @@ public final class SalvageJob {
             Optional<EndMarker> marker = EndMarker.read(source);
             boolean mayLackEnd = endIsDamaged
                     || EndMarker.provenRevision(source) > revision
-                    || (marker.isEmpty() && !files.manifest.isWhole());
+                    || (marker.isEmpty()
+                            && !files.manifest.isWhole()
+                            && !files.manifest.endsWithLastOf(files.segments));
             boolean mayLackEntries = mayLackEnd
                     || replay.lacksEntries()
                     || replayed.revision() < revision
                     || marker.filter(end -> end.index() > replayed.index()).isPresent();
-            nameHoles(replay.known, revision, mayLackEnd);
+            nameHoles(replay, revision, mayLackEnd);
             if (mayLackEntries) {
                 nameSettings(replayed);
             }
@@ -124,7 +126,7 @@ public final class SalvageJob {
         }
     }
 
-    private void nameHoles(Removals known, long revision, boolean mayLackEnd) {
+    private void nameHoles(EntryReplay replay, long revision, boolean mayLackEnd) {
         List<Hole> holes = new ArrayList<>(files.holes);
         long inTables = files.lastRevision();
         holes.add(new Hole(
@@ -135,12 +137,16 @@ public final class SalvageJob {
         holes.add(new Hole(Hole.EVERYTHING, inTables + 1, revision, "were in damaged or missing parts of the journal"));
         for (Hole hole : holes) {
             new Hole(hole.keys(), hole.from(), Math.min(hole.to(), revision), hole.cause())
-                    .without(known)
-                    .ifPresent(losses::hole);
+                    .without(replay.known)
+                    .ifPresent(left ->
+                            losses.hole(left, left.without(replay.knownOfUsers).isEmpty()));
         }
         if (mayLackEnd) {
-            losses.hole(
-                    new Hole(Hole.EVERYTHING, revision + 1, Long.MAX_VALUE, "are lost with the end of the journal"));
+            long proven = EndMarker.provenRevision(source);
+            String cause = proven > revision
+                    ? "are lost with the end of the journal, which had reached revision " + proven + " or more"
+                    : "are lost with the end of the journal, but no file shows that there were any";
+            losses.hole(new Hole(Hole.EVERYTHING, revision + 1, Long.MAX_VALUE, cause), false);
         }
     }
 
@@ -155,7 +161,7 @@ public final class SalvageJob {
                 Optional.empty(),
                 "a trim or a change of the settings may be lost, and then reads of the trimmed past lack versions."
                         + " The new store keeps " + kept + ", and can be read from revision "
-                        + Math.max(1, replayed.horizon()) + " on");
+                        + Math.max(1, replayed.horizon()) + " on. Set your retention again if it was another");
     }
 
     /// Returns how many keys of programs exist.
@@ -175,7 +181,7 @@ public final class SalvageJob {
                 RowMerge.Copy row = copies.getFirst();
                 progress.row();
                 if (row.origin() == RowMerge.Origin.LISTED || files.wants(row.key(), row.revision())) {
-                    losses.see(row.key(), row.change());
+                    losses.see(row.key());
                     own.see(row.change());
                     if (StoredKeys.isOwn(row.key())) {
                         own.row(row.key(), row.change());
