@@ -115,6 +115,25 @@ final class ConfigurationFilesTest {
     }
 
     @Test
+    void replace_withADoubledPrefixThatDeletesNoKeyOfTheFile_onlyWarns() {
+        for (String file : List.of("app: {port: 80, old: 1}", "app: {port: 80, old: 1}", "app: {port: 81}")) {
+            served.store().put("app/other", "1");
+            assertThat(importing(file, "--prefix app/ --replace"))
+                    .as(served.err())
+                    .isZero();
+            assertThat(served.err()).contains("get it twice");
+        }
+        assertThat(served.store().get("app/app/port").orElseThrow().value().text())
+                .isEqualTo("81");
+        assertThat(served.store().statistics().keys()).isOne();
+
+        // This file names a stored key, but also keeps it.
+        assertThat(importing("app: {port: 81, app: {port: 82}}", "--prefix app/ --replace"))
+                .isZero();
+        assertThat(served.store().statistics().keys()).isEqualTo(2);
+    }
+
+    @Test
     void repeatedNames_becomeAList_byTheOptionThatTheRefusalNames() {
         String file = "[php]\nextension=curl\nlimit=8M\nextension=gd";
         assertThat(importing(file, "")).isEqualTo(2);

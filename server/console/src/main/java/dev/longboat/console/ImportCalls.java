@@ -137,9 +137,7 @@ final class ImportCalls {
         return Imported.of(file, commit, Optional.empty());
     }
 
-    private static Imported replace(Question question, ImportFile file) {
-        Optional<ImportPlan.Danger> danger = ImportPlan.Danger.of(
-                question.prefix(), file.pairs().stream().map(pair -> pair.key()).toList());
+    private static void requireConfirmed(Question question, Optional<ImportPlan.Danger> danger) {
         if (!question.flag("yes") && danger.isPresent()) {
             String why = switch (danger.get()) {
                 case NO_KEYS -> "the file has no keys, so replace deletes the whole folder";
@@ -148,6 +146,11 @@ final class ImportCalls {
             };
             throw Json.malformed(why + "; give yes=true if that is meant");
         }
+    }
+
+    private static Imported replace(Question question, ImportFile file) {
+        requireConfirmed(
+                question, ImportPlan.Danger.of(question.prefix(), file.pairs().size()));
         ImportPlan<KeyValue> difference;
         long seen;
         try (GuardedSnapshot snapshot = question.store().snapshot()) {
@@ -155,6 +158,7 @@ final class ImportCalls {
             seen = Math.min(
                     snapshot.revision(), question.condition("unchanged_since").orElse(Long.MAX_VALUE));
         }
+        requireConfirmed(question, difference.danger(question.prefix()));
         Commit commit = question.commit(ImportDifference.replacing(difference, question.keys(), seen));
         if (!commit.succeeded()) {
             throw new RefusedException(

@@ -340,7 +340,7 @@ paths:
         - $ref: '#/components/parameters/lists'
         - $ref: '#/components/parameters/allow_partial'
         - $ref: '#/components/parameters/replace'
-        - {name: 'yes', in: query, description: Allows `replace` with an empty file or a prefix that lacks a final slash or would be doubled., schema: {type: boolean}}
+        - {name: 'yes', in: query, description: Allows `replace` with an empty file or a prefix that lacks a final slash or would move stored keys one level down., schema: {type: boolean}}
         - name: unchanged_since
           in: query
           description: |

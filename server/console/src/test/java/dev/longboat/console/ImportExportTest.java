@@ -115,6 +115,18 @@ final class ImportExportTest {
     }
 
     @Test
+    void replace_withADoubledPrefix_isRefusedOnlyIfItDeletesAKeyOfTheFile() {
+        Runnable replacing = () -> curl.upload("POST", "/import", "app: {port: 80}", "prefix", "app/", "replace", true);
+        replacing.run();
+        replacing.run();
+        assertThat(console.store.get("app/app/port")).isPresent();
+
+        console.store.put("app/port", "1");
+        assertThatThrownBy(replacing::run).hasMessageContaining("twice");
+        assertThat(console.store.get("app/port")).isPresent();
+    }
+
+    @Test
     void configuration_isExportedWithoutItsFolder_orRefusedBeforeItBegins() {
         curl.upload("POST", "/import", "A: 0\n---\nA: 1\nA: a b", "prefix", "app/", "document", 2, "last_wins", true);
         assertThat(curl.get("/export", "prefix", "app/", "format", "env").body())

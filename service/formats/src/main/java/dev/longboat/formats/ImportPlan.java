@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// What an import does to each key. The caller reads the store, and shows this plan what it finds.
 /// Confined to one thread.
@@ -38,16 +39,7 @@ public final class ImportPlan<S> {
         /// The file is an export of this folder, so all its keys would move one level down.
         PREFIX_TWICE;
 
-        /// Judges the keys of a file, each with the prefix before it.
-        public static Optional<Danger> of(byte[] prefix, List<byte[]> keys) {
-            int length = prefix.length;
-            boolean isTwice = keys.stream()
-                    .allMatch(key ->
-                            key.length >= 2 * length && Arrays.equals(key, length, 2 * length, prefix, 0, length));
-            return isTwice && length > 0 && !keys.isEmpty() ? Optional.of(PREFIX_TWICE) : of(prefix, keys.size());
-        }
-
-        /// Judges a source whose keys get no prefix added.
+        /// Judges what can be told without the store.
         public static Optional<Danger> of(byte[] prefix, long keys) {
             if (prefix.length == 0) {
                 return Optional.of(NO_PREFIX);
@@ -108,6 +100,28 @@ public final class ImportPlan<S> {
                     * (step.key().length
                             + step.value().map(bytes -> bytes.length).orElse(0));
         }
+    }
+
+    /// Whether all keys of a file, each with the prefix before it, begin with that prefix twice.
+    public static boolean isPrefixDoubled(byte[] prefix, Stream<byte[]> keys) {
+        int length = prefix.length;
+        return length > 0
+                && keys.allMatch(
+                        key -> key.length >= 2 * length && Arrays.equals(key, length, 2 * length, prefix, 0, length));
+    }
+
+    /// Judges a replacement whose folder has been compared. A doubled prefix may be meant, so it is
+    /// a danger only if a stored key that the file names would be deleted.
+    public Optional<Danger> danger(byte[] prefix) {
+        List<byte[]> keys = steps.values().stream()
+                .filter(step -> step.value().isPresent())
+                .map(Step::key)
+                .toList();
+        boolean movesKeys = isPrefixDoubled(prefix, keys.stream())
+                && keys.stream()
+                        .map(key -> steps.get(ByteBuffer.wrap(key, prefix.length, key.length - prefix.length)))
+                        .anyMatch(named -> named != null && named.effect() == Effect.DELETED);
+        return movesKeys ? Optional.of(Danger.PREFIX_TWICE) : Danger.of(prefix, keys.size());
     }
 
     /// Whether the puts and deletes so far fit into one revision.

@@ -61,8 +61,8 @@ final class FileImport {
         if (dryRun) {
             replacement.preview(facts);
         } else {
-            Optional<Phrase> danger = replacement.danger();
-            if (danger.isPresent() && !isConfirmed) {
+            Optional<Phrase> danger = isConfirmed ? Optional.empty() : replacement.danger();
+            if (danger.isPresent()) {
                 Replacement.confirm(call, danger.get());
             }
             try (ShutdownGuard _ = new ShutdownGuard()) {

@@ -58,9 +58,18 @@ final class Replacement {
         }
     }
 
+    /// Reads the folder only if the answer depends on it.
     Optional<Phrase> danger() {
-        return ImportPlan.Danger.of(
-                        prefix.bytes(), file.keySet().stream().map(Key::bytes).toList())
+        byte[] start = prefix.bytes();
+        return ImportPlan.Danger.of(start, file.size())
+                .or(() ->
+                        ImportPlan.isPrefixDoubled(start, file.keySet().stream().map(Key::bytes))
+                                ? call.client()
+                                        .transactAndReport(this::compare)
+                                        .result()
+                                        .plan()
+                                        .danger(start)
+                                : Optional.empty())
                 .map(danger -> warning(danger, prefix));
     }
 
