@@ -3,6 +3,7 @@ package dev.longboat.examples;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longboat.api.Condition;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Operation;
@@ -68,6 +69,18 @@ final class EmbeddedTypedStoreTest extends TypedStoreContract {
                 key -> store.sequence()
                         .commit(Transaction.of(Operation.delete(key)))
                         .join());
+    }
+
+    @Override
+    void writeIdly(String prefix) {
+        Transaction unmet =
+                Transaction.when(Condition.on(prefix + "none").exists()).then(Operation.delete(prefix + "stock"));
+        store.putIfAbsent(prefix + "stock", "");
+        store.commit(Transaction.of(
+                new Operation.Nested(unmet), Operation.delete(prefix + "none"), Operation.put("elsewhere", "")));
+        store.sweep(KeyRange.prefix(prefix + "none"), new Sweep.Delete());
+        store.revert(KeyRange.prefix(prefix), store.put("elsewhere", "").revision());
+        store.sequence().commit(unmet).join();
     }
 
     @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.client.ClientOptions;
+import dev.longboat.client.Condition;
 import dev.longboat.client.Freshness;
 import dev.longboat.client.Key;
 import dev.longboat.client.KeyRange;
@@ -12,6 +13,7 @@ import dev.longboat.client.Operation;
 import dev.longboat.client.RangeCursor;
 import dev.longboat.client.Session;
 import dev.longboat.client.Sweep;
+import dev.longboat.client.Transaction;
 import dev.longboat.concurrent.TypedStore;
 import dev.longboat.rig.Ports;
 import java.io.IOException;
@@ -74,6 +76,21 @@ final class ServedTypedStoreTest extends TypedStoreContract {
                         session.delete(Key.of(key)).join();
                     }
                 });
+    }
+
+    @Override
+    void writeIdly(String prefix) {
+        Transaction unmet =
+                Transaction.when(Condition.on(prefix + "none").exists()).then(Operation.delete(prefix + "stock"));
+        store.putIfAbsent(prefix + "stock", "");
+        store.commit(Transaction.of(
+                new Operation.Nested(unmet), Operation.delete(prefix + "none"), Operation.put("elsewhere", "")));
+        store.sweep(KeyRange.prefix(prefix + "none"), new Sweep.Delete());
+        store.revert(KeyRange.prefix(prefix), store.put("elsewhere", "").revision());
+        try (Session session = store.session()) {
+            session.commit(unmet).join();
+            session.delete(Key.of(prefix + "none")).join();
+        }
     }
 
     @Override

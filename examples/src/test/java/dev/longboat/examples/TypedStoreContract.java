@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -57,6 +58,9 @@ abstract class TypedStoreContract {
 
     /// Returns the ways to change a key that are no part of a transaction, by their methods.
     abstract Map<String, Consumer<String>> plainWrites();
+
+    /// Sends every kind of write that has no effect, while the only key of a prefix is `stock`.
+    abstract void writeIdly(String prefix);
 
     /// Runs a block in `transact`, after it has put a key through `tx`.
     abstract void transactAfterPut(String key, Runnable block);
@@ -189,22 +193,69 @@ abstract class TypedStoreContract {
     }
 
     @Test
-    void writePastTheTransaction_happensOnce_andIsNamed() {
+    void writePastTheTransaction_thatSettles_letsItCommit() {
+        plainWrites().forEach((method, write) -> {
+            String prefix = prefix();
+            StoreMap<String, String> map = texts(prefix);
+            map.set("stock", "1000");
+            transactAfterPut(prefix + "order", () -> {
+                if ("1000".equals(map.get("stock"))) {
+                    write.accept(prefix + "stock");
+                }
+            });
+            assertThat(map).as(method).isIn(Map.of("order", ""), Map.of("order", "", "stock", "999"));
+        });
+    }
+
+    @Test
+    @Tag("ci")
+    void writePastTheTransaction_thatRepeats_endsIt_andIsNamed() {
         plainWrites().forEach((method, write) -> {
             String prefix = prefix();
             StoreMap<String, String> map = texts(prefix);
             AtomicInteger runs = new AtomicInteger();
-            map.set("stock", "1000");
             assertThatThrownBy(() -> transactAfterPut(prefix + "order", () -> {
-                        assertThat(runs.incrementAndGet()).as(method).isOne();
-                        assertThat(map.get("stock")).isEqualTo("1000");
+                        runs.incrementAndGet();
+                        rivalPuts(prefix + "stock"); // A delete would settle otherwise.
+                        assertThat(map.get("stock")).isEqualTo("999");
                         write.accept(prefix + "stock");
                     }))
                     .isInstanceOf(IllegalStateException.class)
                     .hasMessageContaining("has called " + method.replaceFirst(".* ", "") + "() at "
                             + getClass().getName());
-            assertThat(map).as(method).isIn(Map.of(), Map.of("stock", "999"));
+            assertThat(runs).as(method).hasValue(11);
+            assertThat(map).as(method).doesNotContainKey("order");
         });
+    }
+
+    /// After ten real writes, a single one that is wrongly blamed would end the transaction.
+    @Test
+    @Tag("ci")
+    void writeWithoutAnEffect_isNotBlamedForARivalsConflict() {
+        String prefix = prefix();
+        StoreMap<String, String> map = texts(prefix);
+        AtomicInteger runs = new AtomicInteger();
+        map.set("stock", "1000");
+        transactAfterPut(prefix + "order", () -> {
+            assertThat(map.keySet()).containsExactly("order", "stock");
+            if (runs.incrementAndGet() == 11) {
+                writeIdly(prefix);
+                rivalPuts(prefix + "stock");
+            } else if (runs.get() < 13) {
+                putPlainly(prefix + "stock");
+            }
+        });
+        assertThat(runs).hasValue(13);
+        assertThat(map).containsKey("order");
+    }
+
+    private void putPlainly(String key) {
+        Objects.requireNonNull(plainWrites().get("put")).accept(key);
+    }
+
+    private void rivalPuts(String key) {
+        CompletableFuture.runAsync(() -> putPlainly(key), Thread::startVirtualThread)
+                .join();
     }
 
     @Test

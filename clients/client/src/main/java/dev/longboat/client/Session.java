@@ -127,10 +127,9 @@ public final class Session implements AutoCloseable {
 
     private <T> CompletableFuture<T> send(
             SessionRequest.Builder request, Effect effect, long bytes, Function<SessionResponse, T> decoder) {
-        WrittenKeys.note(calls, request);
         LongboatException refused = admit(bytes, effect);
         return refused == null
-                ? pipeline.send(request, effect, bytes, decoder)
+                ? pipeline.send(request, effect, bytes, WrittenKeys.noted(calls, request, decoder))
                 : CompletableFuture.failedFuture(refused);
     }
 

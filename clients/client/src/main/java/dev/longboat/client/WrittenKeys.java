@@ -3,15 +3,22 @@ package dev.longboat.client;
 import com.google.protobuf.ByteString;
 import dev.longboat.optimistic.Span;
 import dev.longboat.proto.v1.DeleteRangeRequest;
+import dev.longboat.proto.v1.DeleteRangeResponse;
 import dev.longboat.proto.v1.DeleteRequest;
 import dev.longboat.proto.v1.DeleteResponse;
 import dev.longboat.proto.v1.EraseRequest;
+import dev.longboat.proto.v1.EraseResponse;
 import dev.longboat.proto.v1.RevertRequest;
+import dev.longboat.proto.v1.RevertResponse;
 import dev.longboat.proto.v1.SessionRequest;
+import dev.longboat.proto.v1.SessionResponse;
 import dev.longboat.proto.v1.SetRequest;
 import dev.longboat.proto.v1.SweepRequest;
+import dev.longboat.proto.v1.SweepResponse;
 import dev.longboat.proto.v1.TransactResponse;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,30 +32,59 @@ final class WrittenKeys {
         if (call.effect() == Effect.READ || !calls.transactor().isRunning()) {
             return call;
         }
-        AtomicReference<@Nullable R> response = new AtomicReference<>();
-        calls.transactor().noteWrite(() -> of(call.request(), response.get()));
-        return new UnaryCall<>(call.method(), call.effect(), call.request(), wire -> {
-            response.set(wire);
-            return call.decoder().apply(wire);
-        });
+        return new UnaryCall<>(
+                call.method(), call.effect(), call.request(), noted(calls, call.request(), call.decoder()));
     }
 
-    static void note(CallDriver calls, SessionRequest.Builder request) {
-        calls.transactor()
-                .noteWrite(() -> Stream.<Object>of(request.getSet(), request.getDelete(), request.getTransact())
-                        .flatMap(WrittenKeys::of));
+    /// Notes a request, and returns a decoder that also keeps its response.
+    static <R, T> Function<R, T> noted(CallDriver calls, Object request, Function<R, T> decoder) {
+        if (!calls.transactor().isRunning()) {
+            return decoder;
+        }
+        AtomicReference<@Nullable R> response = new AtomicReference<>();
+        calls.transactor().noteWrite(() -> of(request, response.get()));
+        return wire -> {
+            response.set(wire);
+            return decoder.apply(wire);
+        };
     }
 
     static void note(CallDriver calls, Key streamed) {
         calls.transactor().noteWrite(() -> only(streamed.wire()));
     }
 
+    /// Leaves out what has changed nothing, so that a rival's write is not blamed on it.
     private static Stream<Span> of(Object request, @Nullable Object response) {
-        if (request instanceof dev.longboat.proto.v1.Transaction sent && response instanceof TransactResponse done) {
-            return (done.getSucceeded() ? sent.getThenList() : sent.getOtherwiseList())
-                    .stream().flatMap(WrittenKeys::of);
-        }
-        return response instanceof DeleteResponse done && !done.getDeleted() ? Stream.empty() : of(request);
+        return switch (response) {
+            case TransactResponse done
+            when request instanceof dev.longboat.proto.v1.Transaction sent -> {
+                var branch = done.getSucceeded() ? sent.getThenList() : sent.getOtherwiseList();
+                yield IntStream.range(0, branch.size())
+                        .boxed()
+                        .flatMap(i -> of(branch.get(i), i < done.getResultsCount() ? done.getResults(i) : null));
+            }
+            case dev.longboat.proto.v1.OperationResult done
+            when request instanceof dev.longboat.proto.v1.Operation sent ->
+                Stream.of(
+                                of(sent.getSet()),
+                                of(sent.getDelete(), done.getDelete()),
+                                of(sent.getDeleteRange(), done.getDeleteRange()),
+                                of(sent.getTransaction(), done.getTransaction()))
+                        .flatMap(Function.identity());
+            case SessionResponse done
+            when request instanceof SessionRequest.Builder sent ->
+                Stream.of(
+                                of(sent.getSet()),
+                                of(sent.getDelete(), done.getDelete()),
+                                of(sent.getTransact(), done.getTransact()))
+                        .flatMap(Function.identity());
+            case DeleteResponse done when !done.getDeleted() -> Stream.empty();
+            case DeleteRangeResponse done when done.getDeleted() == 0 -> Stream.empty();
+            case EraseResponse done when !done.getErased() -> Stream.empty();
+            case SweepResponse done when done.getKeys() == 0 -> Stream.empty();
+            case RevertResponse done when done.getRevision() == 0 -> Stream.empty();
+            case null, default -> of(request);
+        };
     }
 
     /// A message that is not set selects no key.
@@ -69,6 +105,9 @@ final class WrittenKeys {
                         .flatMap(WrittenKeys::of);
             case dev.longboat.proto.v1.Operation step ->
                 Stream.<Object>of(step.getSet(), step.getDelete(), step.getDeleteRange(), step.getTransaction())
+                        .flatMap(WrittenKeys::of);
+            case SessionRequest.Builder sent ->
+                Stream.<Object>of(sent.getSet(), sent.getDelete(), sent.getTransact())
                         .flatMap(WrittenKeys::of);
             default -> Stream.empty();
         };

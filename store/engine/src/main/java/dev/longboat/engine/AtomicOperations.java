@@ -43,8 +43,8 @@ public sealed interface AtomicOperations extends TypedStore permits Store {
     /// @throws dev.longboat.api.InvalidRequestException with the reason `CONFLICT` after 30 seconds
     ///     of conflicts
     /// @throws java.util.concurrent.CancellationException if it is interrupted while it waits
-    /// @throws IllegalStateException at once, if the function has itself changed what it has read
-    ///     by a write that went past `tx`; that write stays
+    /// @throws IllegalStateException if the function changes what it has read in run after run,
+    ///     by writes that go past `tx`; those writes stay
     @SuppressWarnings({"overloads", "FunctionalInterfaceClash"}) // This form is the more specific.
     default <T> T transact(TransactionFunction<T> function) {
         return transactAndReport(function).result();

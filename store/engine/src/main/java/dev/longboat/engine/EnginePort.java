@@ -7,6 +7,7 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.Operation;
+import dev.longboat.api.OperationResult;
 import dev.longboat.api.RangeQuery;
 import dev.longboat.api.Sweep;
 import dev.longboat.api.Transaction;
@@ -25,6 +26,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -140,13 +143,33 @@ final class EnginePort implements StorePort<KeyValue> {
     }
 
     /// Like [#noted(Transaction, Commit)], for a change of a whole range.
-    void noteWrite(KeyRange keys) {
-        transactor.noteWrite(() -> spanOf(keys));
+    ///
+    /// @param revision gives that of the change, or 0 if there was none
+    <T> T noted(KeyRange keys, T result, ToLongFunction<T> revision) {
+        if (revision.applyAsLong(result) != 0) {
+            transactor.noteWrite(() -> spanOf(keys));
+        }
+        return result;
     }
 
     private static Stream<Span> written(Transaction transaction, Commit commit) {
-        List<Operation> branch = commit.succeeded() ? transaction.then() : transaction.otherwise();
-        return commit.changed() ? branch.stream().flatMap(EnginePort::written) : Stream.empty();
+        return commit.changed() ? written(transaction, commit.succeeded(), commit.results()) : Stream.empty();
+    }
+
+    /// Leaves out what has changed nothing, so that a rival's write is not blamed on it.
+    private static Stream<Span> written(Transaction transaction, boolean succeeded, List<OperationResult> results) {
+        List<Operation> branch = succeeded ? transaction.then() : transaction.otherwise();
+        return IntStream.range(0, results.size()).boxed().flatMap(i -> written(branch.get(i), results.get(i)));
+    }
+
+    private static Stream<Span> written(Operation operation, OperationResult result) {
+        if (operation instanceof Operation.Nested(Transaction inner) && result instanceof OperationResult.Nested done) {
+            return written(inner, done.succeeded(), done.results());
+        }
+        boolean isIdle = (result instanceof OperationResult.Delete deleted
+                        && deleted.previous().isEmpty())
+                || (result instanceof OperationResult.Removed removed && removed.keys() == 0);
+        return isIdle ? Stream.empty() : written(operation);
     }
 
     private static Stream<Span> written(Operation operation) {

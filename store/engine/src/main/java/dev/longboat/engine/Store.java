@@ -413,8 +413,8 @@ public final class Store implements AtomicOperations, AutoCloseable {
                     InvalidRequestException.Reason.TRANSACTION_TOO_LARGE,
                     "so many keys can be deleted at once only when all nodes are upgraded and have been started");
         }
-        port.noteWrite(keys);
-        return parts.leader().perform(new Request.DeleteAll(keys, afterOwn(author)), this);
+        Deleted done = parts.leader().perform(new Request.DeleteAll(keys, afterOwn(author)), this);
+        return port.noted(keys, done, Deleted::revision);
     }
 
     /// Tells a listener, in place of any earlier one, the nanoseconds of each sync of commits. It
@@ -450,8 +450,8 @@ public final class Store implements AtomicOperations, AutoCloseable {
     ///     was done, or when there is no room on the disk
     /// @throws RevisionException when one of the revisions cannot be read
     public Reverted revert(Revert revert, String author) {
-        port.noteWrite(revert.keys());
-        return parts.leader().perform(new Request.RevertRange(revert, afterOwn(author)), this);
+        Reverted done = parts.leader().perform(new Request.RevertRange(revert, afterOwn(author)), this);
+        return port.noted(revert.keys(), done, Reverted::revision);
     }
 
     /// Returns what [#revert(KeyRange, long)] would do now. May block on disk.

@@ -143,13 +143,8 @@ public final class Attempt<P> {
         }
     }
 
-    /// Throws if the thread of an attempt that has ended has itself changed what that has read.
-    void refuseOwnConflict() {
-        for (StrayWrite write : strayWrites) {
-            if (write.changes(reads)) {
-                throw write.refusal();
-            }
-        }
+    List<StrayWrite> strayWrites() {
+        return strayWrites;
     }
 
     Optional<P> shown(Write write) {

@@ -4,8 +4,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// What an attempt has read. Confined to the attempt's thread; once that has ended, nothing changes
 /// it, and other threads may read it.
@@ -58,6 +60,15 @@ public final class ReadSet {
     boolean overlaps(Span span) {
         return !span.isEmpty()
                 && (!span.slice(keys).isEmpty() || spans.values().stream().anyMatch(span::overlaps));
+    }
+
+    /// Returns the keys of a span that were read and found.
+    Stream<byte[]> existingKeys(Span span) {
+        return span.isEmpty()
+                ? Stream.empty()
+                : span.slice(keys).entrySet().stream()
+                        .filter(read -> read.getValue() != 0)
+                        .map(Map.Entry::getKey);
     }
 
     boolean conflictsWith(NavigableMap<byte[], ?> writes) {

@@ -89,6 +89,7 @@ public final class Transactor<P> {
         private final Backend<P> backend;
         private final Function<Attempt<P>, T> function;
         private final long beganNanos = pacing.nanos();
+        private final OwnConflicts ownConflicts = new OwnConflicts();
         private ClaimQueue.@Nullable Claim claim;
 
         private long queuedNanos;
@@ -125,7 +126,7 @@ public final class Transactor<P> {
                     checkSize(attempt.reads());
                     attempt.writes().values().forEach(this::refuseOnALock);
                     if (awaitTurn(attempt.footprint())) {
-                        attempt.refuseOwnConflict();
+                        noteOwnConflict(attempt);
                         return Optional.empty();
                     }
                     Optional<Long> revision =
@@ -138,10 +139,22 @@ public final class Transactor<P> {
             } finally {
                 backend.release();
             }
-            attempt.refuseOwnConflict();
-            backOff();
-            awaitTurn(attempt.footprint());
+            if (!noteOwnConflict(attempt)) {
+                backOff();
+                awaitTurn(attempt.footprint());
+            }
             return Optional.empty();
+        }
+
+        /// Returns whether the function has caused its conflict, so that no waiting would help. It
+        /// then gives up its turn, or its next write might wait for those who wait for it.
+        private boolean noteOwnConflict(Attempt<P> attempt) {
+            boolean isOwn = ownConflicts.note(attempt.reads(), attempt.strayWrites());
+            if (isOwn) {
+                countConflict();
+                leaveQueue();
+            }
+            return isOwn;
         }
 
         /// Returns what the function returns, or nothing if it has lost its revision.
@@ -209,7 +222,7 @@ public final class Transactor<P> {
             }
         }
 
-        private void backOff() {
+        private void countConflict() {
             conflicts++;
             if (elapsedNanos() >= TIMEOUT.toNanos()) {
                 throw backend.failure(
@@ -218,6 +231,10 @@ public final class Transactor<P> {
                                 + TIMEOUT.toSeconds() + " s (conflicts: " + conflicts
                                 + "): read fewer keys, and write only through the function's argument");
             }
+        }
+
+        private void backOff() {
+            countConflict();
             if (conflicts > STAGES && conflicts % 2 == 0) {
                 return; // Against a rival who never pauses, the best moment is just after its commit.
             }

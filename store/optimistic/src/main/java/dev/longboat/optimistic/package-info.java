@@ -20,7 +20,7 @@
 /// - OC1. An attempt sees one revision, overlaid with its own writes.
 /// - OC2. It commits only if no key or part of a range that it has read has changed.
 /// - OC3. A function runs again only if its last attempt has certainly written nothing.
-/// - OC4. It does not run again if its own thread has changed what it has read ([StrayWrite]).
+/// - OC4. It fails early if its own thread keeps changing what it has read ([OwnConflicts]).
 /// - OC5. A waiter misses no change, and asks the store nothing while there is none.
 /// - OC6. A lock has one holder at a time, and each has a higher token than the last.
 @NullMarked

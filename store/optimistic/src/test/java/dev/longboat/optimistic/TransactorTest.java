@@ -14,9 +14,11 @@ import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// When a function runs again, and what it sees.
@@ -76,16 +78,56 @@ final class TransactorTest {
     /// OC4, for a key that is read before the write, one that is read after it, and a range.
     @ParameterizedTest
     @ValueSource(strings = {"m/a", "m/b", "m/z"})
-    void ownWrite_endsTheTransactionAtOnce(String key) {
+    void ownWrite_inEveryRun_endsTheTransactionEarly(String key) {
         assertThatThrownBy(() -> store.atomically(() -> {
                     runs.incrementAndGet();
                     map.put("a", "lost");
                     putPastTheTransaction(key);
                     map.put("b", "" + map.from("x").size());
                 }))
-                .hasMessageContaining("That write stays");
-        assertThat(runs).hasValue(1);
+                .hasMessageContaining("Those writes stay");
+        assertThat(runs).hasValueBetween(11, 12); // The run that creates the key need not count.
         assertThat(map.values()).containsExactly("stray");
+    }
+
+    @Test
+    void ownWrite_ofANewKeyInEveryRun_endsTheTransaction() {
+        assertThatThrownBy(() -> store.atomically(() -> {
+                    map.set("count", "" + map.size());
+                    putPastTheTransaction("m/" + runs.incrementAndGet());
+                }))
+                .hasMessageContaining("101 runs");
+        assertThat(map).hasSize(101).doesNotContainKey("count");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1", "1, 10", "100, 100"})
+    void ownWrites_thatSettle_letItCommit(int keys, int writingRuns) {
+        IntStream.range(0, keys).forEach(key -> map.set("" + key, "old"));
+        store.atomically(() -> {
+            map.set("count", "" + map.size());
+            if (runs.incrementAndGet() <= writingRuns) {
+                putPastTheTransaction("m/" + runs.get() % keys);
+                putPastTheTransaction("m/" + runs.get() % keys);
+            }
+        });
+        assertThat(runs).hasValue(writingRuns + 1);
+        assertThat(map.get("count")).isEqualTo("" + keys);
+    }
+
+    @Test
+    void ownWrite_thatARivalCallsForAgainAndAgain_isNoRepetition() {
+        store.atomically(() -> {
+            String seen = map.getOrDefault("a", "");
+            map.set("seen", seen);
+            if (!seen.equals("stray")) {
+                putPastTheTransaction("m/a");
+            } else if (runs.incrementAndGet() < 20) {
+                port.rivalPuts("m/a", "reset");
+            }
+        });
+        assertThat(runs).hasValue(20);
+        assertThat(map.get("seen")).isEqualTo("stray");
     }
 
     /// OC3.
