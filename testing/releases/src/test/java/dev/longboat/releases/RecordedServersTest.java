@@ -45,7 +45,7 @@ final class RecordedServersTest {
     }
 
     static Stream<Recording> sites() {
-        return Recording.named("site");
+        return Recording.named("site.*");
     }
 
     @Test

@@ -28,7 +28,9 @@ record Recording(String release, String name) {
             "aa32113c",
             "6cc71f7dc3f668de02624ed52bae93b8905d2f6cce9ac39ec27c583fb57b7b70",
             "17e09a54",
-            "77afe6f3aa3b11ba10d58509720a2114db1ec463f7e2ee18f1be07758bf7b475");
+            "77afe6f3aa3b11ba10d58509720a2114db1ec463f7e2ee18f1be07758bf7b475",
+            "91d0823c",
+            "4f2725c0cfc96e9d2f69ceb9d94bba9792fb139cc77ff2172d6455a05423ce4f");
 
     /// Returns the recordings of all releases.
     static Stream<Recording> all() {

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.longboat.client.ClientOptions;
 import dev.longboat.client.LongboatClient;
+import dev.longboat.engine.Features;
 import dev.longboat.testkit.Installed;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,20 +24,24 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// A cluster of an earlier release is upgraded under load, by the recipe in `docs/cluster.md`.
 ///
 /// `scripts/build-release` builds that release, unless the variable with its name, such as
-/// `FOURTH_RELEASE`, names the directory of a build.
+/// `FIFTH_RELEASE`, names the directory of a build.
 @Tag("long")
 final class RollingUpgradeTest {
     private static final String NODES = "n1=127.0.0.1:7001,n2=127.0.0.1:7002,n3=127.0.0.1:7003";
     private static final String SERVERS = "localhost:50051,localhost:50052,localhost:50053";
     private static final String STATUS = "bin/lbclient cluster status   # repeat until it is healthy";
     private static final String HEALTHY = "Healthy. One more node may fail.";
+    private static final String WAITING = " New features wait until … upgraded.";
     private static final long FAR_REVISION = 1_000_000_000;
 
     /// The releases that have clusters.
     enum Earlier {
         SECOND_RELEASE("241a98a9", "0.1.0-SNAPSHOT"),
         THIRD_RELEASE("aa32113c", "1.0.0"),
-        FOURTH_RELEASE("17e09a54", "1.1.0");
+        FOURTH_RELEASE("17e09a54", "1.1.0"),
+        FIFTH_RELEASE("91d0823c", "1.2.0");
+
+        private static final Features OF_THE_FIFTH = new Features(0x1d974);
 
         private final String commit;
         private final String version;
@@ -44,6 +49,15 @@ final class RollingUpgradeTest {
         Earlier(String commit, String version) {
             this.commit = commit;
             this.version = version;
+        }
+
+        String version() {
+            return version;
+        }
+
+        /// What the status adds while only some nodes run this release.
+        private String waitNotice() {
+            return this == FIFTH_RELEASE && OF_THE_FIFTH.containsAll(Features.SUPPORTED) ? "" : WAITING;
         }
     }
 
@@ -91,7 +105,8 @@ final class RollingUpgradeTest {
 
     /// The manual shows the version of only one earlier release.
     private static void followRecipe(Earlier earlier, RecipeShell shell) throws IOException {
-        String page = Files.readString(RecipeShell.root().resolve("docs/cluster.md"));
+        String page =
+                Files.readString(RecipeShell.root().resolve("docs/cluster.md")).replace(WAITING, earlier.waitNotice());
         for (Earlier shown : Earlier.values()) {
             page = page.replace(shown.version, earlier.version);
         }
@@ -104,7 +119,7 @@ final class RollingUpgradeTest {
     private static void tryTheNewReleaseAndGoBack(
             Earlier earlier, RecipeShell shell, UpgradeLoad load, ClientOptions options) throws IOException {
         shell.run("kill $n1; wait $n1; bin/lbserver $OPTIONS1 --etcd-port 8080 & n1=$!");
-        shell.run(STATUS, HEALTHY + " New features wait until … upgraded.");
+        shell.run(STATUS, HEALTHY + earlier.waitNotice());
         try (LongboatClient first = LongboatClient.connect(shell.localized("localhost:50051"), options)) {
             for (String leader : List.of("n2", "n1")) {
                 await().atMost(Processes.PATIENCE).ignoreExceptions().until(() -> {
@@ -116,7 +131,7 @@ final class RollingUpgradeTest {
                     assertThatThrownBy(() -> first.advanceRevision(FAR_REVISION))
                             .hasMessageContaining("upgrade");
                 }
-                if (earlier == Earlier.FOURTH_RELEASE) {
+                if (earlier.compareTo(Earlier.FOURTH_RELEASE) >= 0) {
                     commitLargeAtEveryNode(shell, options);
                 }
                 if (options.equals(ClientOptions.DEFAULTS)) {

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.longboat.client.Key;
 import dev.longboat.client.LongboatClient;
+import dev.longboat.releases.RollingUpgradeTest.Earlier;
 import dev.longboat.rig.Mosquitto;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,11 +14,12 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/// Three sites of release 1.1.0 are upgraded one after the other, while each takes writes. That
-/// release is found as for [RollingUpgradeTest].
+/// Three sites of an earlier release are upgraded one after the other, while each takes writes.
+/// That release is found as for [RollingUpgradeTest].
 @Tag("long")
 final class SitesUpgradeTest {
     private static final int SITES = 3;
@@ -31,12 +33,14 @@ final class SitesUpgradeTest {
         sites.forEach(LongboatClient::close);
     }
 
-    @Test
-    void sites_areUpgradedOneByOneUnderLoad_andLoseNothing(@TempDir Path directory) throws IOException {
+    @ParameterizedTest
+    @EnumSource(from = "FOURTH_RELEASE")
+    void sites_areUpgradedOneByOneUnderLoad_andLoseNothing(Earlier earlier, @TempDir Path directory)
+            throws IOException {
         try (Mosquitto broker = Mosquitto.onLoopback(directory);
                 RecipeShell shell = new RecipeShell(directory)) {
-            shell.install("old", RollingUpgradeTest.release(RollingUpgradeTest.Earlier.FOURTH_RELEASE));
-            shell.run("export LB_MQTT=" + broker.url() + "; old/lbserver --version", "…1.1.0…");
+            shell.install("old", RollingUpgradeTest.release(earlier));
+            shell.run("export LB_MQTT=" + broker.url() + "; old/lbserver --version", "…" + earlier.version() + "…");
             for (int site = 1; site <= SITES; site++) {
                 start(shell, "old", site);
                 sites.add(LongboatClient.connect(shell.localized("localhost:5005" + site)));
@@ -49,7 +53,7 @@ final class SitesUpgradeTest {
                 start(shell, "bin", site);
                 exchange();
                 assertThat(sites.getFirst().sites().status().verdict().contains("wait for the upgrade"))
-                        .isEqualTo(site < SITES);
+                        .isEqualTo(earlier == Earlier.FOURTH_RELEASE && site < SITES);
             }
             loads.forEach(UpgradeLoad::close);
             eventually(() -> assertThat(sites)
