@@ -3,6 +3,7 @@ package dev.longboat.server;
 import dev.longboat.api.BackupException;
 import dev.longboat.api.CorruptionException;
 import dev.longboat.api.Finding;
+import dev.longboat.api.KeyRange;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.StoreFailedException;
 import dev.longboat.api.StoreFormatException;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// `lbserver recover`: makes a single store from a damaged one or from the directory of a stopped
 /// node, and says what may be missing from it. Confined to the main thread.
@@ -71,8 +73,11 @@ record RecoverCommand(Path data, Path target, PrintStream out, PrintStream err) 
     private ExitCode salvage() {
         Map<SalvageLoss.Kind, Long> counts = new EnumMap<>(SalvageLoss.Kind.class);
         List<SalvageLoss> shown = new ArrayList<>();
+        List<SalvageLoss> ofAllKeys = new ArrayList<>();
         SalvageReport report = StoreRecovery.salvage(data, target, out::println, loss -> {
-            if (counts.merge(loss.kind(), 1L, Long::sum) <= LOSSES_SHOWN) {
+            if (loss.keys().equals(Optional.of(KeyRange.all()))) {
+                ofAllKeys.add(loss); // No list of single keys may hide this one.
+            } else if (counts.merge(loss.kind(), 1L, Long::sum) <= LOSSES_SHOWN) {
                 shown.add(loss);
             }
         });
@@ -83,6 +88,7 @@ record RecoverCommand(Path data, Path target, PrintStream out, PrintStream err) 
                 out.println("          and " + (count - LOSSES_SHOWN) + " more");
             }
         });
+        ofAllKeys.forEach(out::println);
         out.println("kept    " + report.keys() + (report.keys() == 1 ? " key" : " keys") + ", up to revision "
                 + report.lastRevision() + of(report.lastCommitMillis()));
         out.println(

@@ -31,7 +31,9 @@ final class Quarantine {
               lbclient user list
               lbclient role list
               lbclient user confirm        # lets the others in, once you have corrected them
-              lbclient user remove root    # only if the store never had users: opens it to everybody again""";
+            If the store never had users, this then opens it to everybody again:
+              lbclient user remove root && lbclient logout
+            Releases before 1.3.0 cannot open this store.""";
 
     /// What the operator must do about the site.
     static final String SITE_ADVICE = """

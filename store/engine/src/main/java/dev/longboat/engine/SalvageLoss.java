@@ -11,13 +11,13 @@ import java.util.Optional;
 public record SalvageLoss(Kind kind, Optional<KeyRange> keys, String description) {
     /// What is wrong, or may be.
     public enum Kind {
+        /// Changes are lost whose keys are not known. So these keys may be missing or outdated, or
+        /// may have come back from a deletion, and so may their earlier versions.
+        UNCERTAIN,
         /// The newest value of a key is lost, and the key does not exist in the new store.
         LOST,
         /// The newest value of a key is lost, and the key has an earlier one.
         OUTDATED,
-        /// Changes are lost whose keys are not known. So these keys may be missing or outdated, or
-        /// may have come back from a deletion, and so may their earlier versions.
-        UNCERTAIN,
         /// The past of these keys may be incomplete. Without keys: times or authors are missing.
         HISTORY,
         /// The lease of a key is lost, so the key no longer ends by itself.

@@ -1,5 +1,6 @@
 package dev.longboat.engine;
 
+import dev.longboat.api.CorruptionException;
 import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.ScrubFinding;
 import dev.longboat.api.Transaction;
@@ -345,7 +346,12 @@ final class StoreImage implements MarkedImage.Source {
             }
         } catch (NoSuchFileException e) {
             var _ = found(file, new DamagedFileException(file.name(), 0, "the file is missing"));
-            throw Failures.ofRead(e);
+            throw new CorruptionException(
+                    "no copy can be made, because " + file.name() + " is missing"
+                            + (store.replicator() instanceof ReplicaWriter
+                                    ? ""
+                                    : "; lbserver recover salvages the rest"),
+                    e);
         } catch (IOException e) {
             throw Failures.ofRead(e);
         }

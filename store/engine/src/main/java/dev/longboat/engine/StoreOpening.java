@@ -19,7 +19,6 @@ import dev.longboat.engine.internal.base.Uptime;
 import dev.longboat.engine.internal.base.WorkerDriver;
 import dev.longboat.engine.internal.base.WriteBudget;
 import dev.longboat.engine.internal.check.EndRecorder;
-import dev.longboat.engine.internal.check.FileCheck;
 import dev.longboat.engine.internal.check.MissingCommits;
 import dev.longboat.engine.internal.check.OlderFormat;
 import dev.longboat.engine.internal.check.SalvageAdvice;
@@ -72,7 +71,6 @@ import dev.longboat.engine.internal.space.LiveBytes;
 import dev.longboat.engine.internal.space.Quota;
 import dev.longboat.engine.internal.space.Shortage;
 import dev.longboat.engine.internal.space.SpaceGuard;
-import dev.longboat.journal.ChainedSegment;
 import dev.longboat.journal.CutTail;
 import dev.longboat.journal.FoundEnd;
 import dev.longboat.journal.FrameHead;
@@ -95,9 +93,11 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Executor;
@@ -134,6 +134,9 @@ final class StoreOpening implements FrameVisitor {
 
     /// The tables in which the opening has passed over damaged leases or authors.
     private final Map<String, IOException> passedOver = new TreeMap<>();
+
+    /// The segments to which the tables point.
+    private final Set<Integer> valueSegments = new HashSet<>();
 
     private long replayedBytes;
 
@@ -180,6 +183,7 @@ final class StoreOpening implements FrameVisitor {
                 LiveTable table = files.open(entry);
                 owned(table.table());
                 tables.add(table);
+                valueSegments.addAll(table.table().summary().bytesPerSegment().keySet());
             }
             state = new AppliedState(manifest.state(), tables, values, pins, options);
             log = new EntryLog(state, pins, manifest, options.extentBytes());
@@ -339,6 +343,9 @@ final class StoreOpening implements FrameVisitor {
             shortJournal = missingCommits().find(state.applied(end.position()), end);
             if (shortJournal.isPresent() && !options.acceptShortJournal()) {
                 throw shortJournal.get().refusal();
+            }
+            if (!options.acceptShortJournal()) {
+                missingCommits().checkValues(valueSegments);
             }
         }
     }
@@ -537,7 +544,13 @@ final class StoreOpening implements FrameVisitor {
         passedOver.forEach((file, failure) -> parts.damaged().note(file, failure, "leases or the names of authors"));
         if (!(replicator instanceof ReplicaWriter replica)) {
             values.reportTo(parts.damaged(), Optional.empty());
-            noteShortSegments(parts.damaged());
+            missingCommits()
+                    .shortSegments()
+                    .forEach((id, failure) -> parts.damaged()
+                            .note(
+                                    JournalFiles.nameOf(id),
+                                    failure,
+                                    "those whose values lie there; a scrub names them"));
             return Optional.empty();
         }
         WantedPieces wanted = new WantedPieces(replica.repairWaits(), values.replacements());
@@ -548,22 +561,6 @@ final class StoreOpening implements FrameVisitor {
         damage.load(passedOver.keySet());
         replica.repairWaits().attach(damage);
         return Optional.of(evacuation);
-    }
-
-    /// Reports older segments that are missing or cut. That costs only the values in them (E21),
-    /// but whoever has started half a copy should not learn it from the first reader.
-    private void noteShortSegments(DamagedFiles damaged) {
-        FileCheck check = new FileCheck(directory.disk(), directory.identity().store());
-        ManifestState live = manifest.state();
-        for (ChainedSegment segment : live.segments()) {
-            try {
-                if (segment.id() < live.applied().position().segment()) {
-                    check.checkLength(segment);
-                }
-            } catch (IOException e) {
-                damaged.note(JournalFiles.nameOf(segment.id()), e, "those whose values lie there; a scrub names them");
-            }
-        }
     }
 
     private Writer writer(Committer committer, StoreHealth health, WriteBudget writeBudget) {

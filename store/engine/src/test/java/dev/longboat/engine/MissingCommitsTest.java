@@ -122,7 +122,7 @@ final class MissingCommitsTest {
     }
 
     @Test
-    void missingSegmentWithValues_isReportedAtTheStart() {
+    void missingSegmentWithValues_isRefused_orReportedIfThatIsAccepted(@TempDir Path backup) {
         SimDisk disk = withFivePuts(true);
         try (Store store = open(
                 disk,
@@ -133,7 +133,12 @@ final class MissingCommitsTest {
             store.put(Key.of("later"), new byte[1]);
         }
         disk.atRest().remove(SEGMENT);
-        try (Store store = open(disk, OPTIONS)) {
+        long before = disk.atRest().fingerprint();
+        assertThatThrownBy(() -> open(disk, OPTIONS)).hasMessageContainingAll(SEGMENT, "lbserver recover --data");
+        assertThat(disk.atRest().fingerprint()).isEqualTo(before);
+        try (Store store =
+                open(disk, OPTIONS.toBuilder().acceptShortJournal(true).build())) {
+            assertThatThrownBy(() -> store.backup(backup)).hasMessageContainingAll("no copy", "lbserver recover");
             assertThat(store.parts.damaged().list())
                     .extracting(ScrubFinding::file)
                     .containsExactly(SEGMENT);

@@ -6,6 +6,7 @@ import dev.longboat.disk.DataDirectory;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.ForeignFormatException;
 import dev.longboat.engine.internal.lsm.TableFiles;
+import dev.longboat.journal.ChainedSegment;
 import dev.longboat.journal.FoundEnd;
 import dev.longboat.journal.Journal;
 import dev.longboat.journal.JournalFiles;
@@ -17,9 +18,12 @@ import dev.longboat.table.BlockCache;
 import dev.longboat.table.Table;
 import java.io.EOFException;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -73,6 +77,38 @@ public record MissingCommits(Disk disk, UUID store, ManifestState live) {
                                 + horizon + ": the journal or the manifest was put back to an earlier state");
             }
         }
+    }
+
+    /// Makes sure that none of these segments, in which values lie, is missing or cut. Whoever has
+    /// started half a copy can then still complete it.
+    public void checkValues(Set<Integer> segments) throws DamagedFileException {
+        for (Map.Entry<Integer, IOException> found : shortSegments().entrySet()) {
+            boolean isCertain =
+                    found.getValue() instanceof DamagedFileException || found.getValue() instanceof NoSuchFileException;
+            if (isCertain && segments.contains(found.getKey())) {
+                throw new DamagedFileException(
+                        JournalFiles.nameOf(found.getKey()),
+                        0,
+                        "commits are missing: this file has values, and is missing or cut. If this is a copy, complete it."
+                                + " To serve the other values, start with --accept-short-journal");
+            }
+        }
+    }
+
+    /// Returns the segments that no start replays, and that are missing or cut.
+    public Map<Integer, IOException> shortSegments() {
+        Map<Integer, IOException> found = new TreeMap<>();
+        FileCheck check = new FileCheck(disk, store);
+        for (ChainedSegment segment : live.segments()) {
+            try {
+                if (segment.id() < live.applied().position().segment()) {
+                    check.checkLength(segment);
+                }
+            } catch (IOException e) {
+                found.put(segment.id(), e);
+            }
+        }
+        return found;
     }
 
     /// Reads manifest and journal of a stopped store as a start does, and throws what would refuse
