@@ -82,7 +82,7 @@ final class ResultsTest {
 
     @Test
     void everyColumn_isDescribed() throws IOException {
-        String page = Files.readString(Path.of("src/main/java/dev/longboat/bench/Sheet.java"));
+        String page = Files.readString(Path.of("src/main/java/dev/longboat/bench/results/Sheet.java"));
         assertThat(Stream.of(Sheet.values())
                         .flatMap(sheet -> sheet.columns().stream())
                         .filter(column -> !page.contains("- `" + column + "`: ")))
