@@ -168,7 +168,8 @@ final class TableSurvey {
 
     private boolean open(Span span, BlockCursor target) throws IOException {
         byte[] bytes = target.allocate(span.length());
-        if (!read(span, bytes)) {
+        // A search may also find a filter. A block begins with 0, as its first row shares nothing.
+        if (!read(span, bytes) || bytes[0] != 0) {
             return false;
         }
         target.open(identity.file(), span.offset(), bytes, span.length());
