@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import com.google.protobuf.ByteString;
 import dev.longboat.api.Key;
 import dev.longboat.api.Operation;
+import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.VacuumStatus;
 import dev.longboat.api.Value;
 import dev.longboat.client.Freshness;
@@ -125,7 +126,11 @@ final class DamagedNodesTest {
         }
 
         if (!hasMetDamage("n1")) { // On a busy machine, an election may have come before the writes.
-            node("n1").server().store().scrub().start();
+            try {
+                node("n1").server().store().scrub().start();
+            } catch (StoreClosedException _) {
+                // The repair is replacing the store just now.
+            }
         }
         await("the repair").until(() -> node("n1").member().here().getDamage().getStoresRepaired() == 1);
         awaitHealthy();
