@@ -33,6 +33,7 @@ final class Quarantine {
               lbclient user confirm        # lets the others in, once you have corrected them
             If the store never had users, this then opens it to everybody again:
               lbclient user remove root && lbclient logout
+            If you gave --root-password-file, start the server again without it.
             Releases before 1.3.0 cannot open this store.""";
 
     /// What the operator must do about the site.

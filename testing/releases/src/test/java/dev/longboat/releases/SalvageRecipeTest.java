@@ -30,6 +30,9 @@ final class SalvageRecipeTest {
                     .toList()) {
                 shell.run(step.replace("login root", "login root --password-file password"));
             }
+            assertThat(printed).contains("start the server again without it");
+            shell.run("kill $!; wait $!; bin/lbserver --data rescued --port 50051 >log2 2>&1 &");
+            shell.run("grep '^ready' log2   # repeat until it is there");
             assertThat(shell.run("lbclient get greeting")).startsWith("hello");
         }
     }
