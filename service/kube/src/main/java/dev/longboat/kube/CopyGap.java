@@ -1,0 +1,72 @@
+package dev.longboat.kube;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// A time of which a live copy lacks etcd's changes, and has only their net result. Immutable.
+///
+/// Each gap is a key, `.longboat/import/gap/NUMBER[:PREFIX]`. It is created as `open since=MILLIS`
+/// before the copy is made equal to etcd again, and put as `closed since=MILLIS` when that is done.
+///
+/// @param prefix that of the copied keys
+/// @param after the last revision before the net result
+/// @param until the last revision of the net result; [Long#MAX_VALUE] while it is being written
+/// @param from when the copy was last known to be current
+/// @param to when it was complete again, or began to catch up if it is not yet
+public record CopyGap(String prefix, long after, long until, Instant from, Instant to) {
+    /// The folder of all gaps.
+    public static final String FOLDER = ".longboat/import/gap/";
+
+    private static final Pattern LINE = Pattern.compile("(open|closed) since=(\\d{1,15})( .*)?");
+
+    /// Returns the gaps that concern these keys, oldest first; none if they may not be read.
+    public static List<CopyGap> of(Storage storage) {
+        if (!storage.root().mayRead(FOLDER)) {
+            return List.of();
+        }
+        try (Stream<Version> all = storage.root().range(FOLDER, 0, true)) {
+            return all.flatMap(stored -> decode(stored).stream())
+                    .filter(gap -> gap.concerns(storage.prefix()))
+                    .sorted(Comparator.comparingLong(CopyGap::after))
+                    .toList();
+        }
+    }
+
+    /// Returns the gap in a key of the [#FOLDER].
+    public static Optional<CopyGap> decode(Version stored) {
+        Matcher line = LINE.matcher(new String(stored.value(), UTF_8));
+        if (!line.matches()) {
+            return Optional.empty();
+        }
+        int colon = stored.key().indexOf(':');
+        return Optional.of(new CopyGap(
+                colon < 0 ? "" : stored.key().substring(colon + 1),
+                stored.createRevision(),
+                line.group(1).equals("open") ? Long.MAX_VALUE : stored.revision(),
+                Instant.ofEpochSecond(Long.parseLong(line.group(2)) / 1000),
+                Instant.ofEpochSecond(Math.ceilDiv(stored.stampMs(), 1000))));
+    }
+
+    /// Whether some keys of a folder are among the copied ones.
+    public boolean concerns(String folder) {
+        return folder.startsWith(prefix) || prefix.startsWith(folder);
+    }
+
+    /// Whether a change is part of the net result. Its key may have had versions just before it
+    /// that the copy never saw.
+    public boolean contains(long revision) {
+        return after < revision && revision <= until;
+    }
+
+    /// Whether changes are missing among those after one revision and up to another.
+    public boolean overlaps(long afterRevision, long untilRevision) {
+        return afterRevision < until && after < untilRevision;
+    }
+}
