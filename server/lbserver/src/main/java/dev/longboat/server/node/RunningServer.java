@@ -18,6 +18,7 @@ import dev.longboat.server.backup.StartRepair;
 import dev.longboat.server.config.ConfigException;
 import dev.longboat.server.config.ServerConfig;
 import dev.longboat.server.config.TlsFiles;
+import dev.longboat.server.health.HealthMonitor;
 import dev.longboat.server.listen.Backing;
 import dev.longboat.server.listen.CallThreads;
 import dev.longboat.server.listen.EtcdServer;
@@ -61,7 +62,8 @@ public final class RunningServer implements Running {
     /// What the calls of all ports share. Immutable.
     ///
     /// @param drain how long a stop waits for them
-    private record Calls(CallThreads threads, Draining draining, ServerMetrics metrics, Duration drain) {}
+    private record Calls(
+            CallThreads threads, Draining draining, ServerMetrics metrics, HealthMonitor health, Duration drain) {}
 
     private RunningServer(
             Backing backing,
@@ -203,6 +205,7 @@ public final class RunningServer implements Running {
         watchPatience(config, resources);
         Listeners listeners = new Listeners();
         RunningBackups backups = RunningBackups.start(config, backing, resources.statistics());
+        HealthMonitor health = new HealthMonitor(Clock.system());
         CallTimer calls = new CallTimer(Clock.system());
         ServerMetrics metrics = new ServerMetrics(resources, store, calls);
         try {
@@ -218,9 +221,11 @@ public final class RunningServer implements Running {
             new WebSide.Prepared(config, resources, store, tls, metrics)
                     .start(startup.webPort(), prepared)
                     .ifPresent(web -> listeners.add(Port.HTTP, web));
-            Calls shared = new Calls(threads, draining, metrics, Duration.ofSeconds(config.drainSeconds()));
+            health.start();
+            Calls shared = new Calls(threads, draining, metrics, health, Duration.ofSeconds(config.drainSeconds()));
             return new RunningServer(backing, protection, site, shared, listeners, backups);
         } catch (IOException | RuntimeException e) {
+            health.close();
             backups.close();
             listeners.close();
             metrics.close();
@@ -386,6 +391,7 @@ public final class RunningServer implements Running {
     }
 
     private void refuseNew() {
+        calls.health().close();
         listeners.refuseNew();
         calls.draining().begin();
     }
