@@ -75,8 +75,15 @@ final class BoltFile {
 
     /// Whether either meta page has the magic number. So a damaged file is recognised too.
     static boolean isIn(FileChannel channel) throws IOException {
-        ByteBuffer start = ByteBuffer.allocate(USUAL_PAGE_BYTES + META_BYTES).order(ByteOrder.LITTLE_ENDIAN);
+        ByteBuffer start = ByteBuffer.allocate(USUAL_PAGE_BYTES + META_BYTES);
         channel.read(start, 0);
+        return isStart(start.array());
+    }
+
+    /// Like [#isIn], for the first bytes of a file.
+    static boolean isStart(byte[] bytes) {
+        ByteBuffer start = ByteBuffer.wrap(Arrays.copyOf(bytes, USUAL_PAGE_BYTES + META_BYTES))
+                .order(ByteOrder.LITTLE_ENDIAN);
         return start.getInt(16) == MAGIC
                 || (start.getLong(USUAL_PAGE_BYTES) == 1 && start.getInt(USUAL_PAGE_BYTES + 16) == MAGIC);
     }

@@ -62,11 +62,16 @@ public final class EtcdSnapshot implements Backup {
         }
     }
 
-    /// Whether a file begins like a snapshot. A pipe is not looked into.
+    /// Whether a file begins like a snapshot, or has one packed. A pipe is not looked into.
     public static boolean isAt(Path path) throws IOException {
-        if (!Files.isRegularFile(path)) {
-            return false;
+        try {
+            return Files.isRegularFile(path) && (isPlain(path) || PackedSnapshot.isAt(path));
+        } catch (DamagedFileException _) {
+            return false; // Nothing says that it was meant to be one.
         }
+    }
+
+    private static boolean isPlain(Path path) throws IOException {
         try (FileChannel channel = FileChannel.open(path)) {
             return BoltFile.isIn(channel);
         }
@@ -74,13 +79,17 @@ public final class EtcdSnapshot implements Backup {
 
     /// Checks a file and sorts its keys.
     ///
-    /// @param scratch the directory for the index, which has no name there
+    /// @param scratch the directory for the index and an unpacked copy, which have no names there
     /// @param progress is told the percentage that is done
     /// @throws CorruptionException when the file is cut off or damaged
     /// @throws BackupException when it cannot be read for another reason
     public static EtcdSnapshot open(Path path, Path scratch, LongConsumer progress) throws IOException {
-        FileChannel channel = FileChannel.open(path);
+        boolean isPacked = !isPlain(path) && isAt(path);
+        FileChannel channel = isPacked ? openScratch(scratch) : FileChannel.open(path);
         try {
+            if (isPacked) {
+                PackedFile.walk(path, PackedFile.BYTES_MAX, new PackedSnapshot(path, scratch, channel));
+            }
             return new EtcdSnapshot(channel, path.toString(), scratch, progress);
         } catch (IOException e) {
             channel.close();
