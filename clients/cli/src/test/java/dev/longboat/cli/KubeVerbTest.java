@@ -3,6 +3,7 @@ package dev.longboat.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.kube.CopyGap;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -149,5 +150,44 @@ final class KubeVerbTest {
         assertThat(kube(2, "restore cm shop --since 1h")).contains("--since does not belong to restore");
         assertThat(kube(3, "get cm shop -n other")).contains("configmap other/shop was not found");
         assertThat(kube(4, "get ns default")).contains("encrypted");
+    }
+
+    @Test
+    void everyReadAcrossAGap_saysSo() {
+        served.store().put(CopyGap.FOLDER + 1, "open since=0");
+        served.store().delete(MAP);
+        served.store().put(CopyGap.FOLDER + 1, "closed since=0");
+
+        for (String line : List.of(
+                "changes",
+                "deleted",
+                "history cm shop",
+                "diff cm shop",
+                "get cm shop --rev 5",
+                "undo --burst 6 --dry-run")) {
+            assertThat(kube(0, line)).as(line).contains("has a gap from 1970");
+        }
+        assertThat(kube(0, "changes --after-rev 7")).doesNotContain("gap");
+        assertThat(kube(0, "restore cm shop --yes"))
+                .contains("not as it was: configmap default/shop", "newer versions");
+    }
+
+    @Test
+    void excludedObject_isLeftAlone_andATypingErrorIsRefused() {
+        served.store().delete(MAP);
+
+        assertThat(kube(0, "undo --burst 5 --yes --exclude pods --exclude cm/shop"))
+                .contains("excluded");
+        assertThat(kube(3, "undo --burst 5 --yes --exclude cm/default/shpo")).contains("not found");
+        assertThat(kube(2, "undo --burst 5 --yes --exclude cm/")).contains("cannot exclude");
+        assertThat(served.store().get(MAP)).isEmpty();
+    }
+
+    @Test
+    void commandOfANote_standsBelowTheTable() {
+        served.store().delete(MAP);
+
+        assertThat(kube(5, "undo --burst 4 -o table"))
+                .contains("run: [1]", "\n[1] lbclient kube restore configmap/shop");
     }
 }

@@ -9,6 +9,8 @@ import dev.longboat.api.Transaction;
 import dev.longboat.grpc.Failure;
 import dev.longboat.grpc.RefusedException;
 import dev.longboat.kube.CopyState;
+import dev.longboat.kube.Exclusion;
+import dev.longboat.kube.Gaps;
 import dev.longboat.kube.KubeException;
 import dev.longboat.kube.KubeObject;
 import dev.longboat.kube.Notice;
@@ -47,10 +49,12 @@ record KubeCalls(CommitTimes times) {
 
     private record Shown(String yaml, boolean masked, Optional<Note> note) {}
 
-    private record Item(String object, boolean restored, String action, List<String> fields, Optional<Note> note) {
+    private record Item(
+            String object, String id, boolean restored, String action, List<String> fields, Optional<Note> note) {
         static Item of(RestorePlan.Item item) {
             return new Item(
                     item.key().toString(),
+                    Exclusion.term(item.key()),
                     item.isRestored(),
                     item.action().name().toLowerCase(Locale.ROOT),
                     item.fields(),
@@ -93,11 +97,20 @@ record KubeCalls(CommitTimes times) {
         Shown shown = new Shown(
                 rendering.yaml(object, earlier.orElse(KubeObject.ABSENT)),
                 rendering.masks(object),
-                object.notice().map(Note::of));
+                object.notice().or(() -> gapBefore(question)).map(Note::of));
         if (Json.bytes(shown).length > JSON_BYTES_MAX) {
             throw tooLarge(question.key());
         }
         return shown;
+    }
+
+    /// Names a gap between the two versions that are compared.
+    private static Optional<Notice> gapBefore(Question question) {
+        long revision = question.number("revision", Long.MAX_VALUE, 1, Long.MAX_VALUE);
+        return Gaps.of(new KubeStorage(question, new String(question.key().bytes(), UTF_8)))
+                .between(question.number("against", revision, 1, Long.MAX_VALUE), revision)
+                .stream()
+                .findFirst();
     }
 
     /// Reads the history, because a version may be older than the oldest readable revision.
@@ -142,16 +155,23 @@ record KubeCalls(CommitTimes times) {
 
     private RestorePlan undoOf(KubeStorage storage) {
         String burst = storage.question().text("burst").orElseThrow(() -> Json.malformed("the burst is missing"));
+        Span.Edits edits = storage.question().flag("revert_secrets") ? Span.Edits.ALL : Span.Edits.USUAL;
         return translating(
                 storage,
-                () -> restoreIn(storage).plan(Span.ofBurst(storage, burst, storage.selection(), true, now()), now()));
+                () -> restoreIn(storage).plan(Span.ofBurst(storage, burst, storage.selection(), edits, now()), now()));
     }
 
     private static Restore restoreIn(KubeStorage storage) {
         return new Restore(
                 storage,
                 storage,
-                new Restore.Options(storage.question().flag("replace"), false, false),
+                new Restore.Options(
+                        storage.question().flag("replace"),
+                        false,
+                        false,
+                        Exclusion.parse(
+                                storage,
+                                storage.question().text("exclude").stream().toList())),
                 Observer.SILENT);
     }
 
@@ -206,7 +226,7 @@ record KubeCalls(CommitTimes times) {
             String message = e.notice() + limit.map(it -> "; " + it).orElse("");
             throw switch (e.notice().reason()) {
                 case BEING_DELETED -> conflict(message);
-                case TOO_MANY, FUTURE -> Json.malformed(message);
+                case TOO_MANY, FUTURE, BAD_EXCLUSION, UNKNOWN_KIND, AMBIGUOUS_KIND -> Json.malformed(message);
                 default -> new NotFoundException(message);
             };
         }

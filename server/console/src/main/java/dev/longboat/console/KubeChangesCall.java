@@ -3,6 +3,7 @@ package dev.longboat.console;
 import dev.longboat.kube.Burst;
 import dev.longboat.kube.Change;
 import dev.longboat.kube.CopyState;
+import dev.longboat.kube.Gaps;
 import dev.longboat.kube.Observer;
 import dev.longboat.kube.Reach;
 import dev.longboat.kube.Storage;
@@ -63,7 +64,9 @@ record KubeChangesCall(KubeCalls kube) {
                         .count(),
                 bursts.size() - rows.size(),
                 rows,
-                KubeCalls.Note.list(Stream.concat(reach.limit().stream(), CopyState.staleness(storage, now).stream())));
+                KubeCalls.Note.list(Stream.concat(
+                        Stream.concat(reach.limit().stream(), CopyState.staleness(storage, now).stream()),
+                        Gaps.of(storage).between(reach.after(), Long.MAX_VALUE).stream())));
     }
 
     private static ShownBurst shown(Storage storage, Burst burst, int limit) {

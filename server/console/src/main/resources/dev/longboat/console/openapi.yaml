@@ -538,6 +538,7 @@ paths:
         - $ref: '#/components/parameters/key'
         - {name: at, in: query, description: The moment to go back to; default that before the deletion., schema: {type: string}}
         - {name: replace, in: query, description: Also overwrites what was made anew or edited later., schema: {type: boolean}}
+        - {name: exclude, in: query, description: 'What to leave out, as KIND[/[NAMESPACE/]NAME] with commas between.', schema: {type: string}}
       responses:
         '200':
           description: the plan
@@ -558,6 +559,7 @@ paths:
                 key: {type: string}
                 at: {type: string}
                 replace: {type: boolean}
+                exclude: {type: string}
                 plan: {type: string, description: 'That of a preview. If the plan is another now, the answer is 409.'}
       responses:
         '200':
@@ -587,6 +589,8 @@ paths:
         - {name: namespace, in: query, description: Only this namespace and its objects., schema: {type: string}}
         - {name: etcd_prefix, in: query, description: As at the API server; default /registry., schema: {type: string}}
         - {name: replace, in: query, description: Also overwrites what was made anew or edited later., schema: {type: boolean}}
+        - {name: exclude, in: query, description: 'What to leave out, as KIND[/[NAMESPACE/]NAME] with commas between.', schema: {type: string}}
+        - {name: revert_secrets, in: query, description: Also reverts the edits of Secrets., schema: {type: boolean}}
       responses:
         '200':
           description: the plan
@@ -608,6 +612,8 @@ paths:
                 namespace: {type: string}
                 etcd_prefix: {type: string}
                 replace: {type: boolean}
+                exclude: {type: string}
+                revert_secrets: {type: boolean}
                 plan: {type: string, description: That of a preview.}
       responses:
         '200':
@@ -1325,6 +1331,7 @@ components:
       required: [object, restored, action, fields]
       properties:
         object: {type: string}
+        id: {type: string, description: Its name for exclude.}
         restored: {type: boolean}
         action: {type: string, enum: [restore, revert, replace, skip]}
         fields: {type: array, items: {type: string}}

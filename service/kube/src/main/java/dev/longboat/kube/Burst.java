@@ -1,49 +1,26 @@
 package dev.longboat.kube;
 
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// Changes that probably had one reason: deletions, or the writes of one field manager, without a
-/// pause between them. What a deletion took with it belongs to it, however late. So the edits of a
-/// neighbour at the same time are another burst. Confined to one thread.
+/// Changes that probably had one reason, as the [BurstGrouping] finds them. What a deletion took
+/// with it belongs to it, however late. Confined to one thread.
 ///
 /// @param first the revision at which it began
 /// @param last that of its last change which no other one has caused
 /// @param changes those that are listed, oldest first
 public record Burst(long first, long last, List<Change> changes) {
-    private static final Duration PAUSE = Duration.ofSeconds(10);
 
     /// Returns the bursts after a revision that have selected changes, the newest first.
     public static List<Burst> list(Storage storage, long after, Selection selection, Observer observer) {
-        return of(ChangeScan.of(storage, after, Long.MAX_VALUE, selection, observer))
+        return of(ChangeScan.inContext(storage, after, Long.MAX_VALUE, selection, observer))
                 .reversed();
     }
 
     static List<Burst> of(List<Change> changes) {
-        List<List<Change>> groups = new ArrayList<>();
-        Map<String, List<Change>> byActor = new HashMap<>();
-        Map<Change, List<Change>> byOrigin = new HashMap<>();
-        for (Change change : changes.stream().filter(it -> !it.isRoutine).toList()) {
-            List<Change> group = change.cause.isPresent() ? byOrigin.get(change.origin()) : byActor.get(change.actor());
-            if (group == null
-                    || (change.cause.isEmpty()
-                            && change.time().isAfter(group.getLast().time().plus(PAUSE)))) {
-                // A revision begins at most one burst, so that its number names that.
-                if (groups.isEmpty() || groups.getLast().getFirst().revision() != change.revision()) {
-                    groups.add(new ArrayList<>());
-                }
-                group = groups.getLast();
-                byActor.put(change.actor(), group);
-            }
-            group.add(change);
-            byOrigin.put(change, group);
-        }
-        return groups.stream()
+        return BurstGrouping.of(changes).stream()
                 .map(group -> new Burst(
                         group.getFirst().revision(),
                         group.stream()

@@ -4,6 +4,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Something that was done to an object. A deletion is one change, at the revision at which it
@@ -29,6 +31,14 @@ public final class Change {
         static final Detail NONE = new Detail(List.of(), List.of(), "");
     }
 
+    /// The paths that controllers have written, and the last version that they wrote.
+    record ControllerWrites(Set<List<String>> paths, Candidate last) {
+        ControllerWrites then(ControllerWrites later) {
+            return new ControllerWrites(
+                    Stream.concat(paths.stream(), later.paths.stream()).collect(Collectors.toSet()), later.last);
+        }
+    }
+
     private final ObjectKey key;
     private final long revision;
     private final Instant time;
@@ -46,6 +56,17 @@ public final class Change {
     boolean isRoutine;
 
     boolean isSelected;
+
+    /// Whether it is one of a series that goes on and on.
+    boolean isSteady;
+
+    Provenance provenance = Provenance.UNKNOWN;
+
+    /// The gap of which it is a net result. Its time, order and author are then unknown.
+    Optional<CopyGap> gap = Optional.empty();
+
+    /// What controllers have written after an edit, and before the object's next change.
+    Optional<ControllerWrites> followUp = Optional.empty();
 
     /// The revision at which a deleted object left the store.
     long goneRevision = Long.MAX_VALUE;

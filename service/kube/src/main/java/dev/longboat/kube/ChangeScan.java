@@ -6,11 +6,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Turns the writes of a span of revisions into [Change]s. Confined to one thread.
@@ -31,10 +31,14 @@ final class ChangeScan {
 
     private static final int CHANGES_MAX = 200_000;
 
+    /// How many revisions before a span are searched for causes and for steady series.
+    private static final int CONTEXT_REVISIONS = 3000;
+
     private final Storage storage;
     private final long moment;
     private final long spanEnd;
-    private final Set<ObjectKey> changed = new HashSet<>();
+    private final Map<ObjectKey, Change> lastChanges = new HashMap<>();
+    private final Gaps gaps;
     private final Selection selection;
     private final Kinds kinds;
     private final List<Change> changes = new ArrayList<>();
@@ -48,6 +52,7 @@ final class ChangeScan {
         this.spanEnd = spanEnd;
         this.selection = selection;
         this.kinds = new Kinds(storage);
+        this.gaps = Gaps.of(storage);
     }
 
     /// Returns the changes after one revision and up to another, oldest first. Those outside the
@@ -65,7 +70,21 @@ final class ChangeScan {
         scan.changes.sort(Comparator.comparingLong(Change::revision)
                 .thenComparing(change -> change.key().key()));
         scan.changes.stream().filter(Change::isDeletion).forEach(scan::findCause);
+        BurstGrouping.markSteady(scan.changes);
         return scan.changes;
+    }
+
+    /// Like [#of], but what came shortly before counts too, so that a burst is the same wherever a
+    /// scan begins. A deletion that was still going on is returned whole.
+    static List<Change> inContext(Storage storage, long after, long spanEnd, Selection selection, Observer observer) {
+        long start = CopyState.completeSince(
+                storage, Math.max(Math.max(1, storage.oldestRevision()), after - CONTEXT_REVISIONS));
+        List<Change> all = of(storage, Math.min(start, after), spanEnd, selection, observer);
+        Set<Change> origins = all.stream()
+                .filter(it -> (it.goneRevision == Long.MAX_VALUE ? it.revision() : it.goneRevision) > after)
+                .map(Change::origin)
+                .collect(Collectors.toSet());
+        return all.stream().filter(change -> origins.contains(change.origin())).toList();
     }
 
     private void read(String from, String to, long until, Observer observer) {
@@ -84,10 +103,11 @@ final class ChangeScan {
         if (version.isDelete() || openDeletion(key).isPresent()) {
             return false;
         }
-        return previous.filter(old -> StatusWrites.isOne(key, old.value(), version.value()))
+        return previous.filter(old -> Arrays.equals(old.value(), version.value())
+                                || StatusWrites.isOne(key, old.value(), version.value()))
                         .isPresent()
                 || (version.revision() > spanEnd
-                        && !changed.contains(key)
+                        && !lastChanges.containsKey(key)
                         && !KubeObject.of(version).isTerminating());
     }
 
@@ -191,12 +211,31 @@ final class ChangeScan {
                 ? StoredObject.of(write.previous().orElseThrow()).differences(StoredObject.of(write.version()))
                 : List.of();
         Attribution manager = Attribution.of(write.before(), write.after(), paths);
-        if ((isReadable && (paths.isEmpty() || manager.isController())) || comesAndGoes(write.key(), write.after())) {
+        if (gaps.containing(write.version().revision()).isPresent()) { // Many may have written.
+            manager = Attribution.UNKNOWN;
+            paths = paths.stream()
+                    .filter(path -> !Attribution.isControlled(write.after(), path))
+                    .toList();
+        }
+        if ((isReadable && paths.isEmpty()) || comesAndGoes(write.key(), write.after())) {
+            return;
+        } else if (isReadable && manager.isController()) {
+            followUp(write, paths);
             return;
         }
         Change change = add(write, Change.Type.EDITED);
         change.detail = new Change.Detail(paths, write.after().fieldsAt(paths, write.before()), manager.name());
         change.after = Optional.of(candidate(write.key(), write.version(), write.after()));
+    }
+
+    private void followUp(Write write, List<List<String>> paths) {
+        Change edit = lastChanges.get(write.key());
+        if (edit != null && edit.type == Change.Type.EDITED) {
+            var written = new Change.ControllerWrites(
+                    Set.copyOf(paths), Candidate.of(write.key(), write.version(), write.after(), kinds, false));
+            edit.followUp =
+                    Optional.of(edit.followUp.map(it -> it.then(written)).orElse(written));
+        }
     }
 
     private Change add(Write write, Change.Type type) {
@@ -212,8 +251,10 @@ final class ChangeScan {
         change.isSelected = selection.has(key)
                 && (selection.labels().matches(write.before())
                         || selection.labels().matches(write.after()));
+        change.gap = gaps.containing(change.revision());
+        change.provenance = Provenance.of(key, write.before());
         changes.add(change);
-        changed.add(key);
+        lastChanges.put(key, change);
         return change;
     }
 
@@ -237,7 +278,7 @@ final class ChangeScan {
     private void findCause(Change deletion) {
         Stream<Change> ofContainers = deletion.key().containers().stream()
                 .flatMap(container -> deletionsOf(container).stream())
-                .filter(above -> deletion.revision() <= above.goneRevision);
+                .filter(above -> deletion.revision() <= above.goneRevision || sharesGap(deletion, above));
         Stream<Change> ofOwners = deletion.before.stream()
                 .flatMap(object -> object.owners().stream())
                 .flatMap(owner -> owner.key().stream()
@@ -246,12 +287,21 @@ final class ChangeScan {
                                 .filter(it -> owner.accepts(it.uid()))
                                 .isPresent()));
         deletion.cause = Stream.concat(ofContainers, ofOwners)
-                .filter(above -> above.revision() < deletion.revision() && isAtWork(above, deletion.time()))
+                .filter(above -> above.revision() < deletion.revision() || sharesGap(deletion, above))
+                .filter(above ->
+                        isAtWork(above, deletion.time()) && above.withCauses().noneMatch(deletion::equals))
                 .max(Comparator.comparingLong(Change::revision));
         deletion.isRoutine |=
                 deletion.cause.isPresent() && (deletion.origin().isRoutine || isInEveryNamespace(deletion.key()));
         // Whoever names a kind wants to hear of its everyday deletions too.
         deletion.isRoutine &= !deletion.isSelected || selection.kinds().isEmpty();
+    }
+
+    /// The net result of a gap is in no order, so there a cause may follow its effect.
+    private static boolean sharesGap(Change deletion, Change above) {
+        return deletion.gap
+                .filter(gap -> gap.contains(above.revision()) || gap.contains(above.goneRevision))
+                .isPresent();
     }
 
     /// Controllers go on with a deletion for a moment after it has been taken back.

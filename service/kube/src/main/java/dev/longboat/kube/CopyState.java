@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 public final class CopyState {
     private static final String CHECKPOINT = ".longboat/import/checkpoint";
     private static final String FINISHED = "stage=finished ";
-    private static final ObjectKey KUBE_SYSTEM = new ObjectKey(ObjectKey.NAMESPACES, "", "kube-system");
+    static final ObjectKey KUBE_SYSTEM = new ObjectKey(ObjectKey.NAMESPACES, "", "kube-system");
 
     private CopyState() {}
 
@@ -96,7 +96,7 @@ public final class CopyState {
         }
     }
 
-    private static String identity(Version namespace) {
+    static String identity(Version namespace) {
         String uid = KubeObject.of(namespace).uid();
         return uid.isEmpty() ? StoredObject.digest(namespace.value()) : uid;
     }

@@ -35,9 +35,19 @@ record Deletion(ObjectKey root, long moment, long end, boolean isChosen) {
     private static Deletion lastBefore(Storage storage, ObjectKey root, long before) {
         long start = 0;
         long end = OPEN;
+        Gaps gaps = Gaps.of(storage);
+        String newerUid = "";
         for (Iterator<Version> older = storage.history(root.key(), before).iterator(); older.hasNext(); ) {
             Version version = older.next();
             KubeObject object = KubeObject.of(version);
+            if (start == 0
+                    && object.isReadable()
+                    && !newerUid.isEmpty()
+                    && !newerUid.equals(object.uid())
+                    && gaps.containing(end).isPresent()) {
+                start = end; // It was deleted and made anew in a gap, whose net result is one put.
+            }
+            newerUid = object.uid();
             if (version.isDelete() || object.isTerminating()) {
                 start = version.revision();
             } else if (start == 0) {
@@ -45,7 +55,14 @@ record Deletion(ObjectKey root, long moment, long end, boolean isChosen) {
             } else if (!object.isReadable() && root.isContainer()) {
                 throw new KubeException(Reason.NEEDS_MOMENT.of(root));
             } else {
-                return new Deletion(root, start - 1, end, false);
+                // In a gap, its dependents may have been deleted before it.
+                return new Deletion(
+                        root,
+                        Math.max(
+                                version.revision(),
+                                gaps.containing(start).map(CopyGap::after).orElse(start - 1)),
+                        end,
+                        false);
             }
         }
         if (start > 0) {

@@ -33,6 +33,8 @@ final class DeletionLosses {
         this.deletion = deletion;
         this.candidates = new Candidates(storage, deletion);
         this.losses = new Losses(deletion.moment());
+        losses.elsewhere.addAll(Gaps.of(storage)
+                .between(deletion.moment(), deletion.isChosen() ? Long.MAX_VALUE : deletion.moment() + 1));
     }
 
     static Losses of(Storage storage, Deletion deletion, Instant now, Observer observer) {

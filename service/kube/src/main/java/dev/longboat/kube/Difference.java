@@ -54,6 +54,11 @@ final class Difference {
         paths.removeIf(path -> !touches(path, edited));
     }
 
+    /// Forgets the fields that controllers have written last.
+    void ignoreControlled() {
+        paths.removeIf(path -> Attribution.isControlled(present, path));
+    }
+
     boolean isAt(Set<List<String>> edited) {
         return paths.stream().anyMatch(path -> touches(path, edited));
     }
@@ -67,6 +72,25 @@ final class Difference {
                 : !Arrays.equals(other.value(), now.value());
     }
 
+    /// Whether the target's object differs from what some edits left, other than by a controller.
+    boolean isEditedAfter(Losses.Edited edits, Set<List<String>> edited) {
+        if (!present.isReadable() || edits.edited().uid().isEmpty()) {
+            return hasChangedSince(edits.edited(), edited);
+        }
+        return StoredObject.of(draft.version(edits.edited())).differences(StoredObject.of(now)).stream()
+                .anyMatch(path -> touches(path, edited) && !isOfController(path, edits));
+    }
+
+    /// A list may have several managers, and a revert resets them, so history is asked too.
+    private boolean isOfController(List<String> path, Losses.Edited edits) {
+        return Attribution.isControlled(present, path)
+                || edits.followUp()
+                        .filter(writes -> touches(path, writes.paths())
+                                && !touches(path, edits.otherPaths())
+                                && !hasChangedSince(writes.last(), Set.of(path)))
+                        .isPresent();
+    }
+
     private static boolean touches(List<String> path, Set<List<String>> others) {
         return others.stream()
                 .anyMatch(other ->
@@ -74,6 +98,7 @@ final class Difference {
     }
 
     void leave(Notice why) {
+        proposeLabels();
         draft.leave(new Item(object.key(), Action.SKIP, present.fieldsAt(paths, old), Optional.of(why)));
     }
 
@@ -94,6 +119,7 @@ final class Difference {
                 paths.stream().filter(path -> !fixed.contains(path)).toList();
         Notice staying = Reason.FIXED.of(String.join(", ", present.fieldsAt(fixed, old)));
         if (free.isEmpty()) {
+            proposeLabels();
             draft.leave(object.key(), staying);
         } else {
             add(
@@ -108,5 +134,9 @@ final class Difference {
 
     private void add(Item item, List<List<String>> taken) {
         draft.add(new Step(object, item, Optional.of(StoredObject.digest(now.value())), taken, Optional.empty()));
+    }
+
+    private void proposeLabels() {
+        ManualSteps.relabel(object.key(), old, paths, isSameObject()).ifPresent(draft.manualSteps::add);
     }
 }

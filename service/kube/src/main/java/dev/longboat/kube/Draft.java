@@ -14,8 +14,12 @@ import java.util.stream.Stream;
 final class Draft {
     final Storage source;
     final Target target;
+    final Gaps gaps;
 
-    private final long moment;
+    /// What a person must do, because no plan can.
+    final List<Notice> manualSteps = new ArrayList<>();
+
+    final long moment;
     private final Map<ObjectKey, Step> steps = new LinkedHashMap<>();
     private final List<Item> leftOut = new ArrayList<>();
     private final Map<ObjectKey, Optional<String>> livingUids = new HashMap<>();
@@ -25,6 +29,7 @@ final class Draft {
         this.source = source;
         this.target = target;
         this.moment = moment;
+        this.gaps = Gaps.of(source);
     }
 
     void add(Step step) {

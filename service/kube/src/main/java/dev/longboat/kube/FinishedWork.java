@@ -18,6 +18,8 @@ record FinishedWork(Draft draft) {
         boolean isWork = key.isIn("jobs", "cronjobs", "pods");
         if (isWork && last.outlives(draft.source) && mayRunOnce(key, draft.read(last))) {
             draft.leave(key, Reason.OUTCOME_UNKNOWN.of());
+        } else if (isWork && mayRunOnce(key, draft.read(last)) && draft.gaps.hideEndOf(draft.source, last)) {
+            draft.leave(key, Reason.GAP_OUTCOME.of());
         } else if (key.isIn("jobs") && hasUncountedPods(last)) {
             draft.leave(key, Reason.MAY_RERUN.of());
         } else if (last.revision() != step.object().revision()

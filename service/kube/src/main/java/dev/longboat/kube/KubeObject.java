@@ -28,6 +28,7 @@ public final class KubeObject {
     static final ByteString PROTOBUF = ByteString.copyFromUtf8("k8s\0");
     private static final Pattern ENCRYPTED = Pattern.compile("k8s:enc:(\\w*)");
     private static final int HEADER_BYTES = 32;
+    private static final String LAST_APPLIED = "metadata.annotations.kubectl.kubernetes.io/last-applied-configuration";
 
     private final JsonNode tree;
     private final Optional<Notice> notice;
@@ -132,7 +133,14 @@ public final class KubeObject {
             compare("", earlier.tree, tree, paths);
         }
         paths.removeIf(path -> path.matches("metadata\\.(resourceVersion|generation|managedFields.*)"));
-        return paths;
+        return withoutLastApplied(paths);
+    }
+
+    /// `kubectl apply` repeats each edit in an annotation, which is named only if it is alone.
+    private static List<String> withoutLastApplied(List<String> fields) {
+        return fields.stream()
+                .filter(field -> fields.size() == 1 || !field.equals(LAST_APPLIED))
+                .toList();
     }
 
     /// Names the paths in which it differs from another version, and within lists their fields.
@@ -151,7 +159,7 @@ public final class KubeObject {
                 compare(String.join(".", path), theirs, ours, fields);
             }
         }
-        return fields;
+        return withoutLastApplied(fields);
     }
 
     private static void compare(String path, JsonNode before, JsonNode after, List<String> paths) {

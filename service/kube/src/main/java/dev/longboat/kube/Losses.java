@@ -25,12 +25,14 @@ final class Losses {
     /// @param paths what the edits have changed
     /// @param otherPaths what other edits have changed since the first of them
     /// @param interleaved what of that they changed before the last of them
+    /// @param followUp what controllers have written since the first of them
     record Edited(
             Candidate object,
             Candidate edited,
             Set<List<String>> paths,
             Set<List<String>> otherPaths,
-            Set<List<String>> interleaved)
+            Set<List<String>> interleaved,
+            Optional<Change.ControllerWrites> followUp)
             implements Loss {}
 
     /// A revision at which the oldest of the versions can be read.

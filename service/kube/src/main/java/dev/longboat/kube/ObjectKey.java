@@ -60,6 +60,11 @@ public record ObjectKey(String folder, String namespace, String name) {
                 folder, slash < 0 ? folder : folder.substring(slash + 1) + "." + folder.substring(0, slash));
     }
 
+    /// Returns its namespace, or its name if it is one.
+    String scope() {
+        return isIn(NAMESPACES) ? name : namespace;
+    }
+
     boolean isIn(String... folders) {
         return List.of(folders).contains(folder);
     }

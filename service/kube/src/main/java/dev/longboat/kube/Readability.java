@@ -11,6 +11,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongFunction;
+import java.util.function.LongPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -19,9 +21,9 @@ import tools.jackson.databind.JsonNode;
 /// Leaves out the values that the API server can probably no longer read, because one of them makes
 /// every list of its kind fail (KU4). Its configuration is unknown here, so the living values are
 /// the evidence: a format counts as given up if none has it, and a later write has another.
-/// Confined to one thread.
+/// In another cluster the name of a key proves nothing. Confined to one thread.
 record Readability(Draft draft) {
-    private static final Pattern ENCRYPTED = Pattern.compile("k8s:enc:(\\w+:\\w+:[^:]*):");
+    private static final Pattern ENCRYPTED = Pattern.compile("k8s:enc:(\\w+:\\w+:[^:]*(?::[\\w.+/-]+)*):");
     private static final Pattern PRERELEASE = Pattern.compile(".*v\\d+(alpha|beta)\\d+");
     private static final int HEADER_BYTES_MAX = 512;
     private static final int KMS_KEY_FIELD = 2;
@@ -30,11 +32,17 @@ record Readability(Draft draft) {
 
     void check() {
         Map<Format, List<Candidate>> byFormat = new LinkedHashMap<>();
+        LongPredicate isForeign = foreignRevisions();
         for (Step step : draft.steps().stream().filter(Step::isWhole).toList()) {
             Version version = draft.version(step.object());
             KubeObject object = KubeObject.of(version);
             if (object.notice().filter(it -> it.reason() == Reason.MALFORMED).isPresent()) {
                 draft.leave(step.key(), Reason.DAMAGED.of());
+            } else if (object.notice()
+                            .filter(it -> it.reason() == Reason.ENCRYPTED)
+                            .isPresent()
+                    && isForeign.test(version.revision())) {
+                draft.leave(step.key(), Reason.FOREIGN_KEY.of(format(step.key(), version, object)));
             } else if (isOfDroppedVersion(step.key(), object)) {
                 draft.leave(step.key(), Reason.VERSION_DROPPED.of(object.text("/apiVersion")));
             } else {
@@ -48,6 +56,27 @@ record Readability(Draft draft) {
                         format.name(), Collections.max(objects, Comparator.comparingLong(Candidate::revision)))
                 .ifPresent(other -> objects.forEach(
                         object -> draft.leave(object.key(), Reason.FORMAT_RETIRED.of(format.name(), other)))));
+    }
+
+    /// Tells the revisions that another cluster has written. A copy may have followed several.
+    private LongPredicate foreignRevisions() {
+        Optional<String> target = draft.target.currentOf(CopyState.KUBE_SYSTEM).map(CopyState::identity);
+        LongFunction<Optional<Version>> system = revision -> draft.source.get(CopyState.KUBE_SYSTEM.key(), revision);
+        LongPredicate wasAnother = revision -> system.apply(Math.max(draft.moment, revision))
+                .map(KubeObject::of)
+                .filter(then -> then.isReadable() && !target.equals(Optional.of(then.uid())))
+                .isPresent();
+        if (!system.apply(0).map(CopyState::identity).equals(target)) {
+            return _ -> true;
+        }
+        return wasAnother.test(draft.moment) ? wasAnother : _ -> false;
+    }
+
+    /// The name of a key may have colons, and so may the random bytes after it.
+    private static boolean isSame(String format, String other) {
+        return format.equals(other)
+                || (!format.startsWith("kms:v2:")
+                        && (format.startsWith(other + ":") || other.startsWith(format + ":")));
     }
 
     private boolean isOfDroppedVersion(ObjectKey key, KubeObject object) {
@@ -66,7 +95,7 @@ record Readability(Draft draft) {
         try (Stream<Version> living = draft.target.currentIn(key.folder() + "/")) {
             for (Iterator<Version> each = living.iterator(); each.hasNext(); ) {
                 Version version = each.next();
-                if (format(key, version, KubeObject.of(version)).equals(format)) {
+                if (isSame(format, format(key, version, KubeObject.of(version)))) {
                     return Optional.empty();
                 }
                 newest = newest == null || version.revision() > newest.revision() ? version : newest;
@@ -75,7 +104,7 @@ record Readability(Draft draft) {
         return (newest == null ? lastDeleted(key.folder()) : Optional.of(newest))
                 .filter(witness -> !isOlder(witness, object))
                 .map(witness -> format(key, witness, KubeObject.of(witness)))
-                .filter(other -> !other.equals(format));
+                .filter(other -> !isSame(format, other));
     }
 
     private boolean isOlder(Version witness, Candidate object) {

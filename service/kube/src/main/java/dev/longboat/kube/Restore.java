@@ -19,13 +19,18 @@ public record Restore(Storage source, Target target, Options options, Observer o
     /// How long that controller may go on with a pass after the deletion has been cancelled.
     static final Duration LAST_PASS = Duration.ofSeconds(15);
 
-    /// The guards that the caller has lifted.
+    /// The guards that the caller has lifted, and what it wants left alone.
     ///
     /// @param replaces whether what was made anew or edited later is overwritten
     /// @param writesUnreadable whether to write what the API server can probably not read
     /// @param rerunsFinished whether work comes back with the status that it had, and may run again
-    public record Options(boolean replaces, boolean writesUnreadable, boolean rerunsFinished) {
+    public record Options(boolean replaces, boolean writesUnreadable, boolean rerunsFinished, Exclusion excluded) {
         public static final Options CAREFUL = new Options(false, false, false);
+
+        /// Excludes nothing.
+        public Options(boolean replaces, boolean writesUnreadable, boolean rerunsFinished) {
+            this(replaces, writesUnreadable, rerunsFinished, Exclusion.NONE);
+        }
     }
 
     /// What a restore has done.

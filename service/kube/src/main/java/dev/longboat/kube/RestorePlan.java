@@ -13,11 +13,17 @@ import java.util.stream.Stream;
 /// What a [Restore] would write, what it would leave out, and what to know first. Immutable.
 public final class RestorePlan {
     /// The reasons to leave an object alone after which nothing is missing.
-    private static final Set<Reason> HARMLESS = Set.of(Reason.MADE, Reason.MADE_ANEW, Reason.MADE_SINCE);
+    private static final Set<Reason> HARMLESS =
+            Set.of(Reason.MADE, Reason.MADE_ANEW, Reason.MADE_SINCE, Reason.EXCLUDED);
 
     /// The remarks on a written object after which something still is.
-    private static final Set<Reason> PARTIAL =
-            Set.of(Reason.FIXED, Reason.CLAIM_LOST, Reason.VOLUME_DELETED, Reason.EDITED_BEFORE, Reason.HAD_NAMESAKE);
+    private static final Set<Reason> PARTIAL = Set.of(
+            Reason.FIXED,
+            Reason.CLAIM_LOST,
+            Reason.VOLUME_DELETED,
+            Reason.EDITED_BEFORE,
+            Reason.HAD_NAMESAKE,
+            Reason.GAP_VANISHED);
 
     /// What is done with an object.
     public enum Action {
@@ -62,7 +68,8 @@ public final class RestorePlan {
         this.items = draft.items().toList();
         this.warnings = Stream.concat(RestoreWarnings.of(draft).stream(), losses.warnings.stream())
                 .toList();
-        this.elsewhere = List.copyOf(losses.elsewhere);
+        this.elsewhere = Stream.concat(losses.elsewhere.stream(), draft.manualSteps.stream())
+                .toList();
     }
 
     /// The revision after which the changes are taken back.
@@ -89,7 +96,7 @@ public final class RestorePlan {
         return items.stream().filter(Item::staysMissing).toList();
     }
 
-    /// Says what is lost beyond this plan, and how to go on.
+    /// Says what is lost beyond this plan, and what a person must still do.
     public List<Notice> elsewhere() {
         List<Notice> notices = new ArrayList<>(elsewhere);
         Set<ObjectKey> known = items.stream().map(Item::key).collect(Collectors.toSet());

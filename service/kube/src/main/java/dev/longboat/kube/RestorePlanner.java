@@ -17,6 +17,9 @@ final class RestorePlanner {
     private final Draft draft;
     private final Restore.Options options;
 
+    /// What is left out only because it needs an excluded object.
+    private final Set<ObjectKey> excludedDependents = new HashSet<>();
+
     private RestorePlanner(Draft draft, Restore.Options options) {
         this.draft = draft;
         this.options = options;
@@ -36,7 +39,9 @@ final class RestorePlanner {
         planner.leaveOutOrphans();
         new Volumes(draft).check();
         planner.leaveOutOrphans();
-        losses.named.forEach(draft::leave);
+        losses.named.forEach(item ->
+                draft.leave(options.excluded().has(item.key()) ? Item.left(item.key(), Reason.EXCLUDED.of()) : item));
+        ManualSteps.nameStuckPods(draft);
         return draft;
     }
 
@@ -47,6 +52,7 @@ final class RestorePlanner {
             ObjectKey key = loss.object().key();
             Optional<Version> now = Optional.ofNullable(present.get(key.key()));
             switch (loss) {
+                case Losses.Loss _ when options.excluded().has(key) -> draft.leave(key, Reason.EXCLUDED.of());
                 case Losses.Deleted deleted -> deleted(deleted, now);
                 case Losses.Edited edited ->
                     now.map(it -> new Difference(draft, edited.object(), it))
@@ -64,7 +70,9 @@ final class RestorePlanner {
             restore(
                     loss,
                     Optional.empty(),
-                    loss.remark()
+                    Optional.of(Reason.GAP_VANISHED.of())
+                            .filter(_ -> draft.gaps.hideEndOf(draft.source, object))
+                            .or(loss::remark)
                             .or(() -> Optional.of(Reason.UNREAD.of())
                                     .filter(_ -> object.uid().isEmpty())));
             return;
@@ -75,7 +83,6 @@ final class RestorePlanner {
         } else if (difference.present().isTerminating()) {
             restore(loss, Optional.of(StoredObject.digest(now.get().value())), Optional.of(Reason.TERMINATING.of()));
         } else if (draft.source.isBackup()
-                && !difference.isNone()
                 && object.owners().isEmpty()
                 && !object.key().isIn("leases")) {
             editedSinceBackup(difference);
@@ -84,6 +91,10 @@ final class RestorePlanner {
 
     /// No undo reaches an edit that only a backup reveals, so a restore offers to take it back.
     private void editedSinceBackup(Difference difference) {
+        difference.ignoreControlled();
+        if (difference.isNone()) {
+            return;
+        }
         if (options.replaces()) {
             difference.takeFields(Action.REVERT);
         } else {
@@ -102,6 +113,10 @@ final class RestorePlanner {
                 && Volumes.isRetained(draft.read(loss.last()))
                 && !loss.object().uid().isEmpty()) {
             draft.add(step.keeping(loss.last(), "spec", "persistentVolumeReclaimPolicy"));
+        } else if (!options.rerunsFinished()
+                && key.isIn(ObjectKey.VOLUMES)
+                && draft.gaps.hideEndOf(draft.source, loss.last())) {
+            draft.leave(key, Reason.GAP_VOLUME.of());
         } else if (!options.rerunsFinished()) {
             new FinishedWork(draft).check(step, loss.last());
         }
@@ -135,13 +150,14 @@ final class RestorePlanner {
         if (!difference.hasChangedSince(loss.object(), loss.paths())) {
             return;
         }
-        Set<List<String>> all = new HashSet<>(loss.paths());
-        all.addAll(loss.otherPaths());
         Set<List<String>> foreign = new HashSet<>(loss.otherPaths());
         foreign.removeAll(loss.paths());
         foreign.addAll(loss.interleaved());
+        foreign.removeIf(path -> Attribution.isControlled(difference.present(), path));
+        Set<List<String>> all = new HashSet<>(loss.paths());
+        all.addAll(foreign);
         difference.narrowTo(all);
-        if (!options.replaces() && (difference.hasChangedSince(loss.edited(), all) || difference.isAt(foreign))) {
+        if (!options.replaces() && (difference.isEditedAfter(loss, all) || difference.isAt(foreign))) {
             difference.leave(Reason.EDITED_AFTER.of());
         } else if (!difference.isReadable() && loss.object().key().isPlainData()) {
             difference.takeWhole(Action.REVERT);
@@ -163,7 +179,11 @@ final class RestorePlanner {
     }
 
     /// What belongs to a Pod comes anew with the next one, except for the data of a claim.
-    private static Notice whyNot(ObjectKey key, ObjectKey needed) {
+    private Notice whyNot(ObjectKey key, ObjectKey needed) {
+        if (options.excluded().has(needed) || excludedDependents.contains(needed)) {
+            excludedDependents.add(key);
+            return Reason.EXCLUDED.of();
+        }
         return needed.isIn("pods") && !key.isIn(ObjectKey.CLAIMS) ? Reason.MADE_ANEW.of() : Reason.NEEDS.of(needed);
     }
 

@@ -36,8 +36,8 @@ final class RestoreWarnings {
         List<Step> whole = steps.stream().filter(Step::isWhole).toList();
         named(whole, ObjectKey.CLAIMS, ObjectKey.VOLUMES).ifPresent(names -> warnings.add(Reason.VOLUMES.of(names)));
         named(
-                        whole.stream()
-                                .filter(step -> step.item().action() == Action.REPLACE)
+                        steps.stream()
+                                .filter(RestoreWarnings::changesWhatPodsUse)
                                 .toList(),
                         ObjectKey.CLAIMS,
                         ObjectKey.SECRETS,
@@ -45,6 +45,13 @@ final class RestoreWarnings {
                 .ifPresent(names -> warnings.add(Reason.RESTART.of(names)));
         addConflicts(draft, warnings);
         return List.copyOf(warnings);
+    }
+
+    private static boolean changesWhatPodsUse(Step step) {
+        return step.item().action() != Action.RESTORE
+                && (step.isWhole()
+                        || step.paths().stream()
+                                .anyMatch(path -> !path.getFirst().equals(StoredObject.METADATA)));
     }
 
     /// Names the first objects of each of some kinds.

@@ -40,7 +40,7 @@ public record Selection(String namespace, List<Kind> kinds, String name, LabelSe
     }
 
     boolean has(ObjectKey key) {
-        return (namespace.isEmpty() || namespace.equals(key.isIn(ObjectKey.NAMESPACES) ? key.name() : key.namespace()))
+        return (namespace.isEmpty() || namespace.equals(key.scope()))
                 && (kinds.isEmpty() || kinds.stream().anyMatch(kind -> key.isIn(kind.folder())))
                 && (name.isEmpty() || name.equals(key.name()));
     }

@@ -10,11 +10,19 @@ import java.util.regex.Pattern;
 ///
 /// @param until the last revision that belongs to it
 /// @param isBurst whether only the [Burst] counts that begins with its first revision
-public record Span(Reach start, long until, boolean isBurst, Selection selection, boolean revertsEdits) {
+public record Span(Reach start, long until, boolean isBurst, Selection selection, Edits edits) {
+    /// Which edits are reverted.
+    public enum Edits {
+        NONE,
+        /// All but those of Secrets that are not named.
+        USUAL,
+        ALL
+    }
+
     private static final Pattern BURST = Pattern.compile("([1-9]\\d{0,17})(?:-(\\d{1,18}))?");
 
     /// Returns the span of a [Burst#id].
-    public static Span ofBurst(Storage storage, String id, Selection selection, boolean revertsEdits, Instant now) {
+    public static Span ofBurst(Storage storage, String id, Selection selection, Edits edits, Instant now) {
         Matcher burst = BURST.matcher(id);
         if (!burst.matches()) {
             throw new KubeException(Reason.NO_BURST.of(id));
@@ -28,7 +36,7 @@ public record Span(Reach start, long until, boolean isBurst, Selection selection
         if (start.limit().isPresent()) {
             throw new KubeException(start.limit().get());
         }
-        return new Span(start, last, true, selection, revertsEdits);
+        return new Span(start, last, true, selection, edits);
     }
 
     String burstId() {

@@ -7,45 +7,61 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Finds what the changes of a [Span] have deleted or edited. Confined to one thread.
 final class SpanLosses {
-    private static final Pattern HELM_RECORD = Pattern.compile("(sh\\.helm\\.release\\.v1\\..+\\.v)(\\d{1,9})");
 
     private final Storage storage;
     private final Span span;
     private final Losses losses;
-    private final Set<String> actors;
+
+    /// The changes that have set off those of the burst, if the span is one.
+    private final Set<Change> origins;
 
     private SpanLosses(Storage storage, Span span, List<Change> changes) {
         this.storage = storage;
         this.span = span;
         this.losses = new Losses(span.start().after());
-        this.actors = changes.stream()
-                .filter(change -> change.revision() == losses.moment + 1 && !change.isRoutine)
-                .map(Change::actor)
+        this.origins = span.isBurst() ? originsOfBurst(changes, losses.moment + 1, span.until()) : Set.of();
+    }
+
+    private static Set<Change> originsOfBurst(List<Change> changes, long first, long last) {
+        return BurstGrouping.of(changes.stream()
+                        .filter(it -> it.origin().revision() <= last)
+                        .toList())
+                .stream()
+                .filter(group -> group.stream().anyMatch(change -> change.revision() == first))
+                .flatMap(List::stream)
+                .map(Change::origin)
                 .collect(Collectors.toSet());
     }
 
     static Losses of(Storage storage, Span span, Observer observer) {
-        List<Change> changes = ChangeScan.of(storage, span.start().after(), span.until(), span.selection(), observer);
-        return new SpanLosses(storage, span, changes).find(changes);
+        long after = span.start().after();
+        List<Change> changes = span.isBurst()
+                ? ChangeScan.inContext(storage, after, span.until(), span.selection(), observer)
+                : ChangeScan.of(storage, after, span.until(), span.selection(), observer);
+        return new SpanLosses(storage, span, changes)
+                .find(changes.stream()
+                        .filter(change -> change.revision() > after)
+                        .toList());
     }
 
     private Losses find(List<Change> changes) {
-        if (span.isBurst() && actors.isEmpty()) {
+        if (span.isBurst() && origins.isEmpty()) {
             throw new KubeException(Reason.NO_BURST.of(span.burstId()));
         }
         changes.stream()
                 .collect(Collectors.groupingBy(Change::key, LinkedHashMap::new, Collectors.toList()))
                 .forEach(this::decide);
         span.start().limit().ifPresent(losses.elsewhere::add);
+        losses.elsewhere.addAll(Gaps.of(storage).between(losses.moment, span.until()));
         losses.nameOthers(
                 changes.stream()
-                        .filter(change -> change.isLoss() && change.origin().revision() <= span.until()),
+                        .filter(change -> change.isLoss() && change.origin().revision() <= span.until())
+                        .filter(change -> isInSpan(change) || !change.origin().isSteady),
                 Reason.ALSO_DELETED,
                 span.commandForDeletions());
         losses.nameOthers(
@@ -59,9 +75,7 @@ final class SpanLosses {
 
     private boolean isInSpan(Change change) {
         Change origin = change.origin();
-        return !origin.isRoutine
-                && origin.revision() <= span.until()
-                && (!span.isBurst() || actors.contains(origin.actor()));
+        return !origin.isRoutine && origin.revision() <= span.until() && (!span.isBurst() || origins.contains(origin));
     }
 
     /// Whether a change is in the span, and it or one of its causes is selected.
@@ -85,7 +99,7 @@ final class SpanLosses {
         } else if (changes.stream()
                 .anyMatch(it -> it.type() == Change.Type.MADE && it.revision() > since && isMeant(it))) {
             losses.leave(key, Reason.MADE.of());
-        } else if (!edits.isEmpty() && span.revertsEdits()) {
+        } else if (!edits.isEmpty() && span.edits() != Span.Edits.NONE) {
             edited(key, edits, changes.subList(changes.indexOf(edits.getFirst()), changes.size()));
         }
     }
@@ -155,11 +169,11 @@ final class SpanLosses {
     /// encrypted, the mark is taken to be a write shortly before the record's own deletion.
     private Optional<Candidate> beforeUninstall(Change deletion, Candidate last) {
         ObjectKey key = last.key();
-        Matcher name = HELM_RECORD.matcher(key.name());
+        Matcher name = Provenance.HELM_RECORD.matcher(key.name());
         if (!name.matches() || deletion.cause.isPresent() || last.revision() == last.createRevision()) {
             return Optional.empty();
         }
-        String successor = key.parent() + name.group(1) + (Long.parseLong(name.group(2)) + 1);
+        String successor = key.parent() + name.group("stem") + (Long.parseLong(name.group("version")) + 1);
         List<Version> versions = storage.historyPage(key.key(), last.revision() + 1, 2);
         boolean isMarked = versions.size() == 2
                 && versions.getFirst().stampMs()
@@ -175,14 +189,14 @@ final class SpanLosses {
     /// @param since all changes of the object from the first of the edits on
     private void edited(ObjectKey key, List<Change> edits, List<Change> since) {
         Optional<Candidate> before = edits.getFirst().before;
+        boolean isUnnamedSecret =
+                key.isIn(ObjectKey.SECRETS) && span.selection().name().isEmpty();
         if (before.isEmpty()) {
             losses.leave(key, Reason.EDIT_FORGOTTEN.of());
-        } else if (key.isIn(ObjectKey.SECRETS) && span.selection().name().isEmpty()) {
-            losses.leave(
-                    key,
-                    HELM_RECORD.matcher(key.name()).matches()
-                            ? Reason.HELM_RECORD.of()
-                            : Reason.SECRET_EDIT.of(span.command() + " " + key.arguments()));
+        } else if (isUnnamedSecret && Provenance.HELM_RECORD.matcher(key.name()).matches()) {
+            losses.leave(key, Reason.HELM_RECORD.of());
+        } else if (isUnnamedSecret && span.edits() != Span.Edits.ALL) {
+            losses.leave(key, Reason.SECRET_EDIT.of(span.command() + " " + key.arguments()));
         } else {
 
             losses.wanted.add(new Losses.Edited(
@@ -192,7 +206,8 @@ final class SpanLosses {
                     paths(since.stream().filter(change -> !isMeant(change))),
                     paths(since.stream()
                             .filter(change -> !isMeant(change)
-                                    && change.revision() < edits.getLast().revision()))));
+                                    && change.revision() < edits.getLast().revision())),
+                    since.stream().flatMap(change -> change.followUp.stream()).reduce(Change.ControllerWrites::then)));
         }
     }
 

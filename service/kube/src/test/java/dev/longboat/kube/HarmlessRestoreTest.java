@@ -185,4 +185,31 @@ final class HarmlessRestoreTest {
         assertThat(cluster.text(VOLUME, "/spec/persistentVolumeReclaimPolicy")).isEqualTo("Retain");
         assertThat(cluster.text(VOLUME, "/metadata/deletionTimestamp")).isEmpty();
     }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void encryptedValueOfAnotherCluster_isLeftOut_whateverItsKeyIsCalled(boolean isSameStore) {
+        cluster.encrypt(OLD, "key1");
+        cluster.make("namespaces/kube-system", "");
+        cluster.delete(OLD);
+        SampleCluster rebuilt = isSameStore ? cluster : new SampleCluster();
+        rebuilt.make("namespaces/kube-system", "");
+        rebuilt.encrypt(OTHER, "key1");
+
+        RestorePlan plan = new Restore(cluster.storage, rebuilt.storage, cluster.options, _ -> {})
+                .plan(SampleCluster.key(OLD), 0, SampleCluster.NOW);
+
+        assertThat(remark(plan, OLD)).isEqualTo(Reason.FOREIGN_KEY);
+        assertThat(plan.count()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"k-2026-01-01T10:15:00Z,1", "k-2026-01-01T10:15:00Z:x,1", "k-2026-01-01T10:45:00Z,0"})
+    void nameOfAKey_mayHaveColons(String living, int restored) {
+        cluster.encrypt(OLD, "k-2026-01-01T10:15:00Z");
+        cluster.delete(OLD);
+        cluster.encrypt(OTHER, living);
+
+        assertThat(cluster.run(cluster.undo())).hasSize(restored);
+    }
 }

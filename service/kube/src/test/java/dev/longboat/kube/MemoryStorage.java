@@ -134,6 +134,7 @@ final class MemoryStorage implements Storage, Target {
         versions.stream()
                 .limit(until)
                 .skip(after)
+                .filter(it -> !it.key().startsWith(CopyGap.FOLDER))
                 .filter(it -> it.key().compareTo(from) >= 0 && it.key().compareTo(to) < 0)
                 .forEach(it -> visitor.accept(get(it.key(), it.revision() - 1), it));
     }

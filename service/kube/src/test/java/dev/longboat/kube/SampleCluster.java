@@ -92,6 +92,23 @@ final class SampleCluster {
         storage.delete(keys);
     }
 
+    /// Writes the net result of a gap.
+    void inGap(Runnable result) {
+        String key = CopyGap.FOLDER + storage.revision();
+        storage.put(key, "open since=0".getBytes(UTF_8));
+        result.run();
+        storage.put(key, "closed since=0".getBytes(UTF_8));
+    }
+
+    /// Scales an object as an autoscaler does, which takes the field over.
+    void autoscale(String manager, String key, int replicas) {
+        patch(key, """
+        spec: {replicas: %d}, metadata: {managedFields: [
+          {manager: '%2$s', subresource: 'scale', fieldsV1: {'f:spec': {'f:replicas': {}}}},
+          {manager: '%2$s', subresource: 'status', fieldsV1: {'f:status': {'f:observedGeneration': {}}}}]}
+        """.formatted(replicas, manager));
+    }
+
     String text(String key, String pointer) {
         return KubeObject.of(storage.get(key, 0).orElseThrow()).text(pointer);
     }
@@ -117,11 +134,12 @@ final class SampleCluster {
     }
 
     RestorePlan undo(Selection selection, long until) {
-        return restore().plan(new Span(Reach.toRevision(storage, mark, NOW), until, false, selection, true), NOW);
+        return restore()
+                .plan(new Span(Reach.toRevision(storage, mark, NOW), until, false, selection, Span.Edits.USUAL), NOW);
     }
 
     RestorePlan undo(Burst burst) {
-        return restore().plan(Span.ofBurst(storage, burst.id(), Selection.ALL, true, NOW), NOW);
+        return restore().plan(Span.ofBurst(storage, burst.id(), Selection.ALL, Span.Edits.USUAL, NOW), NOW);
     }
 
     /// Carries a plan out, and returns the keys that it has written.

@@ -37,6 +37,13 @@ final class KubernetesPageTest {
             page.open("kubernetes?dialog=burst&burst="
                     + client.get(WEB).orElseThrow().version().revision());
             page.sees("dialog .plan-item", "deployment shop/web");
+            By choice = By.name("deployment/shop/web");
+            workplace.browser().driver().findElement(choice).click();
+            page.sees("dialog .plan-item", "It is excluded");
+            page.sees("dialog .command", "--exclude deployment/shop/web");
+            assertThat(new Inspection(workplace.browser()).faults()).isEmpty();
+            workplace.browser().driver().findElement(choice).click();
+            page.sees("dialog button:enabled", "Restore 1 object");
             page.click("Restore 1 object");
             ConsolePage.soon(() ->
                     assertThat(client.get(WEB).orElseThrow().value().text()).contains("\"replicas\":3"));

@@ -10,12 +10,14 @@ import dev.longboat.kube.Burst;
 import dev.longboat.kube.Change;
 import dev.longboat.kube.CopyState;
 import dev.longboat.kube.DeletedObject;
+import dev.longboat.kube.Gaps;
 import dev.longboat.kube.Notice;
 import dev.longboat.kube.Reach;
 import dev.longboat.kube.Selection;
 import dev.longboat.kube.Storage;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -114,7 +116,8 @@ record ChangePages(Call call, Storage storage, KubeProgress progress) {
         List<Notice> limits = Stream.of(
                         reach.limit(), isEmpty ? CopyState.end(storage) : CopyState.staleness(storage, Instant.now()))
                 .flatMap(Optional::stream)
-                .toList();
+                .collect(Collectors.toCollection(ArrayList::new));
+        limits.addAll(Gaps.of(storage).between(reach.after(), Long.MAX_VALUE));
         if (isEmpty && !storage.hasKeys()) {
             call.say("there is no key below %s; check the server and --etcd-prefix", storage.prefix());
         } else if (isEmpty && limits.isEmpty()) {

@@ -13,6 +13,7 @@ import dev.longboat.cli.verbs.options.ViewOptions;
 import dev.longboat.client.KeyRange;
 import dev.longboat.client.LongboatException;
 import dev.longboat.kube.CopyState;
+import dev.longboat.kube.Exclusion;
 import dev.longboat.kube.Kinds;
 import dev.longboat.kube.KubeException;
 import dev.longboat.kube.Notice;
@@ -27,6 +28,7 @@ import dev.longboat.kube.Storage;
 import dev.longboat.kube.Target;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -94,11 +96,11 @@ public final class KubeVerb implements Verb {
             Set.of(Action.deleted, Action.changes, Action.undo),
             "--after-rev --selector",
             Set.of(Action.changes, Action.undo),
-            "--burst --until --until-rev --deleted-only",
+            "--burst --until --until-rev --deleted-only --revert-secrets",
             Set.of(Action.undo),
             "--limit",
             Set.of(Action.history, Action.changes),
-            "--dry-run --yes --replace --allow-unreadable --rerun-finished --allow-other-cluster",
+            "--dry-run --yes --exclude --replace --allow-unreadable --rerun-finished --allow-other-cluster",
             Set.of(Action.restore, Action.undo),
             TARGET_OPTIONS,
             Set.of(Action.restore, Action.undo));
@@ -145,6 +147,13 @@ public final class KubeVerb implements Verb {
             paramLabel = "LABELS",
             description = "Only objects with these labels, as for kubectl: app=web,tier!=db.")
     private String labels = "";
+
+    @Option(
+            names = "--exclude",
+            paramLabel = "KIND",
+            description =
+                    "Leave out KIND, KIND/NAME or KIND/NAMESPACE/NAME; ns/NAME with its contents. Can be repeated.")
+    private List<String> excluded = new ArrayList<>();
 
     @Option(
             names = "--limit",
@@ -220,7 +229,7 @@ public final class KubeVerb implements Verb {
         try (KubeProgress progress = new KubeProgress(call)) {
             ChangePages lists = new ChangePages(call, storage, progress);
             return switch (action) {
-                case get -> pages.get(object(storage), past.view(call).revision());
+                case get -> pages.get(object(storage), past.view(call).revision(), past.time(call));
                 case history -> pages.history(object(storage), past.view(call).revision(), limitOr(HISTORY_LIMIT));
                 case diff ->
                     pages.diff(
@@ -245,13 +254,14 @@ public final class KubeVerb implements Verb {
         } catch (KubeException e) {
             call.here().say(ObjectPages.phrase(e.notice()));
             if (e.notice().dependsOnHistory()) {
+                pages.sayGaps(0, 0);
                 Reach.toRevision(storage, 0, Instant.now())
                         .limit()
                         .map(ObjectPages::phrase)
                         .ifPresent(call.here()::say);
             }
             return switch (e.notice().reason()) {
-                case UNKNOWN_KIND, AMBIGUOUS_KIND, BAD_SELECTOR -> ExitCode.USAGE;
+                case UNKNOWN_KIND, AMBIGUOUS_KIND, BAD_SELECTOR, BAD_EXCLUSION -> ExitCode.USAGE;
                 case NOT_FOUND, NOT_FOUND_THEN, NO_BURST -> ExitCode.NOT_FOUND;
                 case BEING_DELETED -> ExitCode.EXHAUSTED;
                 default -> ExitCode.REFUSED;
@@ -262,13 +272,17 @@ public final class KubeVerb implements Verb {
     /// @param check fails if a plan from the source must not be written to the target
     private ExitCode takeBack(Call call, Storage source, Target target, Runnable check, KubeProgress progress)
             throws IOException {
-        Restore restore =
-                new Restore(source, target, new Restore.Options(replaces, writesUnreadable, rerunsFinished), progress);
+        Restore restore = new Restore(
+                source,
+                target,
+                new Restore.Options(replaces, writesUnreadable, rerunsFinished, Exclusion.parse(source, excluded)),
+                progress);
         RestoreDialog dialog = new RestoreDialog(
                 call,
                 restore,
                 progress,
-                given("--etcd-prefix --allow-other-cluster " + TARGET_OPTIONS + " " + BackupOptions.NAMES),
+                given("--etcd-prefix --allow-other-cluster " + TARGET_OPTIONS + " " + BackupOptions.NAMES)
+                        + (excluded.isEmpty() ? "" : " --exclude " + Notice.quoted(String.join(",", excluded))),
                 dryRun,
                 yes);
         check.run();

@@ -10,6 +10,7 @@ import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
 import dev.longboat.client.Key;
+import dev.longboat.kube.Gaps;
 import dev.longboat.kube.KubeException;
 import dev.longboat.kube.KubeObject;
 import dev.longboat.kube.Notice;
@@ -39,7 +40,21 @@ record ObjectPages(Call call, Storage storage, Rendering rendering) {
         return time.equals(Instant.EPOCH) ? "" : time;
     }
 
-    ExitCode get(ObjectKey key, long revision) throws IOException {
+    /// Names the gaps after one revision and up to another.
+    void sayGaps(long after, long until) {
+        say(call, Gaps.of(storage).between(after, until == 0 ? Long.MAX_VALUE : until));
+    }
+
+    static void say(Call call, List<Notice> notices) {
+        notices.stream().map(ObjectPages::phrase).forEach(call.here()::say);
+    }
+
+    /// @param time what the revision stands for, if a time was given
+    ExitCode get(ObjectKey key, long revision, Optional<Instant> time) throws IOException {
+        if (revision != 0) {
+            Gaps gaps = Gaps.of(storage);
+            say(call, time.map(gaps::at).orElseGet(() -> gaps.between(revision, revision + 1)));
+        }
         Optional<Version> version = storage.get(key.key(), revision);
         if (version.isEmpty()) {
             return missing(key, revision);
@@ -62,6 +77,7 @@ record ObjectPages(Call call, Storage storage, Rendering rendering) {
         call.say(
                 "%s was deleted; --rev %d shows its last version",
                 key, last.getFirst().revision() - 1);
+        sayGaps(last.getFirst().revision() - 1, last.getFirst().revision());
         return ExitCode.NOT_FOUND;
     }
 
@@ -72,8 +88,10 @@ record ObjectPages(Call call, Storage storage, Rendering rendering) {
         }
         Records rows = new Records("changes", "revision", "time", "change", "fields");
         Optional<Version> next = Optional.of(versions.next());
+        long oldest = 0;
         while (next.isPresent() && rows.rows().size() < limit) {
             Version version = next.get();
+            oldest = version.revision();
             next = versions.hasNext() ? Optional.of(versions.next()) : Optional.empty();
             KubeObject object = KubeObject.of(version);
             List<String> fields = object.changedSince(next.map(KubeObject::of).orElse(KubeObject.ABSENT));
@@ -84,6 +102,8 @@ record ObjectPages(Call call, Storage storage, Rendering rendering) {
                     version.revision(), time(Instant.ofEpochMilli(version.stampMs())), change(version, object), detail);
         }
         call.report().records(new Facts(), rows);
+        call.stdout().flush();
+        sayGaps(oldest - 1, revision);
         if (next.isPresent()) {
             call.say("there are older changes; --limit 0 lists all");
         }
@@ -132,6 +152,7 @@ record ObjectPages(Call call, Storage storage, Rendering rendering) {
             call.stdout().line(String.join("\n", lines));
         }
         sayWhatIsHidden(newer.isPresent() ? after : before);
+        sayGaps(from != 0 ? from : older.or(() -> newer).orElseThrow().revision(), to);
         if (key.kind().equals("namespace")) {
             call.say(
                     "this compares only the namespace itself; for its contents, run: %s",

@@ -47,9 +47,10 @@ record RestoreDialog(
         if (!isConfirmed) {
             Confirmation.require(call, Phrase.of("objects to restore: %d", plan.count()));
             check.run();
-            boolean isSame = planner.get().fingerprint().equals(plan.fingerprint());
+            String shown = plan.fingerprint();
+            plan = planner.get();
             progress.clear();
-            if (!isSame) {
+            if (!plan.fingerprint().equals(shown)) {
                 call.say("the plan has changed meanwhile; nothing was done");
                 return ExitCode.EXHAUSTED;
             }
@@ -84,6 +85,7 @@ record RestoreDialog(
 
     private void show(RestorePlan plan) throws IOException {
         Records rows = new Records("objects", "action", "kind", "namespace", "name", "note", "fields");
+        List<String> footnotes = new ArrayList<>();
         for (RestorePlan.Item item : plan.items()) {
             ObjectKey key = item.key();
             rows.row(
@@ -91,7 +93,9 @@ record RestoreDialog(
                     key.kind(),
                     key.namespace(),
                     key.name(),
-                    item.notice().<Object>map(this::phrase).orElse(""),
+                    item.notice()
+                            .<Object>map(it -> call.format() == OutputFormat.table ? brief(it, footnotes) : phrase(it))
+                            .orElse(""),
                     String.join(", ", item.fields()));
         }
         Records notices = new Records("notices", "reason", "note");
@@ -100,6 +104,9 @@ record RestoreDialog(
         Facts head = new Facts().number("to_revision", plan.moment()).number("objects_to_restore", plan.count());
         if (call.format() == OutputFormat.table) {
             call.report().records(head, rows);
+            for (String footnote : footnotes) {
+                call.stdout().line(footnote);
+            }
         } else {
             call.report().records(head, rows, notices);
         }
@@ -138,5 +145,19 @@ record RestoreDialog(
 
     private Phrase phrase(Notice notice) {
         return ObjectPages.phrase(notice.withOptions(options));
+    }
+
+    /// Moves the commands of a note into footnotes, because they would make all rows too wide.
+    private Phrase brief(Notice notice, List<String> footnotes) {
+        List<String> arguments = new ArrayList<>();
+        for (String argument : notice.withOptions(options).arguments()) {
+            if (argument.startsWith(Notice.COMMAND)) {
+                arguments.add("[" + (footnotes.size() + 1) + "]");
+                footnotes.add(arguments.getLast() + " " + ShownText.of(argument));
+            } else {
+                arguments.add(argument);
+            }
+        }
+        return ObjectPages.phrase(new Notice(notice.reason(), arguments));
     }
 }

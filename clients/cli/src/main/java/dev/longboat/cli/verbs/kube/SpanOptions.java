@@ -3,6 +3,7 @@ package dev.longboat.cli.verbs.kube;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.verbs.options.PastTime;
+import dev.longboat.kube.Gaps;
 import dev.longboat.kube.KubeException;
 import dev.longboat.kube.Notice.Reason;
 import dev.longboat.kube.Reach;
@@ -38,6 +39,9 @@ final class SpanOptions {
 
     @Option(names = "--deleted-only", description = "undo: bring deleted objects back, and revert no edit.")
     private boolean isDeletedOnly;
+
+    @Option(names = "--revert-secrets", description = "undo: also revert the edits of Secrets that are not named.")
+    private boolean revertsSecrets;
 
     /// Fails if the options contradict each other, or name no start where one is needed.
     void check(boolean needsStart) {
@@ -78,13 +82,15 @@ final class SpanOptions {
     }
 
     Span span(Call call, Storage storage, Selection selection) {
+        Span.Edits edits = isDeletedOnly ? Span.Edits.NONE : revertsSecrets ? Span.Edits.ALL : Span.Edits.USUAL;
         if (burst != null) {
-            return Span.ofBurst(storage, burst, selection, !isDeletedOnly, Instant.now());
+            return Span.ofBurst(storage, burst, selection, edits, Instant.now());
         }
         Reach start = start(call, storage);
         long end = untilRevision != null ? untilRevision : storage.revision();
         if (until != null) {
             end = revision(call, storage, "--until", until);
+            ObjectPages.say(call, Gaps.of(storage).at(time(call, "--until", until)));
         }
         if (end > storage.revision()) {
             throw new KubeException(Reason.FUTURE.of(end));
@@ -93,7 +99,7 @@ final class SpanOptions {
                     .<RuntimeException>map(KubeException::new)
                     .orElseGet(() -> new UsageException("the span ends before it begins"));
         }
-        Span span = new Span(start, end, false, selection, !isDeletedOnly);
+        Span span = new Span(start, end, false, selection, edits);
         if (since != null) {
             call.say("to repeat the command for this very span, give %s in place of its times", span.revisions());
         }

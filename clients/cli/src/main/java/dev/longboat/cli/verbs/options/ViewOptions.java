@@ -51,7 +51,7 @@ public final class ViewOptions {
         return revision == null ? 0 : revision;
     }
 
-    Optional<Instant> time(Call call) {
+    public Optional<Instant> time(Call call) {
         if (time == null && asOf != null) {
             time = PastTime.parse("--as-of", asOf, ZonedDateTime.now(call.here().zone()));
         }

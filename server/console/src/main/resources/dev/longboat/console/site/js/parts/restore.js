@@ -10,7 +10,7 @@ import { tell } from './receipt.js';
 
 /** @import { Place } from './form.js' */
 /** @import { Note } from './kube.js' */
-/** @typedef {{ object: string, action: keyof typeof marks, fields: string[], note?: Note }} PlanItem */
+/** @typedef {{ object: string, id: string, action: keyof typeof marks, fields: string[], note?: Note }} PlanItem */
 /** @typedef {{ kind: string, namespace: string, name: string, revision: number }} Subject */
 
 /** The sign and the colour of each action. */
@@ -26,7 +26,7 @@ const replaceable = ['DIFFERS', 'MAY_DIFFER', 'EDITED_AFTER'];
 export function Restore({ address: { key = '', at } }) {
   const prefix = `${key.slice(0, key.indexOf('/registry/'))}/registry`;
   const words = (/** @type {Subject} */ { kind, name, revision }) => ['restore', kind, name, ...(at ? ['--rev', revision] : [])];
-  return html`<${Plan} title=${text.kube.open} path="/kube/restore" question=${{ key, at }} ...${{ prefix, words }} />`;
+  return html`<${Plan} key=${key + at} title=${text.kube.open} path="/kube/restore" question=${{ key, at }} ...${{ prefix, words }} />`;
 }
 
 /**
@@ -44,12 +44,19 @@ export const UndoBurst = ({ burst, namespace, prefix }) => html`
 function Plan({ title, path, question, prefix = '/registry', words }) {
   const [replace, setReplace] = useState(false);
   const [{ isBusy, error, result }, setState] = useState({});
-  const preview = useAnswer(!result && path, { ...question, replace });
-  const plan = preview.isCurrent && !preview.error ? preview.data : undefined;
+  const [secrets, setSecrets] = useState(false);
+  const [excluded, setExcluded] = useState([]);
+  const exclude = excluded.join(',') || undefined;
+  const choices = { ...question, replace, exclude, revert_secrets: secrets || undefined };
+  const preview = useAnswer(!result && path, choices);
+  const plan = preview.error ? undefined : preview.data;
+  const choice = (/** @type {PlanItem} */ { id, object, action }) => (action !== 'skip' || excluded.includes(id)) && html`
+    <${CheckField} label=${object} name=${id} checked=${!excluded.includes(id)} onCheck=${(/** @type {boolean} */ isWanted) =>
+      setExcluded(isWanted ? excluded.filter((/** @type {string} */ other) => other !== id) : [...excluded, id])} />`;
   const carryOut = async () => {
     setState({ isBusy: true });
     try {
-      const done = await post(path, { ...question, replace, plan: plan.plan });
+      const done = await post(path, { ...choices, plan: plan.plan });
       if (done.incomplete.length + done.elsewhere.length > 0) {
         setState({ result: done });
       } else {
@@ -64,10 +71,13 @@ function Plan({ title, path, question, prefix = '/registry', words }) {
   const options = [
     ...(plan?.namespace ? ['-n', plan.namespace] : []),
     ...(replace ? ['--replace'] : []),
+    ...(secrets ? ['--revert-secrets'] : []),
+    ...(exclude ? ['--exclude', exclude] : []),
     ...(prefix === '/registry' ? [] : ['--etcd-prefix', prefix]),
     ...(plan?.refusal ? ['--into', 'etcd://HOST'] : []),
   ];
   const canReplace = replace || plan?.items.some((/** @type {PlanItem} */ { note }) => replaceable.includes(note?.reason ?? ''));
+  const hasSecrets = secrets || plan?.items.some((/** @type {PlanItem} */ { note }) => note?.reason === 'SECRET_EDIT');
   return html`
     <${Dialog} wide title=${title} onClose=${closeDialog}>${result ? html`<${Result} ...${result} />` : html`
       <h2>${title}${plan?.name && `: ${plan.kind} ${plan.name}`}</h2>
@@ -76,13 +86,14 @@ function Plan({ title, path, question, prefix = '/registry', words }) {
         <div class="plan-items restored" role="group" tabindex="0" aria-label=${text.revert.filter}>
           <${Notes} notes=${[plan.refusal, ...plan.warnings, ...plan.elsewhere].filter(Boolean)} />
           ${plan.count === 0 && html`<p class="quiet">${text.revert.nothing}</p>`}
-          ${plan.items.map(Item)}
+          ${plan.items.map((/** @type {PlanItem} */ item) => html`<${Item} key=${item.id} ...${item} choice=${choice(item)} />`)}
           ${plan.unlisted > 0 && html`<p class="quiet">${text.kube.more(plan.unlisted)}</p>`}
         </div>
         <${Command} line=${commandLine('kube', ...words(plan), ...options)} />`}
       ${canReplace && html`<${CheckField} label=${text.kube.replace} name="replace" checked=${replace} onCheck=${setReplace} />`}
+      ${hasSecrets && html`<${CheckField} label=${text.kube.secrets} name="secrets" checked=${secrets} onCheck=${setSecrets} />`}
       <${Footer} error=${error ?? preview.error} note=${!replace && text.kube.promise}>
-        <${Button} kind="main" disabled=${isBusy || !plan?.count || Boolean(plan.refusal)} onClick=${carryOut}>
+        <${Button} kind="main" disabled=${isBusy || !preview.isCurrent || !plan?.count || Boolean(plan.refusal)} onClick=${carryOut}>
           ${isBusy ? text.revert.busy : text.kube.act(plan?.count ?? 0)}
         </>
       </>`}
@@ -98,10 +109,10 @@ const Result = ({ restored, incomplete, elsewhere }) => html`
   </div>
   <footer><p /><${Button} kind="main" onClick=${() => go({ at: '', dialog: undefined })}>${text.kube.close}</></footer>`;
 
-/** @param {PlanItem} item */
-const Item = ({ object, action, fields, note }) => html`
+/** @param {PlanItem & { choice?: unknown }} item */
+const Item = ({ object, action, fields, note, choice }) => html`
   <div class=${classes('plan-item', 'imported', marks[action][1])}>
     <b role="img" aria-label=${text.kube.actions[action]}>${marks[action][0]}</b>
-    <span>${object}</span>
+    <span>${choice || object}</span>
     <span class="quiet">${[fields.join(', '), note && translated(note)].filter(Boolean).join(' · ')}</span>
   </div>`;
