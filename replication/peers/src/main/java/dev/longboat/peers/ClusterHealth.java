@@ -1,5 +1,6 @@
 package dev.longboat.peers;
 
+import dev.longboat.peers.internal.NodeFaults;
 import dev.longboat.proto.v1.ClusterStatus;
 import dev.longboat.proto.v1.NodeState;
 import dev.longboat.raft.Members;
@@ -24,7 +25,7 @@ final class ClusterHealth {
     static ClusterStatus of(KnownPeers knownPeers, NodeState own, List<NodeState> answers, boolean isLeadConfirmed) {
         List<NodeState> heard = Stream.concat(Stream.of(own), answers.stream()).toList();
         Optional<NodeState> witness = heard.stream()
-                .filter(state -> state.getReady() || state.getDamage().getSidelined())
+                .filter(DamageRules::isInStep)
                 .max(Comparator.comparingLong(NodeState::getTerm)
                         .thenComparing(state -> state.getRole() == NodeState.Role.LEADER));
         long applied = witness.map(NodeState::getAppliedIndex).orElse(0L);
@@ -42,7 +43,7 @@ final class ClusterHealth {
                 .filter(node -> !NodeId.parse(node.getId()).isFront())
                 .toList();
         ClusterStatus.Builder verdict = judged(status, judged, isLeadConfirmed);
-        Stream.concat(awaitedUpgrades(nodes), heard.stream().flatMap(node -> node.getWarningsList().stream()))
+        Stream.concat(awaitedUpgrades(nodes), heard.stream().flatMap(node -> NodeFaults.otherWarnings(node).stream()))
                 .distinct()
                 .forEach(warning -> verdict.setVerdict(verdict.getVerdict() + " " + warning));
         return verdict.build();
@@ -76,6 +77,7 @@ final class ClusterHealth {
                         DamageRules.faults(node).map(clause -> clause + "."),
                         Stream.of(own)
                                 .filter(_ -> !own.isEmpty() && !node.getDamage().getSidelined()))
+                .distinct()
                 .collect(Collectors.joining(" "));
     }
 
@@ -114,7 +116,12 @@ final class ClusterHealth {
                 .size();
         status.setFailuresTolerated(Math.max(0, Math.min(spare, sound - 1)));
         List<String> unready = names(
-                nodes, node -> answers(node) && !node.getReady() && !node.getStalled() && !DamageRules.isDamaged(node));
+                nodes,
+                node -> answers(node)
+                        && !node.getReady()
+                        && !node.getStalled()
+                        && !DamageRules.isDamaged(node)
+                        && !node.getDifference().getOutvoted());
         List<String> full =
                 names(nodes, node -> node.getFull() && node.getName().equals(status.getLeader()));
         List<String> faults = Stream.of(
@@ -122,7 +129,8 @@ final class ClusterHealth {
                         told(unready, "is not ready", "are not ready"),
                         told(stalled, "has no room on its disk", "have no room on their disks"),
                         full.stream().map(leader -> "the leader " + leader + " is full and refuses puts"),
-                        damageOf(status.getNodesList()))
+                        damageOf(status.getNodesList()),
+                        nodes.stream().flatMap(node -> NodeFaults.formerMember(node).stream()))
                 .flatMap(Function.identity())
                 .toList();
         boolean lacksVoters = spare < 0 && nodes.stream().anyMatch(ClusterHealth::isIdleVoter);
@@ -144,10 +152,16 @@ final class ClusterHealth {
     }
 
     private static boolean confirmsWrites(NodeState node) {
-        return node.getVoter() && (node.getReady() || node.getDamage().getSidelined()) && !node.getStalled();
+        return node.getVoter() && DamageRules.isInStep(node) && !node.getStalled();
     }
 
     private static String degradedOutlook(List<NodeState> nodes, int spare) {
+        if (nodes.stream()
+                .anyMatch(node -> NodeFaults.diverged(node)
+                        .or(() -> NodeFaults.formerMember(node))
+                        .isPresent())) {
+            return "Acknowledged writes may be missing: docs/damage.md says what to do.";
+        }
         if (nodes.stream().anyMatch(DamageRules::dependsOnTheSilent)) {
             return nodes.stream().allMatch(ClusterHealth::answers)
                     ? "This does not heal by itself: docs/damage.md says what to do."

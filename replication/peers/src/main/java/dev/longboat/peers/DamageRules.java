@@ -44,11 +44,16 @@ final class DamageRules {
                 .setLostValues(report.lostValues())
                 .setFailsCalls(report.failsCalls())
                 .setFailsOver(othersServe && (report.failsCalls() || !isAnyLost))
-                .setSidelined(othersServe && report.failsCalls() && isOtherwiseReady)
+                .setSidelined(isOtherwiseReady && (!report.servesKeys() || (othersServe && report.failsCalls())))
                 .setValuesRepaired(report.valuesRepaired())
                 .setFilesRepaired(report.filesRepaired())
                 .setStoresRepaired(report.storesRepaired())
                 .build();
+    }
+
+    /// Whether a node follows the log, even if it leaves the calls to others.
+    static boolean isInStep(NodeState node) {
+        return node.getReady() || node.getDamage().getSidelined();
     }
 
     static boolean isDamaged(NodeState node) {

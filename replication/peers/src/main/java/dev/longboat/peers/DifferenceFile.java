@@ -1,9 +1,11 @@
 package dev.longboat.peers;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.SealedText;
 import dev.longboat.proto.peers.HashOutcome;
 import dev.longboat.proto.v1.NodeDifference;
+import dev.longboat.raft.Node;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -36,6 +38,9 @@ final class DifferenceFile {
     private final Disk disk;
     private volatile Optional<NodeDifference> difference;
 
+    @GuardedBy("this")
+    private Optional<Node> node = Optional.empty();
+
     DifferenceFile(Disk disk) {
         this.disk = disk;
         this.difference = read(disk);
@@ -65,7 +70,13 @@ final class DifferenceFile {
         return difference;
     }
 
-    boolean isOutvoted() {
+    /// Tells a node whether it is outvoted, now and whenever that changes.
+    synchronized void reportTo(Node opened) {
+        node = Optional.of(opened);
+        opened.noteDiffers(isOutvoted());
+    }
+
+    private boolean isOutvoted() {
         return difference.filter(NodeDifference::getOutvoted).isPresent();
     }
 
@@ -77,6 +88,7 @@ final class DifferenceFile {
         NodeDifference found = outcome.getDifference();
         boolean isNews = !difference.equals(Optional.of(found));
         difference = Optional.of(found).filter(_ -> outcome.hasDifference());
+        node.ifPresent(open -> open.noteDiffers(isOutvoted()));
         if (outcome.hasDifference()) {
             if (isNews) {
                 LOGGER.log(System.Logger.Level.ERROR, "this node " + found.getDescription());

@@ -5,6 +5,7 @@ import dev.longboat.engine.Features;
 import dev.longboat.proto.peers.Answer;
 import dev.longboat.proto.peers.Hello;
 import dev.longboat.proto.peers.Question;
+import dev.longboat.raft.Cluster;
 import dev.longboat.raft.Node;
 import dev.longboat.raft.NodeId;
 import java.io.IOException;
@@ -111,6 +112,9 @@ final class Handshaker {
         if (objection.isPresent()) {
             if (peerHello.committed().isPresent()) {
                 signs.noteNode(peerHello.name() + " at " + peerHello.contact().address() + " has one");
+                if (isOfAnotherCluster(peerHello)) {
+                    nodeHealth.formerMembers().noteNode(peerHello.contact());
+                }
             }
             throw new IOException(objection.get());
         }
@@ -138,6 +142,11 @@ final class Handshaker {
             acceptedPeers.put(peerHello.id(), new AcceptedPeer(peerHello.contact(), clock.monotonicNanos()));
         }
         return Optional.of(peerHello);
+    }
+
+    private boolean isOfAnotherCluster(PeerHello other) {
+        Optional<Cluster> own = book.knownPeers().cluster();
+        return own.isPresent() && !own.equals(other.committed().map(CommittedMembers::cluster));
     }
 
     /// Tells the node what another one has announced.

@@ -91,6 +91,7 @@ public final class Member implements Membership, Closeable {
                 ticketIssuer,
                 duplicateGuard,
                 new DifferenceFile(memberDirectory.disk()),
+                new FormerMembers(memberDirectory.clock()),
                 options.version());
         Handshaker handshaker = new Handshaker(
                 book,
@@ -115,6 +116,7 @@ public final class Member implements Membership, Closeable {
         this.caKeeper = new CaKeeper(memberDirectory, book, transport, nodeHealth);
         nodeHealth.warnsOfCa(caKeeper::warnings);
         transport.onDistrust(handshaker::noteDistrust);
+        transport.onRejection(nodeHealth::noteRejection);
         transport.serve(new Dispatcher(
                 nodeHealth,
                 connectedPeers,

@@ -44,9 +44,6 @@ final class MemberTasks {
     /// written.
     void step(Entrance entrance) throws IOException {
         transport.renew(book.knownPeers().self().name(), memberDirectory.clock());
-        nodeHealth
-                .node()
-                .ifPresent(node -> node.noteDiffers(nodeHealth.differenceFile().isOutvoted()));
         nodeHealth.measure(memberDirectory.disk());
         List<Contact> acceptedPeers = handshaker.acceptedPeers();
         dialers.keep(addresses(book.knownPeers(), acceptedPeers, entrance));

@@ -2,11 +2,13 @@ package dev.longboat.peers;
 
 import dev.longboat.disk.Disk;
 import dev.longboat.engine.Features;
+import dev.longboat.peers.internal.NodeFaults;
 import dev.longboat.proto.v1.NodeDamage;
 import dev.longboat.proto.v1.NodeState;
 import dev.longboat.raft.Node;
 import dev.longboat.raft.NodeId;
 import dev.longboat.raft.NodeStatus;
+import dev.longboat.raft.internal.DamageReport;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +25,7 @@ final class NodeHealth {
     private final TicketIssuer ticketIssuer;
     private final DuplicateGuard duplicateGuard;
     private final DifferenceFile differenceFile;
+    private final FormerMembers formerMembers;
     private final String version;
     private volatile Optional<Node> node = Optional.empty();
     private volatile String clientAddress = "";
@@ -39,17 +42,31 @@ final class NodeHealth {
             TicketIssuer ticketIssuer,
             DuplicateGuard duplicateGuard,
             DifferenceFile differenceFile,
+            FormerMembers formerMembers,
             String version) {
         this.book = book;
         this.connectedPeers = connectedPeers;
         this.ticketIssuer = ticketIssuer;
         this.duplicateGuard = duplicateGuard;
         this.differenceFile = differenceFile;
+        this.formerMembers = formerMembers;
         this.version = version;
     }
 
     DifferenceFile differenceFile() {
         return differenceFile;
+    }
+
+    FormerMembers formerMembers() {
+        return formerMembers;
+    }
+
+    /// Notes that a caller has rejected this node's certificate. While a voter is silent, that may be
+    /// the caller, with a wrong clock or an old CA.
+    void noteRejection(String host) {
+        if (silence(book.knownPeers()).isEmpty()) {
+            formerMembers.noteDistrust(host);
+        }
     }
 
     /// The node, once it is open.
@@ -63,6 +80,7 @@ final class NodeHealth {
     }
 
     void opened(Node opened) {
+        differenceFile.reportTo(opened);
         node = Optional.of(opened);
     }
 
@@ -134,11 +152,24 @@ final class NodeHealth {
                 .ifPresent(sync -> state.setSlowDisk(true)
                         .addWarnings("The disk of " + state.getName() + " is slow: a sync takes " + sync.toMillis()
                                 + " ms."));
+        if (knownPeers
+                .cluster()
+                .orElseThrow()
+                .founders()
+                .contains(knownPeers.self().id())) {
+            formerMembers.warning(state.getName()).ifPresent(state::addWarnings);
+        }
         NodeStatus status = open.get().status();
+        DamageReport report = open.get().damage();
         Optional<String> trouble = trouble(knownPeers, status).or(() -> closedDoors(status));
-        NodeDamage damage = DamageRules.of(open.get().damage(), connectedPeers.peerHellos(), trouble.isEmpty());
+        if (report.hasDiverged()) {
+            state.setDifference(NodeFaults.DIVERGENCE);
+            trouble = Optional.of(NodeFaults.DIVERGENCE.getDescription());
+        }
+        NodeDamage damage = DamageRules.of(report, connectedPeers.peerHellos(), trouble.isEmpty());
         if (damage.getSidelined()) { // Anybody may read the trouble, so it names neither files nor keys.
-            trouble = Optional.of("has a damaged store, and leaves the calls to the sound nodes");
+            trouble = Optional.of((report.servesKeys() ? "has a damaged store" : "differs from the majority")
+                    + ", and leaves the calls to the sound nodes");
         }
         return state.setRole(role(knownPeers, status, state.getVoter()))
                 .setReady(trouble.isEmpty())

@@ -43,6 +43,7 @@ final class PeerTransport {
     private final Set<PeerConnection> connections = ConcurrentHashMap.newKeySet();
     private volatile Optional<PeerTls> tls;
     private volatile Consumer<String> distrusted = _ -> {};
+    private volatile Consumer<String> rejected = _ -> {};
     private volatile InboundConnection.@Nullable Handler handler;
 
     /// @param tls empty for clear text
@@ -85,6 +86,11 @@ final class PeerTransport {
     /// The nodes of a cluster do so, because they trust only its authority.
     void onDistrust(Consumer<String> listener) {
         distrusted = listener;
+    }
+
+    /// Reports the host of each caller who rejects the certificate from this node's cluster.
+    void onRejection(Consumer<String> listener) {
+        rejected = listener;
     }
 
     /// Gives another certificate to the connections that begin from now on.
@@ -175,6 +181,8 @@ final class PeerTransport {
             var _ = encryption.handshakeFuture().addListener(shaken -> {
                 if (isNewcomer() && isBrokenOff(shaken.cause())) {
                     distrusted.accept(caller);
+                } else if (isRejection(shaken.cause())) {
+                    rejected.accept(caller);
                 }
             });
             channel.pipeline().addLast(encryption);
@@ -187,6 +195,13 @@ final class PeerTransport {
     private static boolean isBrokenOff(@Nullable Throwable failure) {
         return failure instanceof SSLException
                 && !(failure instanceof NotSslRecordException || failure instanceof SslHandshakeTimeoutException);
+    }
+
+    /// Whether a caller has sent the alert by which a node rejects a certificate. OpenSSL and Go,
+    /// and so most probes, send other ones.
+    private static boolean isRejection(@Nullable Throwable failure) {
+        return failure instanceof SSLException
+                && String.valueOf(failure.getMessage()).contains("Received fatal alert: certificate_unknown");
     }
 
     private void attach(Channel channel, PeerConnection connection, Optional<PeerTls> secured) {

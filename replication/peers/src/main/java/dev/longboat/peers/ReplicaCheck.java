@@ -141,12 +141,13 @@ final class ReplicaCheck {
     /// Whether this node is known to differ, and all voters could be compared with it now.
     boolean canSettleDifference(Node node) {
         return nodeHealth.differenceFile().difference().isPresent()
-                && nodeHealth.state().getReady()
+                && DamageRules.isInStep(nodeHealth.state())
                 && node.status().members().voters().stream()
                         .allMatch(voter -> voter.equals(node.id())
                                 || connectedPeers
                                         .find(voter)
-                                        .filter(peer -> peer.peerHello().state().getReady())
+                                        .filter(peer -> DamageRules.isInStep(
+                                                peer.peerHello().state()))
                                         .isPresent());
     }
 

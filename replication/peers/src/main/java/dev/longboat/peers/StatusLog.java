@@ -1,7 +1,9 @@
 package dev.longboat.peers;
 
 import dev.longboat.disk.Clock;
+import dev.longboat.peers.internal.NodeFaults;
 import dev.longboat.proto.v1.NodeState;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
@@ -15,12 +17,18 @@ final class StatusLog {
     private final Clock clock;
     private String told = "";
     private long toldNanos;
+    private Optional<String> formerMember = Optional.empty();
 
     StatusLog(Clock clock) {
         this.clock = clock;
     }
 
     void note(NodeState state) {
+        Optional<String> caller = NodeFaults.formerMember(state);
+        if (caller.isPresent() && formerMember.isEmpty()) {
+            LOGGER.log(System.Logger.Level.WARNING, caller.get());
+        }
+        formerMember = caller;
         String term = " in term " + state.getTerm() + ".";
         if (!state.getReady()) {
             note(state.getTrouble());

@@ -1,6 +1,7 @@
 package dev.longboat.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
@@ -96,7 +97,10 @@ final class ReplicaCheckTest extends MemberFixture {
         n3.close();
         assertThat(compare(n1).getVerdict()).endsWith("n3 was not compared: there was no answer.");
         Member restarted = listed("n3", "n3", false);
-        await(() -> restarted.here().getReady());
+        await(() -> restarted.here().getDamage().getSidelined());
+        assertThat(restarted.here().getReady()).isFalse();
+        assertThatThrownBy(() -> store(restarted).get("key")).isInstanceOf(NotLeadingException.class);
+        awaitVerdict(restarted, verdict);
         awaitVerdict(n1, verdict);
 
         assertRefused(n1, asking().setTransfer("n3"), "n3 cannot lead: n3 differs from");
@@ -112,6 +116,7 @@ final class ReplicaCheckTest extends MemberFixture {
         await(() -> compare(n1).getVerdict().startsWith("n1, n2 and n3 have the same data")
                 && n1.status().join().getVerdict().startsWith("Healthy."));
         assertThat(folder.resolve("n3").resolve(DifferenceFile.NAME)).doesNotExist();
+        assertThat(store(restarted).get("key").orElseThrow().value().text()).isEqualTo("the same again");
     }
 
     @Test

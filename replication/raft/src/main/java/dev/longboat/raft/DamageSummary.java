@@ -1,6 +1,7 @@
 package dev.longboat.raft;
 
 import dev.longboat.engine.internal.repair.ReplicaDamage;
+import dev.longboat.raft.RepairState.Fault;
 import dev.longboat.raft.internal.DamageReport;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import java.util.Optional;
 /// @param lackingBytes how much more free space it needs for a sound store
 record DamageSummary(
         ReplicaDamage damage,
+        RepairState repairState,
         Optional<String> openFailure,
         boolean isMarked,
         boolean isLeaderUnsound,
@@ -26,7 +28,7 @@ record DamageSummary(
         DamageReport.State state;
         if (files.isEmpty() && !isMarked) {
             state = DamageReport.State.NONE;
-        } else if (history.isDiskFailing()) {
+        } else if (repairState.has(Fault.DISK_FAILING)) {
             state = DamageReport.State.DISK_FAILING;
         } else if (failsCalls) {
             state = isLeaderUnsound && !isMarked ? DamageReport.State.NO_SOUND_STORE : DamageReport.State.NEEDS_STORE;
@@ -41,6 +43,8 @@ record DamageSummary(
                 files,
                 lost,
                 failsCalls,
+                repairState.may(RepairState.Action.READ),
+                repairState.has(Fault.DIVERGED),
                 describe(state, files),
                 counts.values(),
                 counts.files(),

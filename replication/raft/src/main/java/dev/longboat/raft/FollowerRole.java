@@ -5,6 +5,7 @@ import dev.longboat.disk.DiskFullException;
 import dev.longboat.disk.TooManyFilesException;
 import dev.longboat.engine.Replica;
 import dev.longboat.engine.ReplicaEntry;
+import dev.longboat.raft.RepairState.Action;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -108,9 +109,9 @@ final class FollowerRole implements Closeable {
         List<Message.Entry> entries = append.entries();
         if (append.term() < raft.term()) {
             raft.handle(leader, append.with(append.previous(), List.of()));
-        } else if (isStuck || directory.isSetBack() || !log.holds(append.previous())) {
+        } else if (isStuck || !repairs.may(Action.VOTE) || !log.holds(append.previous())) {
             raft.handle(leader, append.with(log.applied(), List.of()));
-            if (append.isOldest() || directory.isSetBack()) {
+            if (append.isOldest() || !repairs.may(Action.VOTE)) {
                 fetchSnapshotFrom(leader);
             }
         } else if (!entries.isEmpty() && !log.holds(append.last()) && !hasRoomFor(entries)) {
@@ -147,7 +148,7 @@ final class FollowerRole implements Closeable {
     /// Answers a candidate. A node that is set back fetches a snapshot from it instead, if that is
     /// recent enough, because there may be no leader without this node's vote.
     void take(NodeId candidate, Message.RequestVote voteRequest) throws IOException {
-        if (!directory.isSetBack()) {
+        if (repairs.may(Action.VOTE)) {
             raft.handle(candidate, voteRequest);
             return;
         }
@@ -158,14 +159,14 @@ final class FollowerRole implements Closeable {
     }
 
     private WriteCapacity capacity() throws IOException {
-        if (directory.isSetBack()) {
+        if (!repairs.may(Action.VOTE)) {
             return WriteCapacity.NOTHING;
         }
         if (snapshotFetch == null && !delay.isWaiting() && replica.hasRoomForSmallEntries()) {
             if (hasShortage()) {
                 return WriteCapacity.NOTES;
             }
-            return replica.isPressed() || repairs.isUnsound() ? WriteCapacity.ENTRIES : WriteCapacity.PUTS;
+            return replica.isPressed() || !repairs.may(Action.LEAD) ? WriteCapacity.ENTRIES : WriteCapacity.PUTS;
         }
         // Room for two elections is needed, because the first may have no winner.
         return raft.mayPromiseTwice() ? WriteCapacity.VOTES : WriteCapacity.NOTHING;

@@ -208,8 +208,12 @@ public final class Node implements AutoCloseable {
         return raftReplica.repairs().report();
     }
 
+    RepairState repairState() {
+        return raftReplica.repairs().state();
+    }
+
     /// Says whether this node's data differs from that of a majority. It then hands over if it
-    /// leads, and sends no snapshot.
+    /// leads, sends no snapshot, and refuses reads and watches of keys.
     public void noteDiffers(boolean isSo) {
         opener.repairContext().differs().set(isSo);
     }
@@ -406,7 +410,7 @@ public final class Node implements AutoCloseable {
         if (next.isPresent()) {
 
             boolean wasSetBack = directory.isSetBack();
-            boolean wasDamaged = directory.isMarked() || old.repairs().isUnsound();
+            boolean wasDamaged = directory.isMarked() || old.repairs().state().isUnsound();
             try {
                 directory.switchToNext();
             } finally {

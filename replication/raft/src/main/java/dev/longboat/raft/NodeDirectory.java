@@ -35,6 +35,9 @@ final class NodeDirectory implements Closeable {
     /// The directory with the store from which this node is about to found a cluster.
     static final String SEED = "seed";
 
+    /// The file whose presence says that the node has committed entries which a leader lacks.
+    static final String DIVERGED = "DIVERGED";
+
     private static final String SEED_BEING_MADE = ".seed.making";
 
     /// The empty store on which a node runs while its own does not open.
@@ -60,6 +63,8 @@ final class NodeDirectory implements Closeable {
     /// Any thread may read it.
     private volatile NodeFile file;
 
+    private volatile boolean hasDiverged;
+
     private NodeDirectory(Disk disk, Closeable lock, NodeFile file) {
         this.disk = disk;
         this.lock = lock;
@@ -80,6 +85,7 @@ final class NodeDirectory implements Closeable {
                     ? NodeFile.decode(SealedText.read(disk, NodeFile.NAME, NodeFile.BYTES_MAX))
                     : new NodeFile(newId.get(), Optional.empty(), 0, 0, Optional.empty());
             NodeDirectory directory = new NodeDirectory(disk, lock, file);
+            directory.hasDiverged = disk.exists(DIVERGED);
             directory.discardNext();
             directory.writeAgain();
             disk.list("").stream().filter(name -> name.startsWith(FORMER)).forEach(directory.formerStores::add);
@@ -200,6 +206,19 @@ final class NodeDirectory implements Closeable {
     /// Whether it is set back by damage, and does not know how far. Safe for concurrent use.
     boolean isMarked() {
         return file.isMarked();
+    }
+
+    /// Whether a leader has lacked entries that are applied here. Safe for concurrent use.
+    boolean hasDiverged() {
+        return hasDiverged;
+    }
+
+    /// Records that durably, because a leader that has moved on no longer shows it.
+    void noteDiverged(EntryId applied) throws IOException {
+        hasDiverged = true;
+        String body = "Longboat divergence\nformat 1\napplied " + applied.term() + " " + applied.index() + "\n";
+        SealedText.write(disk, DIVERGED, SealedText.of(body));
+        disk.syncDirectory("");
     }
 
     /// Records that damage may have cost the node entries. This is durable on return.

@@ -1,6 +1,7 @@
 package dev.longboat.raft;
 
 import dev.longboat.engine.ReplicaEntry;
+import dev.longboat.raft.RepairState.Action;
 import io.microraft.Ordered;
 import io.microraft.QueryPolicy;
 import io.microraft.RaftConfig;
@@ -90,7 +91,7 @@ final class Raft implements Transport {
 
     private final MessageSender sender;
     private final RaftLog log;
-    private final NodeDirectory directory;
+    private final RepairFacts facts;
     private final int messageBytes;
     private final FailStop failStop = new FailStop();
     private final MicroRaftScheduler scheduler;
@@ -111,10 +112,10 @@ final class Raft implements Transport {
     /// Until when this node waits for another candidate, such as the one for whom it has voted.
     private long patientUntil = Long.MIN_VALUE;
 
-    Raft(MessageSender sender, RaftLog log, NodeDirectory directory, int messageBytes) {
+    Raft(MessageSender sender, RaftLog log, NodeDirectory directory, RepairFacts facts, int messageBytes) {
         this.sender = sender;
         this.log = log;
-        this.directory = directory;
+        this.facts = facts;
         this.messageBytes = messageBytes;
         this.notices = new CommitNotices(sender);
         this.scheduler = new MicroRaftScheduler(sender);
@@ -144,8 +145,11 @@ final class Raft implements Transport {
         return node.getTerm().getTerm();
     }
 
+    /// A node that may follow nobody knows no leader, not even itself.
     Optional<NodeId> leader() {
-        return Optional.ofNullable(node.getTerm().getLeaderEndpoint()).map(MicroRaftAdapter::node);
+        return facts.may(Action.FOLLOW)
+                ? Optional.ofNullable(node.getTerm().getLeaderEndpoint()).map(MicroRaftAdapter::node)
+                : Optional.empty();
     }
 
     /// Who leads, as soon as this node has applied the entry with which that leader has begun.
@@ -197,7 +201,7 @@ final class Raft implements Transport {
 
     /// Handles a message that brings no entries.
     void handle(NodeId from, Message.RaftRpc message) throws IOException {
-        if (!((hasRetired || directory.isSetBack()) && message instanceof Message.TimeoutNow) && mayHear(message)) {
+        if (!((hasRetired || !mayVote()) && message instanceof Message.TimeoutNow) && mayHear(message)) {
             node.handle(MicroRaftAdapter.incoming(from, message));
             run();
         }
@@ -368,7 +372,7 @@ final class Raft implements Transport {
 
     private void transmit(NodeId to, RaftMessage original) throws IOException {
         Message.RaftRpc message = MicroRaftAdapter.outgoing(to, original, followers());
-        if (directory.isSetBack() && (message instanceof Message.VoteReply || message instanceof Message.RequestVote)) {
+        if ((message instanceof Message.VoteReply || message instanceof Message.RequestVote) && !mayVote()) {
             return;
         }
         if (message instanceof Message.VoteReply vote && vote.isGranted() && !vote.isTrial()) {
@@ -377,6 +381,10 @@ final class Raft implements Transport {
         if (!(message instanceof Message.RequestVote voteRequest) || mayCampaign(voteRequest)) {
             sender.send(to, message instanceof Message.AppendReply answer ? answer.with(capacity) : message);
         }
+    }
+
+    private boolean mayVote() {
+        return facts.may(Action.VOTE);
     }
 
     /// MicroRaft counts the own vote of a candidate that is no voter, so such a node never

@@ -6,6 +6,7 @@ import dev.longboat.disk.Disk;
 import dev.longboat.engine.Features;
 import dev.longboat.engine.Replica;
 import dev.longboat.engine.Store;
+import dev.longboat.raft.RepairState.Action;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Optional;
@@ -32,6 +33,7 @@ final class RaftReplica implements Closeable {
     private final LeaderRole leaderRole;
     private final FollowerRole followerRole;
     private final Repairs repairs;
+    private final DivergenceCheck divergenceCheck;
     private final RollbackDetector rollbackDetector;
     private final SnapshotBackoff delay;
     private final SnapshotSources snapshotSources;
@@ -63,10 +65,12 @@ final class RaftReplica implements Closeable {
         this.segmentBytes = options.store().segmentBytes();
         this.syncTimes = new SyncTimes(sender::millis);
         this.log = new RaftLog(replica, sender.cluster(), options.loadedBytes(), syncTimes);
-        this.raft = new Raft(sender, log, directory, options.messageBytes());
+        RepairFacts facts = new RepairFacts(directory, context, openFailure);
+        this.divergenceCheck = new DivergenceCheck(sender, log, directory);
+        this.raft = new Raft(sender, log, directory, facts, options.messageBytes());
         this.leaderRole = new LeaderRole(sender, replica, log, raft);
         this.repairs = new Repairs(
-                sender, new Repairs.Parts(replica, log, raft, leaderRole, directory), context, options, openFailure);
+                sender, new Repairs.Parts(replica, log, raft, leaderRole, directory), context, options, facts);
         this.snapshotSources = new SnapshotSources(sender, replica, options.messageBytes(), context.features());
         this.readIndexQueue = new ReadIndexQueue(sender);
         this.earlyElection = new EarlyElection(sender, log, raft);
@@ -124,6 +128,7 @@ final class RaftReplica implements Closeable {
                 .or(() -> repairs.storeRepair()
                         .fetch()
                         .filter(_ -> repairs.storeRepair().isReady()))
+                .filter(_ -> repairs.may(Action.FOLLOW))
                 .map(SnapshotFetch::disk);
     }
 
@@ -144,6 +149,9 @@ final class RaftReplica implements Closeable {
                 case Call.Reconfigure reconfigure -> leaderRole.add(reconfigure);
                 case Call.Retire wish -> shutdown.add(wish);
             }
+        }
+        if (!repairs.may(Action.FOLLOW)) {
+            readIndexQueue.refuseAll();
         }
         earlyElection.step();
         raft.advance();
@@ -203,6 +211,14 @@ final class RaftReplica implements Closeable {
     }
 
     private void read(NodeId from, Message message) throws IOException {
+        if (message instanceof Message.AppendEntries append && append.term() >= raft.term()) {
+            divergenceCheck.check(from, append);
+        } else if (message instanceof Message.ReadIndexReply index && readIndexQueue.isContradictedBy(index)) {
+            divergenceCheck.note(from);
+        }
+        if (!repairs.may(Action.FOLLOW)) {
+            return;
+        }
         repairs.read(from, message);
         switch (message) {
             case Message.Repair _ -> {}
@@ -245,7 +261,7 @@ final class RaftReplica implements Closeable {
     /// turns to whoever leads by then.
     private void lend(NodeId borrower, Message.SnapshotRequest wanted) throws IOException {
         try {
-            if (repairs.mayLend()) {
+            if (repairs.may(Action.LEND)) {
                 snapshotSources.send(borrower, wanted);
             }
         } catch (CorruptionException | ResourceExhaustedException e) {
@@ -258,7 +274,8 @@ final class RaftReplica implements Closeable {
     /// Asks the leader on behalf of the reads that wait.
     private void ask() throws IOException {
         Optional<KnownLeader> knownLeader = raft.lead();
-        Optional<Message.ReadIndexRequest> question = knownLeader.flatMap(it -> readIndexQueue.nextQuestion(it.term()));
+        Optional<Message.ReadIndexRequest> question =
+                knownLeader.flatMap(it -> readIndexQueue.nextQuestion(it.term(), replica.appliedIndex()));
         if (question.isEmpty()) {
             return;
         }

@@ -22,6 +22,9 @@ final class ReadIndexQueue {
     private long askedMillis;
     private int askedTerm;
 
+    /// What this node had applied when the question was first asked.
+    private long appliedBefore;
+
     /// A read that waits.
     ///
     /// @param index the index that must be applied, once the leader has told it
@@ -43,11 +46,12 @@ final class ReadIndexQueue {
     /// Returns the question that the leader is to be asked now, for the first time or again.
     ///
     /// @param term that of the leader
-    Optional<Message.ReadIndexRequest> nextQuestion(int term) {
+    Optional<Message.ReadIndexRequest> nextQuestion(int term, long appliedIndex) {
         if (asked.isEmpty() && !unasked.isEmpty()) {
             asked.addAll(unasked);
             unasked.clear();
             question = sender.draw();
+            appliedBefore = appliedIndex;
         } else if (asked.isEmpty()
                 || (term == askedTerm && sender.millis() - askedMillis < MessageSender.HEARTBEAT_MILLIS)) {
             return Optional.empty();
@@ -55,6 +59,11 @@ final class ReadIndexQueue {
         askedMillis = sender.millis();
         askedTerm = term;
         return Optional.of(new Message.ReadIndexRequest(question));
+    }
+
+    /// Whether the leader has committed less than this node had applied before it asked.
+    boolean isContradictedBy(Message.ReadIndexReply answer) {
+        return answer.question() == question && answer.index() < appliedBefore;
     }
 
     void take(Message.ReadIndexReply answer) {

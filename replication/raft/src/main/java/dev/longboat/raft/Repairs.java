@@ -5,19 +5,20 @@ import dev.longboat.engine.Replica;
 import dev.longboat.engine.internal.repair.PieceCopy;
 import dev.longboat.engine.internal.repair.PieceQuery;
 import dev.longboat.engine.internal.repair.ReplicaDamage;
+import dev.longboat.raft.RepairState.Action;
+import dev.longboat.raft.RepairState.Fault;
 import dev.longboat.raft.internal.DamageReport;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
 /// Decides what a node does about damage, for as long as it has one store. Confined to the
-/// store-journal thread, except for [#report] and [#hear].
+/// store-journal thread, except for [#state], [#report] and [#hear].
 ///
 /// | damaged | repaired by |
 /// |---|---|
@@ -30,11 +31,6 @@ final class Repairs implements Closeable {
     private static final System.Logger LOGGER = System.getLogger("dev.longboat.raft");
     private static final long LOOK_MILLIS = 50;
 
-    /// How often lost values are asked for again, and damaged tables are read again.
-    private static final long LOST_RETRY_MILLIS = 10_000;
-
-    private static final long TABLE_RETRY_MILLIS = 60_000;
-
     private final MessageSender sender;
     private final Replica replica;
     private final ReplicaDamage damage;
@@ -43,7 +39,8 @@ final class Repairs implements Closeable {
     private final LeaderRole leaderRole;
     private final NodeDirectory directory;
     private final RepairContext context;
-    private final Optional<String> openFailure;
+    private final RepairFacts facts;
+    private final DamageUpkeep upkeep;
     private final FormerStores formerStores;
     private final List<PieceFetch> pieceFetches;
     private final UnsoundNodes unsound;
@@ -51,9 +48,6 @@ final class Repairs implements Closeable {
     private final LostEntries lostEntries;
     private final FrameRepair frameRepair;
     private final Interval look;
-    private final Interval lostRetry;
-    private final Interval tableRetry;
-    private final Interval logSuspicion;
 
     /// For how long writes may wait for a hand-over.
     private final Interval handOver;
@@ -61,28 +55,17 @@ final class Repairs implements Closeable {
     /// The nodes of which a stand-in has heard. It does not know the members.
     private final Set<NodeId> heard = new ConcurrentSkipListSet<>();
 
-    private CompletableFuture<Void> checking = CompletableFuture.completedFuture(null);
-
     /// The entry that the last snapshot must reach, because the node is marked.
     private EntryId needed = EntryId.NONE;
 
-    private long valuesCounted;
-    private long filesCounted;
-    private long scrubPasses;
-    private boolean isUnsound;
+    private boolean wasReadable = true;
     private volatile boolean isLeaderUnsound;
     private volatile boolean hasLeader;
 
     /// The parts of the node that it works with.
     record Parts(Replica replica, RaftLog log, Raft raft, LeaderRole leaderRole, NodeDirectory directory) {}
 
-    /// @param openFailure why the node's store does not open, if the replica is a stand-in
-    Repairs(
-            MessageSender sender,
-            Parts parts,
-            RepairContext context,
-            NodeOptions options,
-            Optional<String> openFailure) {
+    Repairs(MessageSender sender, Parts parts, RepairContext context, NodeOptions options, RepairFacts facts) {
         this.sender = sender;
         this.replica = parts.replica();
         this.damage = replica.unwrap(ReplicaDamage.class);
@@ -91,37 +74,46 @@ final class Repairs implements Closeable {
         this.leaderRole = parts.leaderRole();
         this.directory = parts.directory();
         this.context = context;
-        this.openFailure = openFailure;
-        this.formerStores = new FormerStores(directory, openFailure.isPresent());
+        this.facts = facts;
+        this.upkeep = new DamageUpkeep(sender, replica, directory, context);
+        this.formerStores = new FormerStores(directory, isStandIn());
         this.pieceFetches = List.of(
                 new PieceFetch(sender, replica, formerStores, options.messageBytes(), true),
                 new PieceFetch(sender, replica, formerStores, options.messageBytes(), false));
         this.unsound = new UnsoundNodes(sender);
         this.storeRepair = new StoreRepair(
                 sender, replica, log, directory, context, options.store().ballastBytes());
-        this.lostEntries = new LostEntries(sender, log, raft, directory, openFailure.isPresent());
+        this.lostEntries = new LostEntries(sender, log, raft, directory, isStandIn());
         this.frameRepair = new FrameRepair(sender, directory, context);
         this.look = new Interval(sender, LOOK_MILLIS);
-        this.lostRetry = new Interval(sender, LOST_RETRY_MILLIS);
-        this.tableRetry = new Interval(sender, TABLE_RETRY_MILLIS);
-        this.logSuspicion = new Interval(sender, MessageSender.PATIENCE_MILLIS);
         this.handOver = new Interval(sender, 2 * MessageSender.SILENCE_MILLIS);
         if (damage.hasGapsInMemory()) {
             raft.standBack();
         }
         sender.others(sender.cluster().founders()).forEach(this::hear);
-        damage.allowRepairs(!context.history().isDiskFailing());
-        damage.holdWritesWhile(
-                () -> !handOver.isOver() && soundSuccessors().findAny().isPresent());
+        damage.allowRepairs(may(Action.REPAIR));
+        damage.holdWritesWhile(this::isHandingOver);
+        damage.refuseReadsFor(facts::readRefusal);
     }
 
-    boolean isStandIn() {
-        return openFailure.isPresent();
+    RepairState state() {
+        return facts.state();
     }
 
-    /// Whether at the last look a table was damaged, or the data differed from the majority's.
-    boolean isUnsound() {
-        return isUnsound;
+    boolean may(Action action) {
+        return facts.may(action);
+    }
+
+    private boolean isStandIn() {
+        return state().has(Fault.STAND_IN);
+    }
+
+    /// A transaction may just have met a damaged table, which the last look has not seen.
+    private boolean isHandingOver() {
+        boolean hasDamagedTable = !damage.files().isEmpty() && !damage.tables().isEmpty();
+        return (hasDamagedTable || state().has(Fault.DIFFERS))
+                && !handOver.isOver()
+                && soundSuccessors().findAny().isPresent();
     }
 
     /// Notes that there is another node.
@@ -170,11 +162,8 @@ final class Repairs implements Closeable {
         return damage.exchange().find(query).or(() -> formerStores.find(query));
     }
 
-    /// Has the newest segments checked, because something in them could not be sent.
     void suspectLog() {
-        if (logSuspicion.tryRestart()) {
-            damage.suspectLog();
-        }
+        upkeep.suspectLog();
     }
 
     /// Does what is due. Nothing may be added to the log in the rest of the step.
@@ -189,13 +178,18 @@ final class Repairs implements Closeable {
         }
         if (look.tryRestart()) {
             keepBooks();
-            checkAgain();
+            upkeep.checkAgain();
             replaceDamagedTables(isFetching);
-            if (isStandIn() && lostEntries.isLeaderless() && !context.history().isDiskFailing()) {
+            if (isStandIn() && lostEntries.isLeaderless() && may(Action.REPAIR)) {
                 frameRepair.ask(heard);
             }
             frameRepair.step();
         }
+        boolean isReadable = may(Action.READ);
+        if (wasReadable && !isReadable) {
+            damage.wakeWatches();
+        }
+        wasReadable = isReadable;
         storeRepair.step();
         try {
             damage.save();
@@ -206,47 +200,17 @@ final class Repairs implements Closeable {
 
     /// Counts what has been repaired, and deletes what is no longer needed.
     void keepBooks() throws IOException {
-
-        long values = damage.valuesRepaired() - valuesCounted;
-        if (values > 0) {
-            valuesCounted += values;
-            context.history().addValues(values);
-        }
-        long files = damage.filesRepaired() - filesCounted;
-        if (files > 0) {
-            filesCounted += files;
-            context.history().addRepair(files, 0);
-            LOGGER.log(System.Logger.Level.INFO, "damaged files that have been repaired: " + files);
-        }
-        damage.allowRepairs(!context.history().isDiskFailing());
+        upkeep.countRepairs();
+        damage.allowRepairs(may(Action.REPAIR));
         formerStores.deleteUseless(damage);
     }
 
-    private void checkAgain() throws IOException {
-        if (lostRetry.tryRestart()) {
-            damage.wanted().retryLost();
-        }
-        if (tableRetry.tryRestart()) {
-            damage.tables().forEach(damage::suspect);
-        }
-        if (damage.hasSuspects() && checking.isDone()) {
-            checking = CompletableFuture.runAsync(damage::checkSuspects, context.apart());
-        }
-        long passes = replica.store().scrub().status().passes();
-        if (passes > scrubPasses) {
-            scrubPasses = passes;
-            if (directory.tryMendFile()) {
-                LOGGER.log(System.Logger.Level.WARNING, NodeFile.NAME + " was damaged, and has been written anew");
-                context.history().addRepair(1, 0);
-            }
-        }
-    }
-
     private void replaceDamagedTables(boolean isFetching) throws IOException {
-        isUnsound = differs() || !damage.tables().isEmpty();
+        facts.noteDamagedTable(!damage.tables().isEmpty());
+        boolean isUnsound = state().isUnsound();
         hasLeader = raft.leader().isPresent();
         isLeaderUnsound = raft.leadsIn(raft.term())
-                ? isUnsound && !leaderRole.handOverToOneOf(soundSuccessors())
+                ? !may(Action.LEAD) && !leaderRole.handOverToOneOf(soundSuccessors()) && isUnsound
                 : raft.leader().filter(unsound::contains).isPresent();
         Members members = log.lastMembership().members();
         if (!isUnsound) {
@@ -264,7 +228,7 @@ final class Repairs implements Closeable {
     }
 
     private void followUnsound(boolean isFetching) throws IOException {
-        if ((damage.hasGapsInMemory() || differs()) && hasLeader) {
+        if ((damage.hasGapsInMemory() || state().has(Fault.DIFFERS)) && hasLeader) {
             raft.standBack();
         }
         if (storeRepair
@@ -279,21 +243,9 @@ final class Repairs implements Closeable {
             return;
         }
         unsound.noteSoundStore();
-        if (!damage.tables().isEmpty()
-                && !isFetching
-                && !directory.isSetBack()
-                && !context.history().isDiskFailing()) {
+        if (state().has(Fault.TABLE_DAMAGED) && !isFetching && may(Action.VOTE) && may(Action.REPAIR)) {
             storeRepair.beginFrom(leader.get().node());
         }
-    }
-
-    private boolean differs() {
-        return context.differs().get();
-    }
-
-    /// Whether other nodes may fetch this store.
-    boolean mayLend() {
-        return !isStandIn() && !differs();
     }
 
     private Stream<NodeId> soundSuccessors() {
@@ -308,7 +260,7 @@ final class Repairs implements Closeable {
         }
         if (directory.isMarked()) {
             Optional<EntryId> entry = lostEntries.neededFrom(source);
-            if (entry.isEmpty() || context.history().isDiskFailing()) {
+            if (entry.isEmpty() || !may(Action.REPAIR)) {
                 return false;
             }
             needed = entry.get();
@@ -322,7 +274,7 @@ final class Repairs implements Closeable {
         return unsound.adviceOf(source)
                 .map(advice -> switch (advice) {
                     case WAIT -> true;
-                    case TAKE_UNLESS_SOUND -> !isUnsound && replica.appliedIndex() > 0;
+                    case TAKE_UNLESS_SOUND -> !state().isUnsound() && replica.appliedIndex() > 0;
                     case TAKE -> false;
                 })
                 .orElse(false);
@@ -336,7 +288,7 @@ final class Repairs implements Closeable {
     /// The entries above this index must stay in the backlog. Under an unsound leader it grows
     /// to its limit, so that a sound node can catch up without a snapshot.
     long neededAfter() {
-        return isUnsound && isLeaderUnsound ? 0 : storeRepair.neededAfter();
+        return state().isUnsound() && isLeaderUnsound ? 0 : storeRepair.neededAfter();
     }
 
     /// Whether a snapshot with this last entry has all that a marked node may have confirmed.
@@ -360,7 +312,8 @@ final class Repairs implements Closeable {
     DamageReport report() {
         return new DamageSummary(
                         damage,
-                        openFailure,
+                        state(),
+                        facts.openFailure(),
                         directory.isMarked(),
                         isLeaderUnsound,
                         hasLeader,

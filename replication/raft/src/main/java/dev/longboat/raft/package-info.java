@@ -20,7 +20,9 @@
 ///   leader whose process has ended, and the [SlowDiskCheck] one whose [SyncTimes] are long.
 /// - *Copied directories.* The [RollbackDetector] notices a member that has lost what it confirmed.
 ///   The [DuplicateIdResolver] decides which of two processes with one id is the node.
+///   The [DivergenceCheck] notices a leader that lacks committed entries.
 /// - *Damage.* [Repairs] gets good copies from other nodes, and a [SnapshotCheck] finds bad ones.
+///   The [RepairState] says what a node with faults may do.
 ///
 /// **Files.** `NODE`, and the data directory `store-N` that it names. They are described in
 /// `docs/formats/node.md`, with membership entries and messages.
@@ -54,6 +56,9 @@
 /// - RA18. A node reports the damage that it has found until it is gone, also after a restart.
 /// - RA19. A write with a `WriteId` is applied only in the id's term, and never after
 ///   a node has said that it was not applied.
+/// - RA20. A node that has seen a leader lack entries which it has applied keeps its store, and
+///   neither votes, confirms nor serves, also after a restart. No other node is said to be one.
+/// - RA21. A node does only what its [RepairState] allows.
 @NullMarked
 package dev.longboat.raft;
 

@@ -80,11 +80,12 @@ enum ClusterBug implements Property {
     SNAPSHOT_IS_NOT_CHECKED(Mutation.dropped("raft.SnapshotCheck", "check", "StoppedStore.isDamaged")),
     RESTART_FORGETS_THE_DAMAGE(Mutation.dropped("engine.internal.repair.ReplicaDamage", "save", "DamageFile.write")),
     NODE_THAT_HAS_LOST_ITS_STORE_VOTES(Mutation.dropped("raft.ReplicaOpener", "mark", "NodeDirectory.mark")),
+    NODE_THAT_DIFFERS_ANSWERS_READS(Mutation.dropped("raft.Repairs", "<init>", "ReplicaDamage.refuseReadsFor")),
 
     // Copied directories
     CLONE_TAKES_THE_PLACE_OF_A_MEMBER(Mutation.dropped("raft.DuplicateIdResolver", "judge", "Optional.isPresent")),
     OLD_SNAPSHOT_IS_NOT_NOTICED(Mutation.dropped("raft.RaftReplica", "read", "RollbackDetector.check")),
-    NODE_THAT_IS_SET_BACK_VOTES(Mutation.dropped("raft.Raft", "transmit", "NodeDirectory.isSetBack")),
+    NODE_THAT_IS_SET_BACK_VOTES(Mutation.notLookedAt("raft.Raft", "transmit", "Raft.mayVote")),
 
     // Copies
     COPIED_BYTES_ARE_NOT_SYNCED(Mutation.dropped("raft.SnapshotFetch", "write", "DiskFile.sync")),

@@ -10,8 +10,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Runs the [Simulation] with many seeds. It shows RA1 to RA11, RA13 to RA18, and most seeds make
-/// copies (RA6). `make sim TEST=cluster COUNT=10000` runs it at length.
+/// Runs the [Simulation] with many seeds. It shows RA1 to RA11, RA13 to RA18 and RA21, and most
+/// seeds make copies (RA6). `make sim TEST=cluster COUNT=10000` runs it at length.
 final class ClusterTest {
     @Test
     @Tag("ci")

@@ -1,6 +1,7 @@
 package dev.longboat.raft;
 
 import dev.longboat.api.CorruptionException;
+import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.StoreFailedException;
 import dev.longboat.disk.Clock;
@@ -321,6 +322,11 @@ final class Machine implements NodeRunner, Clock {
             world.require(
                     simulation.rot().hasStruck() && isKnown,
                     () -> this + " cannot be read, and calls itself sound: " + e);
+        } catch (NotLeadingException e) {
+            world.require(
+                    node().filter(up -> !up.repairState().may(RepairState.Action.READ))
+                            .isPresent(),
+                    () -> this + " refuses a read that its state allows: " + e);
         } catch (StoreException e) {
             if (!isHarmed || !(e instanceof StoreFailedException)) {
                 world.violate(this + " cannot be read: " + e, e);

@@ -17,6 +17,7 @@ final class SimulatedNetwork {
     private final World world;
     private final Samples samples;
     private final Auditor auditor;
+    private final StateAudit stateAudit;
     private final int delayMillisMax;
     private final Map<NodeId, Machine> addresses = new HashMap<>();
     private final Set<List<Machine>> cut = new HashSet<>();
@@ -26,10 +27,11 @@ final class SimulatedNetwork {
     /// One message in so many meets with each kind of accident; 0 when none does.
     private int odds;
 
-    SimulatedNetwork(World world, Auditor auditor) {
+    SimulatedNetwork(World world, Auditor auditor, StateAudit stateAudit) {
         this.world = world;
         this.samples = world.samples();
         this.auditor = auditor;
+        this.stateAudit = stateAudit;
         this.delayMillisMax = samples.oneOf(4, 15, 40);
     }
 
@@ -72,6 +74,7 @@ final class SimulatedNetwork {
         world.note("letters", envelope);
         world.trace(bytes);
         auditor.sent(from, envelope);
+        from.node().ifPresent(node -> stateAudit.sent(node, envelope.message()));
         if (cut.contains(List.of(from, to)) || hasAccident()) {
             return;
         }

@@ -35,6 +35,9 @@ final class Simulation {
     /// In one seed of so many, files are damaged and removed.
     private static final int DAMAGED_EVERY = 3;
 
+    /// In two seeds of so many, comparisons find that a node differs.
+    private static final int OUTVOTED_EVERY = 13;
+
     private static final int HELLO_MILLIS = 500;
 
     /// With this backlog, a node that lags by a few entries need not fetch a snapshot.
@@ -46,6 +49,7 @@ final class Simulation {
     private final Cluster cluster;
     private final NodeOptions options;
     private final Auditor auditor;
+    private final StateAudit stateAudit;
     private final SimulatedNetwork network;
     private final Ledger ledger;
     private final Ages ages;
@@ -61,6 +65,7 @@ final class Simulation {
     private final int reformOdds;
 
     private final boolean mutesLeaders;
+    private final boolean outvotesNodes;
     private final boolean restoresMember;
     private final boolean clonesMember;
     private final boolean announcesFeatures;
@@ -89,6 +94,7 @@ final class Simulation {
         options = new NodeOptions(
                 store, samples.oneOf(0, 8 << 10, 64 << 10, AMPLE_BACKLOG_BYTES), samples.oneOf(32 << 10, 1 << 20));
         mutesLeaders = seed % MUTED_EVERY == 7;
+        outvotesNodes = seed % OUTVOTED_EVERY == 6 || seed % OUTVOTED_EVERY == 11;
         restoresMember = seed % COPIED_EVERY == 1;
         clonesMember = seed % COPIED_EVERY == 3;
         announcesFeatures = seed % FEATURELESS_EVERY != 2;
@@ -96,7 +102,8 @@ final class Simulation {
         damagesFiles = Math.floorMod(seed, DAMAGED_EVERY) == 0;
         rot = new Rot(this, world);
         auditor = new Auditor(world);
-        network = new SimulatedNetwork(world, auditor);
+        stateAudit = new StateAudit(world);
+        network = new SimulatedNetwork(world, auditor, stateAudit);
         ledger = new Ledger(world, cluster);
         ages = new Ages(world, machines);
         clients = new Clients(world, ledger, rot, machines);
@@ -163,6 +170,7 @@ final class Simulation {
         }
         NodeStatus status = node.status();
         auditor.check(machine, status);
+        stateAudit.stepped(machine, node);
         rot.check(machine, node);
         if (!node.damage().failsCalls()) { // Otherwise it is not ready, and may lack leases.
             ledger.check(machine, node);
@@ -186,12 +194,16 @@ final class Simulation {
         }
         world.pass(500);
         for (int i = 0; i < EPISODES; i++) {
+            if (outvotesNodes && samples.oneIn(2)) {
+                stateAudit.outvote(Optional.of(mostlyLeader()));
+            }
             episode();
             if (mutesLeaders) {
                 restartMutedLeader();
             }
         }
         nemesis.retire();
+        stateAudit.outvote(Optional.empty());
         if (!tryHeal()) {
             world.note("seeds that rightly wait for an operator", cluster);
             return;

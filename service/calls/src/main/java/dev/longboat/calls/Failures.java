@@ -23,6 +23,7 @@ import dev.longboat.grpc.RefusedException;
 import dev.longboat.proto.v1.ErrorReason;
 import java.util.Base64;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -94,7 +95,8 @@ public final class Failures {
                 Failure.of(ErrorReason.SERVER_STOPPING, "the server is stopping: " + message);
             case StoreFailedException _ -> logged(Failure.of(ErrorReason.STORE_FAILED, message), failed);
             case NotLeadingException lost -> {
-                Failure failure = Failure.of(ErrorReason.NO_LEADER, message);
+                Throwable reason = Objects.requireNonNullElse(lost.getCause(), lost);
+                Failure failure = Failure.of(ErrorReason.NO_LEADER, String.valueOf(reason.getMessage()));
                 yield lost.perhapsDone() ? failure.perhapsApplied() : failure;
             }
             case StoreFormatException _, StoreLockedException _, BackupException _ -> incident(failed);

@@ -91,12 +91,12 @@ record OpenStore(
         int extentBytes,
         int leasesHeldMax) {
     Snapshot snapshot(View view) {
-        return new Snapshot(reads.begin(view), view, values, space);
+        return new Snapshot(reads.begin(view), view, values, space, replicator::checkServesData);
     }
 
     /// Does what [Store#localSnapshot] says.
     Snapshot localSnapshot(View view) {
-        return new Snapshot(reads.beginHere(view), view, values, space);
+        return new Snapshot(reads.beginHere(view), view, values, space, () -> {});
     }
 
     Lookup tryGet(Key key, View view, Freshness wanted) {

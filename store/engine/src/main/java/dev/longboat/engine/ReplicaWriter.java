@@ -460,6 +460,11 @@ final class ReplicaWriter implements Writer, Replicator, Leader {
     }
 
     @Override
+    public void checkServesData() {
+        repairWaits.damage().checkServesData();
+    }
+
+    @Override
     public <T> T locally(Supplier<T> reads) {
         return ScopedValue.where(pastBarrier, true).call(reads::get);
     }

@@ -8,6 +8,7 @@ import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
+import dev.longboat.api.Keyspace;
 import dev.longboat.api.LargeChange;
 import dev.longboat.api.Order;
 import dev.longboat.api.PartialCount;
@@ -55,6 +56,7 @@ public final class Snapshot implements AutoCloseable {
     private final VersionReader reader;
     private final ValueReader values;
     private final SpaceGuard space;
+    private final Runnable dataCheck;
     private final long revision;
 
     /// The number of users of the table set: the snapshot itself, its cursors, and calls in
@@ -64,13 +66,15 @@ public final class Snapshot implements AutoCloseable {
     private final AtomicBoolean closed = new AtomicBoolean();
 
     /// @param read its table set is already held by the caller on behalf of this snapshot
-    Snapshot(ReadState read, View view, ValueReader values, SpaceGuard space) {
+    /// @param dataCheck throws if the keys of programs must not be read
+    Snapshot(ReadState read, View view, ValueReader values, SpaceGuard space, Runnable dataCheck) {
         this.read = read;
         this.set = read.set();
         this.view = view;
         this.reader = new VersionReader(set, read.reach(), read.revision(), view);
         this.values = values;
         this.space = space;
+        this.dataCheck = dataCheck;
         this.revision = view.revision() == 0 ? read.revision() : view.revision();
     }
 
@@ -94,7 +98,7 @@ public final class Snapshot implements AutoCloseable {
             if (!set.tryHold()) {
                 throw new IllegalStateException("a set that is held has gone");
             }
-            return new Snapshot(read, view.within(bound), values, space);
+            return new Snapshot(read, view.within(bound), values, space, dataCheck);
         } finally {
             release();
         }
@@ -105,6 +109,7 @@ public final class Snapshot implements AutoCloseable {
     /// @throws RevisionException when the key had, or may have had, a version at that moment that
     ///     the store no longer keeps
     public Optional<KeyValue> get(Key key) {
+        checkServed(key);
         return read(() -> {
             byte[] storedKey = key.stored();
             Optional<KeyValue> found = reader.find(storedKey).map(put -> values.pair(storedKey, put));
@@ -119,6 +124,18 @@ public final class Snapshot implements AutoCloseable {
         });
     }
 
+    private void checkServed(Key key) {
+        if (key.isIn(Keyspace.DATA)) {
+            dataCheck.run();
+        }
+    }
+
+    private void checkServed(KeyRange range) {
+        if (range.overlaps(KeyRange.all())) {
+            dataCheck.run();
+        }
+    }
+
     private SiteKeyHistory history() {
         return SiteKeyHistory.of(read, revision, values);
     }
@@ -130,6 +147,7 @@ public final class Snapshot implements AutoCloseable {
     /// @param limit the highest number of events to return, from 1
     /// @throws RevisionException as for [#get], when there are no events to return
     public List<KeyEvent> history(Key key, long before, int limit) {
+        checkServed(key);
         return read(() -> {
             byte[] storedKey = key.stored();
             List<Change> changes = reader.changes(storedKey, before, limit);
@@ -145,6 +163,7 @@ public final class Snapshot implements AutoCloseable {
     /// Returns a cursor over the keys that a sweep may change. Each is at the newest version that
     /// can be seen, which a delete may have ended.
     KeyCursor sweepable(KeyRange range, Sweep sweep) {
+        checkServed(range);
         return sweep instanceof Sweep.Delete
                 ? keys(range, Order.ASCENDING)
                 : cursor(() -> history().remembered(reader, range));
@@ -174,6 +193,7 @@ public final class Snapshot implements AutoCloseable {
     /// Returns a cursor like [#range], for callers who need few or none of the values. Each value
     /// is read only when it is asked for.
     public KeyCursor keys(KeyRange range, Order order) {
+        checkServed(range);
         return cursor(() -> {
             if (view.bound() instanceof View.OrdinalMax(long ordinal)
                     && history().hasAnyBeside()) {
@@ -232,6 +252,7 @@ public final class Snapshot implements AutoCloseable {
     ///
     /// @param keysReadMax the count stops when it has had to read this many keys, from 1
     public PartialCount count(KeyRange range, long keysReadMax) {
+        checkServed(range);
         if (keysReadMax < 1) {
             throw new IllegalArgumentException("a count may read at least one key, not " + keysReadMax);
         }
@@ -290,6 +311,7 @@ public final class Snapshot implements AutoCloseable {
 
     /// Returns a cursor like [#events(KeyRange, long)] that may stop before its end.
     public EventCursor events(KeyRange range, long after, SearchBudget budget) {
+        checkServed(range);
         return events(() -> new HistoryCursor(set, reader, values, range, Math.max(0, after), budget));
     }
 
@@ -297,6 +319,7 @@ public final class Snapshot implements AutoCloseable {
     /// key by the put that it has, and leaves out keys of which it is no longer known whether they
     /// existed.
     public EventCursor living(KeyRange range, SearchBudget budget) {
+        checkServed(range);
         return events(() -> new KnownKeys(ranges().known(range), budget));
     }
 
@@ -310,6 +333,7 @@ public final class Snapshot implements AutoCloseable {
     /// @param rowsMax the most rows of the range that the caller would read, counting those that
     ///     tell nothing. The fewer these are, the fewer events are returned
     public Optional<EventSample> sample(KeyRange range, long after, long rowsMax) {
+        checkServed(range);
         return read(() -> new HistorySample(set, reader, values, range, Math.max(0, after)).pick(rowsMax));
     }
 
@@ -321,6 +345,7 @@ public final class Snapshot implements AutoCloseable {
     ///     figures may be estimated from a sample, whose size grows with this limit. With
     ///     [Long#MAX_VALUE] all keys are counted, a million in a few seconds
     public Tally tally(KeyRange range, long rowsMax) {
+        checkServed(range);
         return read(() -> new RangeFigures(ranges(), range).tally(rowsMax));
     }
 
@@ -328,6 +353,7 @@ public final class Snapshot implements AutoCloseable {
     /// there is none. For a snapshot of the past this may read all rows of the range, otherwise
     /// only a few. May block on disk.
     public OptionalLong lastChange(KeyRange range) {
+        checkServed(range);
         return read(() -> new RangeFigures(ranges(), range).lastChange());
     }
 

@@ -127,6 +127,7 @@ final class StoreImage implements MarkedImage.Source {
 
     /// Takes an image of what a store or a replica has committed.
     static StoreImage forBackup(Store store, Optional<RevisionScan> earlier) {
+        store.parts.replicator().checkServesData();
         Plan plan = new Plan(store.segmentBytes, earlier);
         StoreImage image = store.isReplica() ? ofCommitted(store, plan) : of(store.parts, plan);
         image.ancestry = store.ancestry;
@@ -137,6 +138,7 @@ final class StoreImage implements MarkedImage.Source {
     /// may lag behind other nodes.
     static StoreImage ofApplied(Store store, Optional<RevisionScan> earlier) {
         OpenStore parts = store.parts;
+        parts.replicator().checkServesData();
         Position truncation = parts.log().truncation();
         StoreImage image = of(parts, new Plan(store.segmentBytes, earlier));
         if (store.isReplica() && !image.isApplied(truncation)) {

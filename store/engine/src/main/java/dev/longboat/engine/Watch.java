@@ -1,5 +1,6 @@
 package dev.longboat.engine;
 
+import dev.longboat.api.KeyRange;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.WatchBatch;
@@ -111,6 +112,7 @@ public final class Watch implements AutoCloseable {
         } else {
             reads.barrier().awaitRevision(request.fromRevision() - 1);
         }
+        checkServed(reads, request);
         AppliedState state = reads.state();
         long horizon = state.reach().horizon();
         long from = request.fromRevision() == 0 ? state.revision() + 1 : request.fromRevision();
@@ -119,6 +121,12 @@ public final class Watch implements AutoCloseable {
         }
         state.past().checkFollowed(from);
         return new Watch(reads, health, writer, request, from, signal);
+    }
+
+    private static void checkServed(ReadPath reads, WatchQuery request) {
+        if (request.keys().overlaps(KeyRange.all())) {
+            reads.barrier().checkServesData();
+        }
     }
 
     private Watch(ReadPath reads, StoreHealth health, Writer writer, WatchQuery request, long from, Runnable signal) {
@@ -150,6 +158,7 @@ public final class Watch implements AutoCloseable {
     /// @throws dev.longboat.api.StoreFailedException when the store has failed
     /// @throws StoreClosedException when the store or the watch is closed
     /// @throws dev.longboat.api.CorruptionException when rows on disk are damaged
+    /// @throws dev.longboat.api.NotLeadingException when this node's data differs from its cluster's
     /// @throws IllegalStateException when [#pollPart] has been used
     public WatchBatch poll() {
         if (partBytes > 0) {
@@ -204,6 +213,7 @@ public final class Watch implements AutoCloseable {
         woken.drainPermits();
         checkOpen();
         health.check();
+        checkServed(reads, request);
         ReadState read = beginRead();
         boolean kept = false;
         try {

@@ -114,6 +114,7 @@ public final class Reverts {
     /// Does what `Store.foreseeRevert(Revert, Consumer)` says.
     public Reverted foresee(Revert revert, Consumer<Key> changed) {
         parts.reads().barrier().awaitCurrent(); // The past is compared with the present.
+        parts.reads().barrier().checkServesData();
         checkReadable(revert.unchangedSince());
         try (ReadState read = parts.reads().begin(View.at(revert.revision()))) {
             Reversal reversal = new Reversal(

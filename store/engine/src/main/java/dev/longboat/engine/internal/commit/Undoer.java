@@ -108,6 +108,7 @@ public final class Undoer {
     /// Does what `Undos.foresee` says.
     public Undone foresee(Undo undo, ObjLongConsumer<Key> changed) {
         parts.reads().barrier().awaitCurrent(); // The past is compared with the present.
+        parts.reads().barrier().checkServesData();
         try (ReadState read = beginBefore(undo.revisions())) {
             long before = undo.revisions().first() - 1;
             Reversal reversal = new Reversal(

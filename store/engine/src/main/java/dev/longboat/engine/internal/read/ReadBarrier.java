@@ -27,6 +27,12 @@ public interface ReadBarrier {
     /// @throws dev.longboat.api.NotLeadingException when this node cannot tell
     void awaitCurrent();
 
+    /// Makes sure that this node may answer with the keys of programs. The other keyspaces are
+    /// always readable, so that an operator can still log in.
+    ///
+    /// @throws dev.longboat.api.NotLeadingException when its data is known to be wrong
+    default void checkServesData() {}
+
     /// Runs reads for which [#awaitCurrent] returns at once.
     default <T> T locally(Supplier<T> reads) {
         return reads.get();

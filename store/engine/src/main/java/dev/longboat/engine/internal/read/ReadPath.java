@@ -4,6 +4,7 @@ import dev.longboat.api.Freshness;
 import dev.longboat.api.HeldKeys;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyValue;
+import dev.longboat.api.Keyspace;
 import dev.longboat.api.Lease;
 import dev.longboat.api.Lookup;
 import dev.longboat.api.RevisionException;
@@ -97,6 +98,9 @@ public record ReadPath(
 
     /// Looks for a key in the memory of this node, and never at the disk.
     public Lookup tryGetHere(Key key, View view) {
+        if (key.isIn(Keyspace.DATA)) {
+            barrier.checkServesData();
+        }
         try (ReadState read = beginHere(view)) {
             if (!view.isNewest()) {
                 return new Lookup.OnDisk();
@@ -150,6 +154,7 @@ public record ReadPath(
     }
 
     public HeldKeys heldKeys(Lease lease, byte[] after, int keysMax) {
+        barrier.checkServesData();
         byte[] from = after.length == 0 ? after : Arrays.copyOf(after, after.length + 1);
         try (ReadState read = begin(View.NEWEST);
                 LeaseRows.Keys keys = new LeaseRows.Keys(read.set(), read.revision(), lease, from)) {

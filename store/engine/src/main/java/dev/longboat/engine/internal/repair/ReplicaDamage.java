@@ -1,5 +1,6 @@
 package dev.longboat.engine.internal.repair;
 
+import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.ScrubFinding;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.Disk;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -51,6 +53,7 @@ public final class ReplicaDamage {
     private volatile List<String> missedAtOpening = List.of();
 
     private volatile BooleanSupplier isHandingOver = () -> false;
+    private volatile Supplier<Optional<String>> readRefusal = Optional::empty;
     private volatile boolean closed;
 
     /// What the [DamageFile] has; empty if that is not known.
@@ -166,14 +169,34 @@ public final class ReplicaDamage {
         evacuation.allow(isSo);
     }
 
-    /// Sets the test of whether a sound node is about to take over the lead.
+    /// Sets the test of whether a sound node is about to take over the lead from this unsound one.
     public void holdWritesWhile(BooleanSupplier condition) {
         isHandingOver = condition;
     }
 
-    /// Whether transactions should wait for the next leader, because a table is damaged.
+    /// Whether transactions should wait for the next leader.
     public boolean holdsWrites() {
-        return !files().isEmpty() && !tables().isEmpty() && isHandingOver.getAsBoolean();
+        return isHandingOver.getAsBoolean();
+    }
+
+    /// Sets what tells why the keys of programs must not be read here. Any thread asks it.
+    public void refuseReadsFor(Supplier<Optional<String>> reason) {
+        readRefusal = reason;
+    }
+
+    /// Refuses a read as a node without a leader does, so that clients of every release try another
+    /// node. The cause has the reason.
+    public void checkServesData() {
+        readRefusal.get().ifPresent(reason -> {
+            NotLeadingException refusal = NotLeadingException.before();
+            refusal.initCause(new IllegalStateException(reason));
+            throw refusal;
+        });
+    }
+
+    /// Lets the watches that wait find out that they are refused.
+    public void wakeWatches() {
+        store.state().feed().wakeAll();
     }
 
     /// Has a file checked by the next [#checkSuspects].
