@@ -91,7 +91,7 @@ final class Simulation {
     /// @throws AssertionError when a promise is broken
     static World.Story run(long seed) {
         Simulation simulation = new Simulation(seed);
-        try {
+        try (LoggedBugs _ = new LoggedBugs()) {
             simulation.live();
             return simulation.world.story();
         } finally {
@@ -104,7 +104,7 @@ final class Simulation {
     static World.Story runWithSnapshot(long seed) {
         Simulation frozen = new Simulation(seed);
         Simulation simulation = new Simulation(seed);
-        try {
+        try (LoggedBugs _ = new LoggedBugs()) {
             frozen.liveUntilSnapshot();
             simulation.liveUntilSnapshot();
             simulation.liveAndResume(simulation.world.anyOf(frozen.stations));

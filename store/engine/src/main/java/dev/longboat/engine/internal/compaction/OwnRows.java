@@ -68,6 +68,7 @@ final class OwnRows {
             return;
         }
         if (!TimeIndex.isKey(key)) {
+            end(sink); // Some kinds of rows lie behind the times.
             if (stays(key, change)) {
                 sink.row(key, change, false);
             }
