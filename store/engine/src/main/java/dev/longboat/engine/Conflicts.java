@@ -5,6 +5,7 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Order;
 import dev.longboat.api.Rank;
+import dev.longboat.api.Update;
 import dev.longboat.api.Value;
 import dev.longboat.api.View;
 import dev.longboat.engine.internal.base.UnreadableException;
@@ -103,7 +104,8 @@ public final class Conflicts {
     /// no other conflict. It has all puts with the ordinal of that change too.
     private static Optional<Conflict> ofKeptWrites(Key key, SiteKeyHistory history, Value nothing) throws IOException {
         SortedMap<Rank, Held> losers = new TreeMap<>(Comparator.reverseOrder());
-        for (Held kept : new LastWrites(history).unsettled(key)) {
+        for (Held register : new LastWrites(history).unsettled(key)) {
+            Held kept = asOriginal(register, history);
             List<Held> rivals = history.putsAt(key, kept.rank().ordinal());
             if (rivals.size() < 2 || rivals.stream().noneMatch(it -> it.rank().equals(kept.rank()))) {
                 losers.put(kept.rank(), kept);
@@ -135,6 +137,23 @@ public final class Conflicts {
                 Stream.concat(Stream.of(winner), losers.values().stream().map(Conflicts::rival))
                         .toList(),
                 winner.isDelete()));
+    }
+
+    /// Whether a site has kept a write or a reprise of it depends on the order of arrival. So that
+    /// all sites list the same conflict, a reprise counts as its original.
+    private static Held asOriginal(Held kept, SiteKeyHistory history) throws IOException {
+        Optional<Rank> original = RewrittenVersion.originalOf(kept.update());
+        if (original.isEmpty()) {
+            return kept;
+        }
+        Key key = kept.update().key();
+        Update put = history.putsAt(key, original.get().ordinal()).stream()
+                .map(Held::update)
+                .filter(it -> it.rank().equals(original.get()))
+                .findFirst()
+                .orElseGet(() -> new Update(
+                        key, Update.Kind.PUT, original.get(), kept.update().author()));
+        return new Held(put, kept.value(), kept.revision(), kept.lender());
     }
 
     private static Conflict.Rival rival(Held put) {

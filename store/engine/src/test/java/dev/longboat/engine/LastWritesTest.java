@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.KeyValue;
 import dev.longboat.api.Lifetime;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
@@ -13,6 +14,7 @@ import dev.longboat.api.Sweep;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.Update;
 import dev.longboat.api.Value;
+import dev.longboat.engine.internal.read.RewrittenVersion;
 import dev.longboat.engine.internal.read.SiteKeys;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
@@ -191,6 +193,29 @@ final class LastWritesTest {
         merge(stale, shop);
 
         assertThat(rivals(shop)).isEmpty();
+    }
+
+    @Test
+    void lostWriteWithAReprise_isTheSameConflict_inAnyOrder() {
+        SiteStore hub = site("hub", false);
+        SiteStore shop = site("shop", false);
+        put(shop, "unseen");
+        put(hub, "1", "2", "3", "4");
+        Operation.Merge original = updates(shop).getFirst();
+        Operation.Merge winner = updates(hub).getLast();
+        Rank rank = original.update().rank();
+        Operation.Merge reprise = new Operation.Merge(
+                new RewrittenVersion(rank, shop.store().get(KEY).map(KeyValue::value)).update(KEY, 3),
+                original.value(),
+                0);
+
+        for (List<Operation.Merge> order : List.of(
+                List.of(original, reprise, winner), List.of(winner, reprise, original), List.of(reprise, winner))) {
+            SiteStore other = site("other", false);
+            merge(order, other);
+            assertThat(Conflicts.choose(other.store(), KEY, _ -> true).map(it -> it.rank()))
+                    .contains(rank);
+        }
     }
 
     @Test
