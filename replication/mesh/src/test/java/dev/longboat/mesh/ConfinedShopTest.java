@@ -25,21 +25,35 @@ final class ConfinedShopTest {
     @Test
     @Tag("ci")
     void shops_throughOutagesAndTrims_loseNoLastWrite_andSeeNothingOfEachOther() {
-        Seeds.of(ConfinedShopTest.class).run(80, seed -> {
-            try (Chain chain = new Chain(seed, 3, 60_000).confined()) {
-                chain.broker.sieve((envelope, receiver) -> {
-                    if (envelope.from().equals("hub")) {
-                        String json = new String(MessageCodec.encode(envelope), StandardCharsets.UTF_8);
-                        assertThat(json.replace(receiver.name(), "")).doesNotContainPattern("shop\\d/");
-                    }
-                    return true;
-                });
-                chain.started();
-                for (int round = 0; round < 3; round++) {
-                    workOffline(chain, round);
+        Seeds.of(ConfinedShopTest.class).run(80, ConfinedShopTest::live);
+    }
+
+    /// Simulates a hub with three shops that often work offline, and that write beyond their grants.
+    static void live(long seed) {
+        try (Chain chain = new Chain(seed, 3, 60_000).confined()) {
+            chain.broker.sieve((envelope, receiver) -> {
+                if (envelope.from().equals("hub")) {
+                    String json = new String(MessageCodec.encode(envelope), StandardCharsets.UTF_8);
+                    assertThat(json.replace(receiver.name(), "")).doesNotContainPattern("shop\\d/");
                 }
+                return true;
+            });
+            chain.started();
+            for (int round = 0; round < 3; round++) {
+                workOffline(chain, round);
             }
-        });
+            trespass(chain);
+        }
+    }
+
+    private static void trespass(Chain chain) {
+        Store shop = chain.shops.getFirst().store();
+        String key = chain.world.samples().oneOf("prices/fig", "unlisted");
+        chain.hub.store().put(key, "of the hub");
+        chain.world.pass(2000);
+        shop.put(key, "of a shop");
+        chain.world.pass(5000);
+        assertThat(Chain.value(chain.hub, key)).contains("of the hub");
     }
 
     private static void workOffline(Chain chain, int round) {

@@ -6,7 +6,7 @@ import dev.longboat.testkit.Seeds;
 import java.util.Set;
 
 /// Mistakes that are planted in the compiled code. No test is written for any of them: the
-/// [Simulation] must find each one as it is. Immutable.
+/// [Simulation], or that of [ConfinedShopTest], must find each one as it is. Immutable.
 enum SiteBug implements Runnable {
     // Who wins
     LAST_TO_COME_WINS(Mutation.dropped("engine.internal.txn.SiteEvaluation", "isAbove", "Moment.stamp")),
@@ -26,6 +26,17 @@ enum SiteBug implements Runnable {
             Mutation.dropped("engine.internal.txn.SiteEvaluation", "isObsolete", "SiteEvaluation.exists")),
     PURGED_ORDINAL_IS_USED_AGAIN(
             Mutation.dropped("engine.internal.txn.SiteEvaluation", "mergeTrim", "SiteEvaluation.catchUpWith")),
+
+    // Last writes
+    DISPLACED_WRITE_IS_NOT_KEPT(Mutation.dropped(
+            "engine.internal.txn.LastWriteEvaluation", "displace", "LastWriteEvaluation$Register.keep")),
+    LATE_WRITE_IS_NOT_KEPT(
+            Mutation.dropped("engine.internal.txn.LastWriteEvaluation", "offer", "LastWriteEvaluation.keep")),
+
+    // Confined shops
+    GRANTS_ARE_NOT_CHECKED(Mutation.notLookedAt("mesh.Admission", "admits", "SiteGrants.allow")),
+    GRANTED_WRITE_IS_REFUSED(Mutation.dropped("mesh.Admission", "admits", "SiteGrants.allow")),
+    SHOP_IS_SENT_ALL_KEYS(Mutation.replaced("mesh.Outflow", "under", "RangeSet.intersection")),
 
     // Gaps
     GAP_IN_THE_NEWS_IS_OVERLOOKED(Mutation.dropped("mesh.PeerState", "follows", "Message$Push.after")),
@@ -57,6 +68,14 @@ enum SiteBug implements Runnable {
         return loader.task(this);
     }
 
+    private void simulate(long seed) {
+        switch (this) {
+            case RESUMED_SITE_GOES_UNNOTICED -> Simulation.runWithSnapshot(seed);
+            case GRANTS_ARE_NOT_CHECKED, GRANTED_WRITE_IS_REFUSED, SHOP_IS_SENT_ALL_KEYS -> ConfinedShopTest.live(seed);
+            default -> Simulation.run(seed);
+        }
+    }
+
     /// Runs the seeds of [SitesTest] until one of them fails.
     @Override
     public void run() {
@@ -64,7 +83,7 @@ enum SiteBug implements Runnable {
         for (long seed : Seeds.of(SitesTest.class).seeds(SEEDS_MAX)) {
             try {
                 count++;
-                var _ = this == RESUMED_SITE_GOES_UNNOTICED ? Simulation.runWithSnapshot(seed) : Simulation.run(seed);
+                simulate(seed);
             } catch (AssertionError violation) {
                 throw new AssertionError(
                         String.format("after %4d seeds, by %d: %s", count, seed, violation.getMessage()), violation);

@@ -7,6 +7,7 @@ import dev.longboat.api.Operation;
 import dev.longboat.api.Sweep;
 import dev.longboat.api.Transaction;
 import dev.longboat.engine.Store;
+import dev.longboat.rows.RangeSet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -31,5 +32,10 @@ public final class WrongParts {
     /// Vouches for all that a site has ever sent, even if it has lost that since.
     static PeerCheckpoint first(Share share, long revision) {
         return PeerCheckpoint.first(share, Math.min(revision, 0));
+    }
+
+    /// Forgets what a shop may read.
+    public static RangeSet intersection(RangeSet readable, RangeSet shared) {
+        return shared;
     }
 }

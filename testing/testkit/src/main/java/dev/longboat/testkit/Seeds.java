@@ -10,6 +10,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 
 /// Runs a property with many seeds, and names the one with which it fails.
 ///
@@ -26,6 +27,7 @@ import java.util.concurrent.Future;
 /// | `-Dlongboat.count=N` | this many seeds besides the kept ones |
 /// | `-Dlongboat.base=N` | other seeds than usual |
 /// | `-Dlongboat.threads=N` | this many threads, in [#runOnThreads] |
+/// | `-Dlongboat.minutes=N` | [#runOnThreads] begins no seed after this time |
 ///
 /// Immutable.
 public final class Seeds {
@@ -54,9 +56,16 @@ public final class Seeds {
     /// Does the same as [#run(int, Property)], on as many threads as `-Dlongboat.threads` says, or
     /// else on one. The property must not depend on the thread in which it runs.
     public void runOnThreads(int count, Property property) {
+        long begunNanos = System.nanoTime();
+        long nanosMax = TimeUnit.MINUTES.toNanos(Long.getLong("longboat.minutes", Long.MAX_VALUE));
         try (ExecutorService threads = Executors.newFixedThreadPool(Integer.getInteger("longboat.threads", 1))) {
             List<Future<?>> runs = new ArrayList<>();
-            seeds(share(count)).forEach(seed -> runs.add(threads.submit(() -> run(seed, property))));
+            seeds(share(count))
+                    .forEach(seed -> runs.add(threads.submit(() -> {
+                        if (System.nanoTime() - begunNanos < nanosMax) {
+                            run(seed, property);
+                        }
+                    })));
             try {
                 for (Future<?> run : runs) {
                     run.get();
