@@ -280,7 +280,9 @@ final class StoreRepairTest {
 
         trio.cutOnly();
 
-        damage.assertHeals(Damage.KEYS);
+        trio.runUntil(() -> !trio.node(one).isSetBack());
+trio.node(leader).noteDiffers(false); // Otherwise its keys could not be looked at.
+damage.assertHeals(Damage.KEYS);
         assertThat(trio.leader()).isNotEqualTo(leader);
         assertThat(exchanged).isNotDone();
     }
