@@ -56,6 +56,26 @@ final class UnsharedKeysTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"delete", "revert"})
+    void putAfterALocalDelete_isNoConflictWithWhatWasDeleted(String removal) {
+        try (Chain chain = new Chain(0, 1, 1000).started()) {
+            SimulatedSite shop = chain.shops.getFirst();
+            chain.hub.store().put("b/1", "before");
+            chain.settle();
+            share(chain, "share", "a/");
+
+            remove(shop.store(), removal);
+            shop.store().put("b/1", "afresh");
+            share(chain, "share", "");
+            chain.settle();
+
+            assertThat(List.of(chain.hub, shop))
+                    .allSatisfy(site ->
+                            assertThat(SiteViews.shown(site.store(), KEY)).containsExactly("afresh"));
+        }
+    }
+
     @Test
     void deleteAtTheHub_isNotUndoneByTheStaleCopyOfAShop() {
         try (Chain chain = new Chain(0, 1, 1000).started()) {

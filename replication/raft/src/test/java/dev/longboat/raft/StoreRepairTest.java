@@ -281,8 +281,8 @@ final class StoreRepairTest {
         trio.cutOnly();
 
         trio.runUntil(() -> !trio.node(one).isSetBack());
-trio.node(leader).noteDiffers(false); // Otherwise its keys could not be looked at.
-damage.assertHeals(Damage.KEYS);
+        trio.node(leader).noteDiffers(false); // Otherwise its keys could not be looked at.
+        damage.assertHeals(Damage.KEYS);
         assertThat(trio.leader()).isNotEqualTo(leader);
         assertThat(exchanged).isNotDone();
     }

@@ -160,7 +160,7 @@ public final class SiteStore {
         before.withdrawn()
                 .intersection(shared)
                 .ranges()
-                .forEach(range -> new SiteSweeps(store).purgeLocalDeletes(range, before));
+                .forEach(range -> new SiteSweeps(store).endLocalDeletes(range, before));
         return Optional.of(new Operation.Put(SiteKeys.UNSHARED, NewValue.of(after.encode())));
     }
 

@@ -5,6 +5,7 @@ import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Keyspace;
+import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
 import dev.longboat.api.Order;
@@ -18,6 +19,7 @@ import dev.longboat.engine.internal.read.ScanCursor;
 import dev.longboat.engine.internal.read.SiteKeyHistory;
 import dev.longboat.engine.internal.read.SiteKeys;
 import dev.longboat.engine.internal.read.UnsharedKeys;
+import dev.longboat.rows.UpdateTags;
 import dev.longboat.rows.VersionReader;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -31,29 +33,56 @@ import java.util.function.Predicate;
 record SiteSweeps(Store store) {
     private static final int KEYS_AT_ONCE = 256;
 
+    /// Returns what is to be done about the key with this newest row.
+    @FunctionalInterface
+    private interface Plan {
+        Optional<Operation> stepFor(Held top, SiteKeyHistory history) throws IOException;
+    }
+
     /// Does what [SiteStore#endLeasesOf] says.
     long endLeasesOf(String site, String author) {
         return sweep(
                 SiteKeys.LEASES_ANY,
-                top -> top.rank().site().equals(site) && top.update().lease().isPresent(),
-                Operation.Delete::new,
+                changing(
+                        top -> top.rank().site().equals(site)
+                                && top.update().lease().isPresent(),
+                        Operation.Delete::new),
                 author);
     }
 
-    /// Purges the keys of a range that have been deleted while they were not shared.
-    void purgeLocalDeletes(KeyRange range, UnsharedKeys unshared) {
-        var _ = sweep(range, unshared::isLocalDelete, Operation.Purge::new, "");
+    /// Deals with the keys of a range that were deleted while they were not shared. Those that are
+    /// still deleted are purged. The delete of any other will travel beneath its later put, and so
+    /// needs the settlement that it did not get.
+    void endLocalDeletes(KeyRange range, UnsharedKeys unshared) {
+        // A purge would not stay local in a transaction that merges a settlement.
+        var _ = sweep(range, changing(unshared::isLocalDelete, Operation.Purge::new), "");
+        var _ = sweep(range, (top, history) -> settlementBeneath(top, history, unshared), "");
+    }
+
+    private static Optional<Operation> settlementBeneath(Held top, SiteKeyHistory history, UnsharedKeys unshared)
+            throws IOException {
+        if (!top.isPut() || !unshared.isLocal(top)) {
+            return Optional.empty();
+        }
+        Key key = top.update().key();
+        return history.findRow(key, View.NEWEST, row -> !unshared.isLocal(row))
+                .filter(replaced -> replaced.lender().isPresent())
+                .map(Held::rank)
+                .map(rank -> new Operation.Merge(
+                        UpdateTags.settlement(key, rank.site(), rank.stampMs()), NewValue.of(new byte[0]), 0));
+    }
+
+    private static Plan changing(Predicate<Held> isMeant, Function<KeyRange, Operation> change) {
+        return (top, _) -> Optional.of(top).filter(isMeant).map(it -> unlessChanged(it, change));
     }
 
     /// @param range keys of programs, or [SiteKeys] that stand for them
     /// @return how many keys were changed
-    private long sweep(KeyRange range, Predicate<Held> isMeant, Function<KeyRange, Operation> change, String author) {
+    private long sweep(KeyRange range, Plan plan, String author) {
         long changed = 0;
         for (Optional<KeyRange> rest = Optional.of(range); rest.isPresent(); ) {
-            List<Held> found = new ArrayList<>();
-            rest = find(rest.get(), isMeant, found);
-            List<Operation> steps =
-                    found.stream().map(top -> unlessChanged(top, change)).toList();
+            List<Operation> steps = new ArrayList<>();
+            rest = find(rest.get(), plan, steps);
             changed += steps.isEmpty() ? 0 : commit(steps, author);
         }
         return changed;
@@ -65,8 +94,8 @@ record SiteSweeps(Store store) {
         return new Operation.Nested(Transaction.when(isUnchanged).then(change.apply(KeyRange.only(key))));
     }
 
-    /// Collects the newest rows of the next keys, and returns what is left of the range.
-    private Optional<KeyRange> find(KeyRange range, Predicate<Held> isMeant, List<Held> found) {
+    /// Collects the steps for the next keys, and returns what is left of the range.
+    private Optional<KeyRange> find(KeyRange range, Plan plan, List<Operation> found) {
         ReadPath reads = store.parts.reads();
         try (ReadState read = reads.begin(View.NEWEST)) {
             SiteKeyHistory history = SiteKeyHistory.of(read, 0, reads.values());
@@ -77,8 +106,10 @@ record SiteSweeps(Store store) {
                     Key key = keys.key().isIn(Keyspace.DATA)
                             ? keys.key()
                             : SiteKeys.owning(keys.key()).key();
-                    salvage.attempt(() -> history.topRow(key, View.NEWEST))
-                            .filter(isMeant)
+                    salvage.attempt(() -> {
+                                Optional<Held> top = history.topRow(key, View.NEWEST);
+                                return top.isEmpty() ? Optional.<Operation>empty() : plan.stepFor(top.get(), history);
+                            })
                             .ifPresent(found::add);
                     if (found.size() == KEYS_AT_ONCE) {
                         return Optional.of(range.after(keys.key()));

@@ -93,9 +93,12 @@ public record UnsharedKeys(List<Span> spans, RangeSet readOnly) {
 
     /// Whether a row is a delete that this site has made since it ceased to share the key.
     public boolean isLocalDelete(Held row) {
-        return !row.isPut()
-                && row.lender().isEmpty()
-                && containedAt(row.update().key(), row.revision());
+        return !row.isPut() && isLocal(row);
+    }
+
+    /// Whether this site has made a row since it ceased to share the key.
+    public boolean isLocal(Held row) {
+        return row.lender().isEmpty() && containedAt(row.update().key(), row.revision());
     }
 
     /// Returns the unshared keys after the shares have changed at a revision.
