@@ -13,6 +13,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /// Sets up and closes the gRPC channels of a client. Immutable; holds no state.
@@ -28,7 +29,7 @@ final class Channels {
 
     private Channels() {}
 
-    /// Returns the builder of a channel to one server.
+    /// Returns the builder of a channel to one server. [#open] adds the certificates.
     ///
     /// @param threads the client's own network thread; empty if it shares those of other clients
     static NettyChannelBuilder builder(Endpoint where, ClientOptions options, Optional<EventLoopGroup> threads) {
@@ -45,9 +46,7 @@ final class Channels {
                 .keepAliveTimeout(KEEP_ALIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         threads.or(NetworkDriver::shared)
                 .ifPresent(loops -> channel.eventLoopGroup(loops).channelType(NioSocketChannel.class));
-        if (options.tls().isEncrypted()) {
-            channel.sslContext(Encryption.context(options.tls()));
-        } else {
+        if (!options.tls().isEncrypted()) {
             channel.usePlaintext();
         }
         if (options.token().isEmpty()) {
@@ -65,14 +64,28 @@ final class Channels {
     }
 
     /// Builds a channel whose calls pass the bookmark, and then perhaps share a session.
-    static ManagedChannel open(NettyChannelBuilder builder, Bookmark bookmark, Multiplexing multiplexing) {
-        if (multiplexing == Multiplexing.NEVER) {
-            return builder.intercept(bookmark).build();
+    static ManagedChannel open(
+            Endpoint where,
+            ClientOptions options,
+            Optional<EventLoopGroup> threads,
+            Bookmark bookmark,
+            Multiplexing multiplexing) {
+        NettyChannelBuilder builder = builder(where, options, threads);
+        CompletableFuture<ManagedChannel> built = new CompletableFuture<>();
+        if (multiplexing != Multiplexing.NEVER) {
+            Multiplexer multiplexer = new Multiplexer(multiplexing == Multiplexing.ALWAYS, Multiplexer.LIFETIME);
+            builder.intercept(multiplexer);
+            var unused = built.thenAccept(multiplexer::follow);
         }
-        Multiplexer multiplexer = new Multiplexer(multiplexing == Multiplexing.ALWAYS, Multiplexer.LIFETIME);
-        ManagedChannel channel = builder.intercept(multiplexer, bookmark).build(); // The last runs first.
-        multiplexer.follow(channel);
-        return channel;
+        if (options.tls().isEncrypted()) {
+            ReloadingSslContext tls = new ReloadingSslContext(options.tls());
+            builder.sslContext(tls);
+            if (!options.tls().key().isEmpty()) {
+                builder.intercept(new CertificateRenewal(tls, () -> built.join().enterIdle()));
+            }
+        }
+        built.complete(builder.intercept(bookmark).build()); // The last interceptor runs first.
+        return built.join();
     }
 
     /// Closes a channel with its streams, and ends its thread if it has one of its own.

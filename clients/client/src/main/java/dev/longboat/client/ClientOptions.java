@@ -1,9 +1,6 @@
 package dev.longboat.client;
 
-import dev.longboat.text.TextReader;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 
@@ -229,10 +226,11 @@ public record ClientOptions(
     /// Returns these options with TLS, for servers whose certificate one of these authorities has
     /// signed. Without them, the client speaks plaintext.
     ///
-    /// @param authorities a file with certificates in the PEM form
+    /// @param authorities a file with certificates in the PEM form. It is read again for each new
+    ///     connection
     /// @throws IOException if the file cannot be read
     public ClientOptions withTrust(Path authorities) throws IOException {
-        return withTrust(FileDriver.read(authorities));
+        return with(new TlsSettings(FileDriver.read(authorities), tls.certificate(), tls.key()));
     }
 
     /// Returns these options with TLS, for servers whose certificate one of these authorities has
@@ -240,17 +238,20 @@ public record ClientOptions(
     ///
     /// @param authorities certificates in the PEM form
     public ClientOptions withTrust(byte[] authorities) {
-        return with(new TlsSettings(text(authorities), tls.certificate(), tls.key()));
+        return with(new TlsSettings(FileDriver.text(authorities), tls.certificate(), tls.key()));
     }
 
     /// Returns these options with a certificate that tells the server who calls. It needs
     /// [#withTrust(Path)] too.
     ///
+    /// The files are read again for each new connection, and when a server no longer accepts the
+    /// certificate. The client takes up a renewed one if that is valid and names the same user.
+    ///
     /// @param certificate a file with the certificate in the PEM form
     /// @param key         a file with its private key in the form PKCS #8, without a password
     /// @throws IOException if a file cannot be read
     public ClientOptions withCertificate(Path certificate, Path key) throws IOException {
-        return with(new TlsSettings(tls.authorities(), text(FileDriver.read(certificate)), text(FileDriver.read(key))));
+        return with(new TlsSettings(tls.authorities(), FileDriver.read(certificate), FileDriver.read(key)));
     }
 
     private ClientOptions with(TlsSettings tls) {
@@ -266,14 +267,6 @@ public record ClientOptions(
                 tls,
                 freshness,
                 spreading);
-    }
-
-    private static String text(byte[] pem) {
-        try (TextReader text = TextReader.of(new ByteArrayInputStream(pem), "PEM")) {
-            return text.readPem();
-        } catch (IOException e) {
-            throw new UncheckedIOException("an array cannot fail to be read", e);
-        }
     }
 
     /// Returns the options as text, without the token itself.

@@ -42,7 +42,7 @@ final class Encryption {
         }
     }
 
-    private static InputStream bytes(String pem) {
+    static InputStream bytes(String pem) {
         return new ByteArrayInputStream(pem.getBytes(StandardCharsets.ISO_8859_1));
     }
 
@@ -72,7 +72,8 @@ final class Encryption {
                     case CertPathBuilderException unused ->
                         "no authority that this client trusts has signed the server's certificate: if the server"
                                 + " has a new one, log in with the --ca-fingerprint that its start screen shows, or"
-                                + " trust its new authority.crt";
+                                + " trust its new authority.crt. If a company or a public CA has issued it, trust that"
+                                + " CA's root certificate; lbclient login takes it from LONGBOAT_CA";
                     case CertificateException unused
                     when message.startsWith("No ") ->
                         "the server's certificate is not for this name or address: use one that it has, or make a"

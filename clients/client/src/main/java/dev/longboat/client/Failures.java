@@ -8,6 +8,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.Status.Code;
+import io.grpc.StatusException;
 import io.grpc.protobuf.StatusProto;
 import java.nio.channels.ClosedChannelException;
 import java.util.Map;
@@ -122,6 +123,19 @@ final class Failures {
         String message = "no node is ready (" + troubles + ")";
         return new LongboatException.Unavailable(new LongboatException.Cause(
                 message, ErrorReason.NO_LEADER.name(), Map.of(), new TimeoutException(message)));
+    }
+
+    /// Returns a refusal of credentials as a passing failure. Such a refusal has changed nothing,
+    /// unless it says otherwise.
+    static StatusException asUnavailable(Status refusal, Metadata trailers) {
+        ErrorInfo.Builder info = ErrorInfo.newBuilder().putMetadata("applied", "no");
+        errorInfo(refusal, trailers).ifPresent(told -> info.putAllMetadata(told.getMetadataMap()));
+        return StatusProto.toStatusException(com.google.rpc.Status.newBuilder()
+                .setCode(Code.UNAVAILABLE.value())
+                .setMessage(
+                        "the client connects again with its renewed certificate, after: " + refusal.getDescription())
+                .addDetails(Any.pack(info.build()))
+                .build());
     }
 
     /// Returns whether the server has ended a session with the word that its unanswered requests

@@ -65,7 +65,7 @@ public final class LongboatClient implements AtomicOperations, AutoCloseable {
         ProtobufRuntime.check();
         Bookmark bookmark = new Bookmark();
         Function<Endpoint, ManagedChannel> channels =
-                endpoint -> Channels.open(Channels.builder(endpoint, options, threads), bookmark, multiplexing);
+                endpoint -> Channels.open(endpoint, options, threads, bookmark, multiplexing);
         boolean several = distinct.size() > 1 || options.spreading() == Spreading.ALWAYS;
         ManagedChannel channel = several ? Nodes.of(distinct, channels, options) : channels.apply(distinct.getFirst());
         OpenStreams streams = new OpenStreams();

@@ -11,7 +11,8 @@
 /// old a read may be, and [Spreading] whether reads go to all nodes. Every failed call throws a
 /// [LongboatException].
 ///
-/// **Files.** Certificates that the caller names are read once.
+/// **Files.** Certificates that the caller names are read for each new connection, by a network
+/// thread.
 ///
 /// **Threads.** A blocking call needs no threads except the caller's and those of the network.
 /// Futures are completed on a network thread, so actions that depend on them must not block it.

@@ -1,13 +1,19 @@
 package dev.longboat.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.awaitility.Awaitility.await;
 
 import dev.longboat.certs.Authority;
 import dev.longboat.certs.KeyedCertificate;
 import dev.longboat.client.ClientOptions;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
+import dev.longboat.client.Multiplexing;
+import dev.longboat.client.Spreading;
+import dev.longboat.client.Watch;
+import dev.longboat.client.WatchQuery;
 import dev.longboat.server.config.ConfigException;
 import dev.longboat.server.config.ConfigReading;
 import dev.longboat.server.config.Given;
@@ -23,15 +29,19 @@ import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// The Java client speaks TLS with a server that it trusts. It says in a sentence why it cannot,
 /// and does not try again (K11).
@@ -94,6 +104,91 @@ final class SecureClientTest {
                 client.put("key", "value");
                 assertThat(client.access().whoAmI().user()).isEqualTo("root");
             }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NEVER, NEVER", "ALWAYS, NEVER", "ALWAYS, ALWAYS"})
+    void renewedCertificate_isTakenUpWhenTheOldOneEnds_andNoCallFails(Multiplexing multiplexing, Spreading spreading)
+            throws Exception {
+        try (RunningServer server = start(true)) {
+            String endpoint = "127.0.0.1:" + server.listening().port();
+            try (LongboatClient root = LongboatClient.connect(endpoint, certified("root", Instant.now()))) {
+                root.access().addUser("web", Optional.empty(), List.of("root"));
+                ClientOptions options =
+                        certified("web", Instant.now().plusMillis(1)).spreading(spreading);
+                try (LongboatClient web = LongboatClient.connect(endpoint, options, multiplexing);
+                        Watch watch = web.watch(WatchQuery.key("news"));
+                        LongboatClient stale = LongboatClient.connect(endpoint, fixed(options));
+                        Watch ending = stale.watch(WatchQuery.key("news"))) {
+                    web.put("key", "before");
+                    var _ = certified("web", Instant.now().plus(Duration.ofMinutes(30)));
+                    root.access().revokeCertificates("web");
+
+                    assertThat(web.put("key", "after").version()).isEqualTo(2);
+                    assertThatThrownBy(() -> ending.forEachRemaining(_ -> {}))
+                            .isInstanceOf(LongboatException.NotPermitted.class);
+                    root.put("news", "renewed");
+                    await().pollInSameThread()
+                            .until(() -> !watch.next().events().isEmpty());
+                }
+            }
+        }
+    }
+
+    @Test
+    void newConnection_takesRenewedFiles_butNoneThatAreUnfit() throws Exception {
+        try (RunningServer server = start(true)) {
+            String endpoint = "127.0.0.1:" + server.listening().port();
+            Instant longAgo = Instant.now().minus(Duration.ofDays(400));
+            ClientOptions expired = certified("root", longAgo);
+            ClientOptions good = certified("root", Instant.now());
+            assertThat(user(endpoint, expired)).isEqualTo("root");
+
+            var _ = trusting(Authority.create("former", Instant.now()));
+            ClientOptions former = good.withTrust(folder.resolve("trusted.crt"));
+            var _ = trusting(serversAuthority());
+            assertThat(user(endpoint, former)).isEqualTo("root");
+
+            good = good.withTrust(folder.resolve("trusted.crt"));
+            Files.writeString(folder.resolve("trusted.crt"), "");
+            serversAuthority()
+                    .client("root", Instant.now())
+                    .write(folder.resolve("user.crt"), folder.resolve("late.key"));
+            assertThat(user(endpoint, good)).as("before the key is written").isEqualTo("root");
+            var _ = certified("root", longAgo);
+            assertThat(user(endpoint, good)).as("expired").isEqualTo("root");
+            var _ = certified("other", Instant.now());
+            assertThat(user(endpoint, good)).as("of another user").isEqualTo("root");
+            Files.writeString(folder.resolve("user.crt"), "-----BEGIN CERTIFICATE-----\nMII");
+            assertThat(user(endpoint, good)).as("half written").isEqualTo("root");
+            Files.delete(folder.resolve("user.crt"));
+            assertThat(user(endpoint, good)).as("missing").isEqualTo("root");
+        }
+    }
+
+    private Authority serversAuthority() throws IOException {
+        return Authority.find(folder.resolve("data/tls")).orElseThrow();
+    }
+
+    /// Writes a certificate over the last one.
+    private ClientOptions certified(String user, Instant made) throws IOException {
+        serversAuthority().client(user, made).write(folder.resolve("user.crt"), folder.resolve("user.key"));
+        return TestClients.OPTIONS
+                .withCertificate(folder.resolve("user.crt"), folder.resolve("user.key"))
+                .withTrust(folder.resolve("data/tls/authority.crt"));
+    }
+
+    /// Returns options with the same certificate in files that nobody renews.
+    private ClientOptions fixed(ClientOptions options) throws IOException {
+        return options.withCertificate(
+                Files.writeString(folder.resolve("fixed.crt"), options.tls().certificate()),
+                Files.writeString(folder.resolve("fixed.key"), options.tls().key()));
+    }
+
+    private static String user(String endpoint, ClientOptions options) {
+        try (LongboatClient client = LongboatClient.connect(endpoint, options)) {
+            return client.access().whoAmI().user();
         }
     }
 
