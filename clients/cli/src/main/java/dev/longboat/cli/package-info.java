@@ -33,7 +33,7 @@
 /// - L5. Each line of a shell is one command, whether it is typed, pasted or read from a pipe.
 /// - L6. A token goes only to the servers that its login named, and only its owner can read it.
 /// - L7. At a server with TLS, nothing secret is sent before its authority is confirmed: by a
-///   fingerprint, by the user, or by an earlier login.
+///   fingerprint, by the user, by the CAs of the machine, or by an earlier login.
 /// - L8. A write that may have been applied is sent to no other of the `Servers`.
 /// - L9. Reading a backup leaves it as it was, and leaves no copy of it behind.
 @NullMarked

@@ -22,6 +22,7 @@ import dev.longboat.client.Spreading;
 import dev.longboat.disk.FileErrors;
 import dev.longboat.text.TextReader;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -306,6 +307,11 @@ public final class GlobalOptions {
     /// @throws IOException if a file that a variable names cannot be used
     public ClientOptions clientOptions(Target target) throws IOException {
         ClientOptions options = target.known(clientOptions());
+        String authorities = env("LONGBOAT_CA");
+        if (authorities != null && !target.authority().isEmpty() && Files.isRegularFile(path(authorities))) {
+            ClientOptions following = options.withTrust(path(authorities)); // For a long watch.
+            options = following.tls().authorities().isEmpty() ? options : following;
+        }
         String certificate = env("LONGBOAT_CERT");
         String key = env("LONGBOAT_CERT_KEY");
         if (certificate == null && key == null) {

@@ -88,9 +88,6 @@ public final class LoginVerb implements Verb {
     /// Returns the options of a client that speaks only with the right server.
     private ClientOptions trusting(Call call) throws IOException {
         ClientOptions options = call.options().clientOptions(call.target());
-        if (!firstTrust.isGiven() && !options.tls().authorities().isEmpty()) {
-            return options;
-        }
         String authority = firstTrust.authority(call, options.deadline());
         return options.withTrust(authority.getBytes(StandardCharsets.US_ASCII));
     }

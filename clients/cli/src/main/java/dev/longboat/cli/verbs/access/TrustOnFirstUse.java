@@ -5,13 +5,18 @@ import dev.longboat.cli.contexts.Servers;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.client.Endpoint;
+import java.io.ByteArrayInputStream;
 import java.io.Console;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -28,28 +33,77 @@ final class TrustOnFirstUse {
                     + " the first login shows the fingerprint and asks.")
     private @Nullable String fingerprint;
 
-    boolean isGiven() {
-        return fingerprint != null;
-    }
-
-    /// Returns the certificate of the server's authority in the PEM form, after the fingerprint or
-    /// the user has confirmed it. Empty if the server speaks plaintext, and is on this machine or
-    /// the user has agreed.
-    ///
-    /// The nodes of a cluster have one authority, so the first that answers speaks for all.
+    /// Returns the certificates that the login is to trust, in the PEM form: those known already,
+    /// or what the fingerprint, the machine or the user has confirmed. Empty if the server speaks
+    /// plaintext, and is on this machine or the user has agreed.
     ///
     /// @throws IOException if no server can be reached
     String authority(Call call, Duration patience) throws IOException {
+        if (fingerprint == null && !call.target().authority().isEmpty()) {
+            return rootOfFormerIntermediate(call, patience).orElse(call.target().authority());
+        }
         String expected = fingerprint == null ? "" : normal(fingerprint);
+        Shown shown = greet(call, patience);
+        return authority(call, shown.server(), shown.chain(), expected);
+    }
+
+    private record Shown(Endpoint server, List<X509Certificate> chain) {}
+
+    /// The nodes of a cluster have one authority, so the first that answers speaks for all.
+    private static Shown greet(Call call, Duration patience) throws IOException {
         List<Endpoint> all = call.target().servers().all();
         for (Endpoint node : all.subList(0, all.size() - 1)) {
             try {
-                return authority(call, node, ServerChain.of(node, patience.dividedBy(all.size())), expected);
+                return new Shown(node, ServerChain.of(node, patience.dividedBy(all.size())));
             } catch (IOException _) {
                 // The next node may answer.
             }
         }
-        return authority(call, all.getLast(), ServerChain.of(all.getLast(), patience), expected);
+        return new Shown(all.getLast(), ServerChain.of(all.getLast(), patience));
+    }
+
+    /// If an earlier login has pinned an intermediate that the server has left, returns the root
+    /// of both, provided that the machine trusts it. No other CA of the machine overrides a pin.
+    private static Optional<String> rootOfFormerIntermediate(Call call, Duration patience) throws IOException {
+        List<X509Certificate> known = known(call);
+        if (known.size() != 1
+                || isRoot(known.getFirst())
+                || known.getFirst().getBasicConstraints() < 0
+                || !call.here().env().getOrDefault("LONGBOAT_CA", "").isEmpty()) {
+            return Optional.empty();
+        }
+        Shown shown = greet(call, patience);
+        if (hasSigned(known.getFirst(), shown.chain())) {
+            return Optional.empty();
+        }
+        Optional<String> root = MachineTrust.issuersOf(known, call.here().env()).stream()
+                .filter(issuer -> hasSigned(issuer, shown.chain()))
+                .map(Certificates::pem)
+                .findFirst();
+        root.ifPresent(_ -> call.say(
+                "%s shows a certificate of another intermediate CA; the login now trusts their common root, as this machine does",
+                shown.server()));
+        return root;
+    }
+
+    /// Returns the certificates of `LONGBOAT_CA`, or else those of an earlier login.
+    private static List<X509Certificate> known(Call call) {
+        byte[] pem = call.target().authority().getBytes(StandardCharsets.US_ASCII);
+        try {
+            return CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(pem)).stream()
+                    .map(X509Certificate.class::cast)
+                    .toList();
+        } catch (CertificateException _) {
+            return List.of(); // The client reports it, if it is to use them.
+        }
+    }
+
+    private static boolean hasSigned(X509Certificate issuer, List<X509Certificate> chain) {
+        return chain.stream().anyMatch(link -> Certificates.isSignedBy(link, issuer));
+    }
+
+    private static boolean isRoot(X509Certificate certificate) {
+        return Certificates.isSignedBy(certificate, certificate);
     }
 
     private static String authority(Call call, Endpoint server, List<X509Certificate> chain, String expected) {
@@ -65,19 +119,51 @@ final class TrustOnFirstUse {
             }
             return "";
         }
-        X509Certificate last = chain.getLast();
-        String shown = Certificates.fingerprint(last);
-        if (expected.isEmpty()) {
-            confirmAuthority(call, server, shown);
-            return Certificates.pem(last);
+        if (!expected.isEmpty()) {
+            X509Certificate found = withFingerprint(expected, chain)
+                    .or(() -> withFingerprint(expected, known(call)).filter(issuer -> hasSigned(issuer, chain)))
+                    .or(() -> withFingerprint(
+                            expected, MachineTrust.issuersOf(chain, call.here().env())))
+                    .orElseThrow(() -> otherAuthority(server, chain.getLast()));
+            warnUnlessRoot(call, server, found);
+            return Certificates.pem(found);
         }
-        Optional<X509Certificate> found = chain.stream()
+        List<X509Certificate> trusted =
+                MachineTrust.issuersOf(chain, call.here().env());
+        if (!trusted.isEmpty()) {
+            return trusted.stream().map(Certificates::pem).collect(Collectors.joining());
+        }
+        warnUnlessRoot(call, server, chain.getLast());
+        confirmAuthority(call, server, Certificates.fingerprint(chain.getLast()));
+        return Certificates.pem(chain.getLast());
+    }
+
+    private static Optional<X509Certificate> withFingerprint(String expected, List<X509Certificate> certificates) {
+        return certificates.stream()
                 .filter(each -> Certificates.fingerprint(each).equals(expected))
                 .findFirst();
-        return Certificates.pem(found.orElseThrow(() -> new UsageException(
+    }
+
+    private static UsageException otherAuthority(Endpoint server, X509Certificate last) {
+        if (!isRoot(last)) {
+            return new UsageException(
+                    "%s does not show its root CA, and none that is known here has this fingerprint;"
+                            + " name the root's certificate by LONGBOAT_CA; nothing was sent",
+                    server);
+        }
+        return new UsageException(
                 "the authority of %s has another fingerprint, %s: somebody may be in between, or the server has a new"
                         + " authority; nothing was sent",
-                server, shown)));
+                server, Certificates.fingerprint(last));
+    }
+
+    private static void warnUnlessRoot(Call call, Endpoint server, X509Certificate pinned) {
+        if (!isRoot(pinned)) {
+            call.say(
+                    "warning: this certificate of %s is not that of a root CA, so a renewal can lock you out;"
+                            + " name the root's certificate by LONGBOAT_CA, and log in without a fingerprint",
+                    server);
+        }
     }
 
     private static String normal(String text) {
