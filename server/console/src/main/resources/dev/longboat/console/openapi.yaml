@@ -857,7 +857,9 @@ components:
       type: apiKey
       in: cookie
       name: longboat-8080
-      description: Its name has the port of the server. With TLS it begins with `__Host-`.
+      description: >-
+        Its name has the port of the server. With TLS it begins with `__Host-`. A login with the header
+        `X-Longboat: sub-path` gets a cookie of another name, which holds only for the path of this API at a proxy.
     token: {type: http, scheme: bearer}
 
   parameters:

@@ -13,7 +13,6 @@ import java.util.function.BooleanSupplier;
 /// A stream of events on its way to a client. Confined to the thread that tells them, except that
 /// anybody may end it.
 final class EventStream implements Answer.Sink {
-    private static final int OK = 200;
     private static final String TYPE = "text/event-stream";
     private static final byte[] COMMENT = ":\n\n".getBytes(StandardCharsets.UTF_8);
 
@@ -66,7 +65,7 @@ final class EventStream implements Answer.Sink {
 
     private void begin() {
         if (!reply.hasBegun()) {
-            reply.begin(OK, TYPE, Map.of());
+            reply.begin(TYPE, Map.of());
             sentNanos = clock.monotonicNanos();
         }
     }

@@ -13,9 +13,15 @@ import java.util.regex.Pattern;
 /// A browser sends cookies to every port of a machine. So the name includes the port: otherwise two
 /// servers on one machine would log each other out.
 ///
-/// @param name with TLS it begins with `__Host-`, so that browsers take it from this server alone
+/// A console that a proxy shows under a sub-path has a *scoped* cookie. That has no `Path`, so a
+/// browser keeps it for the directory in which it has logged in (RFC 6265, 5.1.4), such as
+/// `/staging/api/v1`. The server need not know that path, and its neighbours never get the token.
+///
+/// @param name with TLS it begins with `__Host-`, so that browsers take it from this server alone.
+///     They allow that only for `Path=/`, so a scoped one begins with `__Secure-`
 /// @param isSecure whether browsers must not send it without TLS
-public record LoginCookie(String name, boolean isSecure) {
+/// @param isScoped whether it is for one sub-path, and not for the whole host
+public record LoginCookie(String name, boolean isSecure, boolean isScoped) {
     private static final Pattern PORT = Pattern.compile(".*:(\\d{1,5})");
 
     /// The longest time for which browsers keep a cookie. The token ends earlier, but still shows
@@ -28,13 +34,22 @@ public record LoginCookie(String name, boolean isSecure) {
     public static LoginCookie of(String host, boolean isEncrypted) {
         Matcher port = PORT.matcher(host);
         String name = port.matches() ? "longboat-" + port.group(1) : "longboat";
-        return new LoginCookie(isEncrypted ? "__Host-" + name : name, isEncrypted);
+        return new LoginCookie(isEncrypted ? "__Host-" + name : name, isEncrypted, false);
     }
 
-    /// Returns this cookie for a page of an origin. If a proxy gives that page TLS, browsers must
-    /// not send the cookie without.
-    LoginCookie forPageOf(String origin) {
-        return new LoginCookie(name, isSecure || origin.startsWith("https://"));
+    /// Returns the cookie that counts for a request. The console says in a header where it stands,
+    /// but cannot for its streams and downloads. If a proxy gives the page TLS, browsers must not
+    /// send the cookie without.
+    static LoginCookie of(Head head, boolean isEncrypted) {
+        String name = of(head.header("host"), isEncrypted).name();
+        boolean isSecure = isEncrypted || head.header("origin").startsWith("https://");
+        LoginCookie wide = new LoginCookie(name, isSecure, false);
+        LoginCookie scoped = new LoginCookie(name.replace("__Host-", "__Secure-") + "-path", isSecure, true);
+        return switch (head.header(OriginCheck.OWN_HEADER)) {
+            case "console" -> wide;
+            case "sub-path" -> scoped;
+            default -> scoped.login(head.header("cookie")).isPresent() ? scoped : wide;
+        };
     }
 
     /// Returns the login that a visitor shows. It may have ended.
@@ -58,7 +73,7 @@ public record LoginCookie(String name, boolean isSecure) {
     }
 
     private String setting(String token, long seconds) {
-        return name + "=" + token + "; Max-Age=" + seconds + "; Path=/; HttpOnly; SameSite=Strict"
-                + (isSecure ? "; Secure" : "");
+        return name + "=" + token + "; Max-Age=" + seconds + (isScoped ? "" : "; Path=/")
+                + "; HttpOnly; SameSite=Strict" + (isSecure ? "; Secure" : "");
     }
 }

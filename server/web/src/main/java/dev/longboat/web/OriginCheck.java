@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 /// @param isEncrypted whether the server has TLS
 record OriginCheck(Set<String> names, Set<String> publicNames, boolean isEncrypted) {
     /// A custom header, which a page cannot send to another origin without a CORS preflight.
-    private static final String OWN_HEADER = "x-longboat";
+    static final String OWN_HEADER = "x-longboat";
 
     private static final Pattern ORIGIN = Pattern.compile("(https?)://([^/@]+)", Pattern.CASE_INSENSITIVE);
 

@@ -124,13 +124,15 @@ final class Reply implements Answer.Output {
         begin(answer.status(), answer.type(), answer.headers());
     }
 
+    /// Sends the head of a streamed answer. It asks nginx to pass each part on at once.
     @Override
     public void begin(String type, Map<String, String> headers) {
+        response.header("X-Accel-Buffering", "no");
         begin(OK, type, headers);
     }
 
     /// Sends the head of the answer.
-    void begin(int status, String type, Map<String, String> headers) {
+    private void begin(int status, String type, Map<String, String> headers) {
         response.status(status);
         USUAL.forEach(response::header);
         response.header(HttpHeaderNames.CONTENT_TYPE, type);

@@ -40,7 +40,7 @@ public record Visitors(
         if (!header.isEmpty()) {
             return authenticator.by(Authorization.of(header));
         }
-        return LoginCookie.of(head.header("host"), encryption.isPresent())
+        return LoginCookie.of(head, encryption.isPresent())
                 .login(head.header("cookie"))
                 .flatMap(shown -> storeOfLogin(authenticator, shown))
                 .or(() -> encryption.flatMap(users).map(authenticator::by))

@@ -249,7 +249,7 @@ final class WebConnection extends ChannelInboundHandlerAdapter {
                 store.get(),
                 store,
                 Origin.of(channel.remoteAddress()),
-                LoginCookie.of(head.header("host"), encryption().isPresent()).forPageOf(head.header("origin")),
+                LoginCookie.of(head, encryption().isPresent()),
                 budget,
                 reading,
                 longWork,

@@ -83,10 +83,10 @@ final class Response {
         send(JsonReplies.http(error), JSON, JsonReplies.error(error));
     }
 
-    /// Begins a stream, unless it has begun.
+    /// Begins a stream, unless it has begun. It asks nginx to pass each message on at once.
     void beginStream(HttpResponseStatus status) {
         if (!isBegun) {
-            writeHead(status, JSON, hasChunks ? "Transfer-Encoding: chunked\r\n" : "");
+            writeHead(status, JSON, "X-Accel-Buffering: no\r\n" + (hasChunks ? "Transfer-Encoding: chunked\r\n" : ""));
         }
     }
 

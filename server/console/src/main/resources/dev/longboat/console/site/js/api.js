@@ -25,7 +25,11 @@ export const put = (path, question) => request('PUT', path, question);
 export const remove = (path, question) => request('DELETE', path, question);
 export const post = (path, question) => request('POST', path, question);
 
-const address = (path, question) => `/api/v1${path}?${new URLSearchParams(named(question))}`;
+/** A proxy may show the page under a sub-path. The API is then there too, and the login has a cookie of its own. */
+export const home = new URL('.', location.href).pathname;
+const sender = home === '/' ? 'console' : 'sub-path';
+
+const address = (path, question) => `api/v1${path}?${new URLSearchParams(named(question))}`;
 
 /** Where a browser finds the bytes of a value, to keep them in a file. */
 export const rawAddress = (key, at) => address('/value/raw', { key, at });
@@ -65,15 +69,18 @@ const parse = (json) => JSON.parse(json, codedField.test(json) ? revive : undefi
 async function ask(method, path, { body, ...question } = {}, signal) {
   const isInAddress = method === 'GET' || Boolean(body);
   try {
-    const answer = await fetch(isInAddress ? address(path, question) : `/api/v1${path}`, {
+    const answer = await fetch(isInAddress ? address(path, question) : `api/v1${path}`, {
       method,
-      headers: { 'Content-Type': body ? 'application/octet-stream' : 'application/json', 'X-Longboat': 'console' },
+      headers: { 'Content-Type': body ? 'application/octet-stream' : 'application/json', 'X-Longboat': sender },
       body: isInAddress ? body : JSON.stringify(named(question)),
       signal,
     });
     const isDocument = answer.headers.get('Content-Type')?.startsWith('application/json');
-    if (isDocument) return { status: answer.status, document: parse(await answer.text()) };
-    return { status: answer.ok || answer.status > 500 ? 0 : answer.status, document: {} }; // a proxy speaks for it
+    const { ok, status } = answer;
+    const document = isDocument ? parse(await answer.text()) : undefined;
+    if (ok ? document : /^[A-Z_]+$/.test(document?.reason)) return { status, document };
+    if (ok || status > 500) return { status: 0, document: {} }; // a proxy speaks for it
+    return { status, document: { reason: status === 413 ? 'PROXY_LIMIT' : 'PROXY_ANSWER', message: `HTTP ${status}` } };
   } catch {
     return { status: 0, document: {} };
   }

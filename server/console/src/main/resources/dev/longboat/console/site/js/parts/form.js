@@ -11,7 +11,7 @@ import { Button, explained } from './basics.js';
 /** @typedef {{ name: string, body: Blob }} ChosenFile */
 /** @typedef {{ currentTarget: HTMLInputElement }} FieldEvent */
 
-const fileMax = 16 * 1_048_576; // the longest body of a request
+export const fileMax = 16 * 1_048_576; // the longest body of a request
 
 /** @param {'new' | 'import' | 'export' | 'undo' | 'restore'} dialog */
 export const openDialog = (dialog) => go({ dialog }, { soft: true });
@@ -74,11 +74,11 @@ export function FileField({ label, onChoose, onFail }) {
 
 /**
  * The foot of a dialog: what went wrong or else a note, Cancel, and the children.
- * @param {{ error?: Failure, note?: string, children: unknown }} props
+ * @param {{ error?: Failure, note?: string, onCancel?: () => void, children: unknown }} props
  */
-export const Footer = ({ error, note, children }) => html`
+export const Footer = ({ error, note, onCancel = closeDialog, children }) => html`
   <footer>
     ${error ? html`<p class="refused" role="alert">${explained(error)}</p>` : html`<p class="quiet">${note}</p>`}
-    <${Button} onClick=${closeDialog}>${text.cancel}</>
+    <${Button} onClick=${onCancel}>${text.cancel}</>
     ${children}
   </footer>`;

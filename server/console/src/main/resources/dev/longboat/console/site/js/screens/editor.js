@@ -23,13 +23,16 @@ export const drafted = (key) => drafts.get(key)?.version;
 /** A text field knows '\n' alone, so the line breaks of a value are put back when it is saved. */
 const breakOf = (value) => (value.includes('\r\n') ? '\r\n' : '\n');
 
-/** Whether a text field can hold a value without changing it. */
-export const isEditable = ({ value }) =>
-  value !== undefined && isText(value) && value.replace(/\r\n|\r|\n/g, breakOf(value)) === value;
+/** Why a text field cannot hold a value without changing it; undefined if it can. */
+export function whyNotEditable({ value }) {
+  if (value === undefined) return text.value.notEditable.long;
+  if (!isText(value)) return text.value.notEditable.binary;
+  return value.replace(/\r\n|\r|\n/g, breakOf(value)) === value ? undefined : text.value.notEditable.breaks;
+}
 
 /** A key whose history was removed for good is like one that was deleted. */
 const unlessGone = (failure) => {
-  if (failure.status !== 404) throw failure;
+  if (failure.reason !== 'NOT_FOUND') throw failure;
   return { deleted: true };
 };
 

@@ -1,5 +1,5 @@
 import { html, useRef, useState } from '../view.js';
-import { guest, login, signIn } from '../api.js';
+import { guest, home, login, signIn } from '../api.js';
 import { text } from '../strings.js';
 import { Button, explained, Logo, useModal } from '../parts/basics.js';
 import { startOver } from './editor.js';
@@ -29,7 +29,7 @@ export function Login({ user, before }) {
     }
     setBusy(false);
   };
-  const where = `${location.host}${location.protocol === 'https:' ? `, ${text.login.encrypted}` : ''}`;
+  const where = `${location.host}${home.slice(0, -1)}${location.protocol === 'https:' ? `, ${text.login.encrypted}` : ''}`;
   const isWrong = error?.status === 401 && !error.message.includes('lbclient user confirm');
   const refusal = error && (isWrong ? text.login.refused : explained(error));
 

@@ -8,8 +8,9 @@ import { Command, keyCommand } from '../parts/command.js';
 import { openDialog } from '../parts/form.js';
 import { isRestorable } from '../parts/kube.js';
 import { attempt, tell } from '../parts/receipt.js';
+import { ReplaceByFile } from '../parts/replace.js';
 import { Value } from '../parts/value.js';
-import { drafted, Editor, isEditable } from './editor.js';
+import { drafted, Editor, whyNotEditable } from './editor.js';
 import { Path } from './folder.js';
 
 /** A key and its value: to read, to change, to delete, and the way to its history. */
@@ -18,7 +19,7 @@ export function Pair({ address }) {
   const answer = useAnswer('/value', { key, at }, { every: at ? undefined : 2000 });
   const [edited, setEdited] = useState(drafted(key));
   const isEditing = edited && !at;
-  if (!isEditing && answer.error?.status === 404) return html`<${Missing} name=${key} at=${at} />`;
+  if (!isEditing && answer.error?.reason === 'NOT_FOUND') return html`<${Missing} name=${key} at=${at} />`;
   return html`
     <section class="pair">
       <div class="title"><${Path} path=${key} isKey /></div>
@@ -50,6 +51,9 @@ function commandFor({ key, at_revision: read, value_omitted: isLong }, at) {
 
 function Tools({ version, at, as = 'auto', onEdit }) {
   const { key, revision: seen, deleted } = version;
+  const [replaced, setReplaced] = useState();
+  const isChangeable = !at && !deleted && onEdit;
+  const obstacle = isChangeable && whyNotEditable(version);
   /** Asks nothing: whatever is deleted here can be brought back. */
   const end = () =>
     attempt(async () => {
@@ -61,12 +65,16 @@ function Tools({ version, at, as = 'auto', onEdit }) {
       <${Choice} label=${text.value.as} options=${text.value.types} chosen=${as}
         onChoose=${(type) => go({ as: type === 'auto' ? '' : type }, { soft: true })} />
       <a class="button" href=${linkTo('history', { key })}>${text.screens.history}</a>
-      ${!at && onEdit && isEditable(version) && html`<${Button} onClick=${onEdit}>${text.value.edit}</>`}
+      ${isChangeable && (obstacle
+        ? html`<${Button} onClick=${() => setReplaced(version)}>${text.value.byFile}</>`
+        : html`<${Button} onClick=${onEdit}>${text.value.edit}</>`)}
       ${isRestorable(version) && html`
         <${Button} kind="past" icon="back" onClick=${() => openDialog('restore')}>${text.kube.open}</>`}
       ${!at && deleted && html`<${Create} />`}
       ${!at && !deleted && html`<${Button} kind="danger" onClick=${end}>${text.value.remove}</>`}
-    </div>`;
+      ${obstacle && html`<span class="quiet">${obstacle}</span>`}
+    </div>
+    ${replaced && html`<${ReplaceByFile} version=${replaced} onClose=${() => setReplaced(undefined)} />`}`;
 }
 
 /** In the past: what has become of this version. */
