@@ -13,6 +13,7 @@ module longboat.proto {
     requires jdk.unsupported;
 
     exports dev.longboat.proto.alias;
+    exports dev.longboat.proto.internal;
     exports dev.longboat.proto.keyvalue;
     exports dev.longboat.proto.kvs;
     exports dev.longboat.proto.peers;

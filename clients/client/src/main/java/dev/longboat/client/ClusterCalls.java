@@ -162,6 +162,11 @@ public final class ClusterCalls {
                 wire.getDetail());
     }
 
+    /// Returns the calls to the etcd of which the server or the cluster keeps a live copy.
+    public FollowedEtcdCalls followedEtcd() {
+        return new FollowedEtcdCalls(calls);
+    }
+
     /// Returns how far the replacement of the cluster's CA has come. It needs the right `ADMIN` on
     /// all keys.
     public CaRotation caRotation() {
