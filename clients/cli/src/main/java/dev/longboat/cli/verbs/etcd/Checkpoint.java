@@ -1,11 +1,8 @@
 package dev.longboat.cli.verbs.etcd;
 
-import dev.longboat.cli.language.Phrase;
-import dev.longboat.cli.output.ShownText;
+import com.google.protobuf.ByteString;
 import dev.longboat.cli.verbs.etcd.connection.EtcdException;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyValue;
-import dev.longboat.client.Value;
+import dev.longboat.cli.verbs.etcd.connection.Sentence;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -25,11 +22,11 @@ import java.util.regex.Pattern;
 /// @param cluster  the id of etcd's cluster
 /// @param checked  the server's revision up to which nobody else has changed the copy
 /// @param version  the version of this very key, which shows if an undo or a revert has put it
-record Checkpoint(Stage stage, long revision, long events, long cluster, long checked, long version) {
+public record Checkpoint(Stage stage, long revision, long events, long cluster, long checked, long version) {
     private static final Pattern LINE = Pattern.compile("stage=(copying|following|finished) revision=(\\d{1,18})"
             + " events=(\\d{1,18}) cluster=([0-9a-f]{1,16}) checked=(\\d{1,18}) version=(\\d{1,18})");
 
-    enum Stage {
+    public enum Stage {
         /// The keys are of no one revision, so all must be compared.
         COPYING,
         /// The keys are those of the revision, and have no leases.
@@ -38,17 +35,14 @@ record Checkpoint(Stage stage, long revision, long events, long cluster, long ch
         FINISHED
     }
 
-    static Key key(Sides sides) {
+    public static ByteString key(Sides sides) {
         return sides.stateKey("checkpoint");
     }
 
     /// Returns the checkpoint in a key; empty if no import has put that version.
-    static Optional<Checkpoint> decode(KeyValue stored) {
-        Matcher line = LINE.matcher(
-                !stored.valueOmitted() && stored.value().isText()
-                        ? stored.value().text()
-                        : "");
-        if (!line.matches() || Long.parseLong(line.group(6)) != stored.version().version()) {
+    public static Optional<Checkpoint> decode(StoredKey stored) {
+        Matcher line = LINE.matcher(stored.text());
+        if (!line.matches() || Long.parseLong(line.group(6)) != stored.version()) {
             return Optional.empty();
         }
         return Optional.of(new Checkpoint(
@@ -57,25 +51,25 @@ record Checkpoint(Stage stage, long revision, long events, long cluster, long ch
                 Long.parseLong(line.group(3)),
                 Long.parseUnsignedLong(line.group(4), 16),
                 Long.parseLong(line.group(5)),
-                stored.version().version()));
+                stored.version()));
     }
 
-    Value encode() {
-        return Value.of("stage=" + stage.name().toLowerCase(Locale.ROOT) + " revision=" + revision + " events=" + events
-                + " cluster=" + Long.toHexString(cluster) + " checked=" + checked + " version=" + version);
+    String encode() {
+        return "stage=" + stage.name().toLowerCase(Locale.ROOT) + " revision=" + revision + " events=" + events
+                + " cluster=" + Long.toHexString(cluster) + " checked=" + checked + " version=" + version;
     }
 
-    boolean isFinished() {
+    public boolean isFinished() {
         return stage == Stage.FINISHED;
     }
 
     /// Keeps a repeated import from overwriting a store that has taken etcd's place.
-    void requireUnfinished(Sides sides) {
+    public void requireUnfinished(Sides sides) {
         if (isFinished()) {
-            throw EtcdException.refused(Phrase.of(
+            throw EtcdException.refused(Sentence.of(
                     "this import is finished, and the server may be in use; to overwrite its keys,"
                             + " delete '%s' and give --replace",
-                    ShownText.of(key(sides))));
+                    key(sides)));
         }
     }
 
@@ -89,13 +83,13 @@ record Checkpoint(Stage stage, long revision, long events, long cluster, long ch
     }
 
     /// Returns etcd's newest revision, after making sure that this is a checkpoint of that etcd.
-    long requireSource(Sides sides) {
+    public long requireSource(Sides sides) {
         long newest = sides.etcdRevision();
         if (sides.running().cluster() != cluster) {
-            throw EtcdException.refused(Phrase.of(
+            throw EtcdException.refused(Sentence.of(
                     "the server has a copy of another etcd; check the address, or give --replace to copy this one"));
         } else if (newest < revision) {
-            throw EtcdException.refused(Phrase.of(
+            throw new EtcdException.Diverged(Sentence.of(
                     "etcd has gone back from revision %d to %d, as after a restore; --replace makes the copy go back too",
                     revision, newest));
         }

@@ -1,14 +1,6 @@
 package dev.longboat.cli.verbs.etcd;
 
 import com.google.protobuf.ByteString;
-import dev.longboat.cli.output.StatusLine;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyRange;
-import dev.longboat.client.KeyValue;
-import dev.longboat.client.KeyVersion;
-import dev.longboat.client.RangeCursor;
-import dev.longboat.client.RangeQuery;
-import dev.longboat.client.View;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,8 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /// Compares all keys and values of an etcd with the server's, each side at one revision. The names
-/// of the keys are kept in memory, and their values are not. Confined to the main thread.
-final class Comparison {
+/// of the keys are kept in memory, and their values are not. Confined to one thread.
+public final class Comparison {
     private static final int SPANS_MAX = 4;
     private static final int SPAN_KEYS_MAX = 500;
     private static final int SPAN_BYTES_MAX = 4 << 20;
@@ -32,16 +24,16 @@ final class Comparison {
     /// @param lease   its lease in etcd, which is certain only if the server has the key too
     /// @param twin    the server's version of it
     /// @param isEqual whether both have the same value
-    record Entry(ByteString key, long created, long lease, Optional<KeyVersion> twin, boolean isEqual) {}
+    public record Entry(ByteString key, long created, long lease, Optional<StoredKey> twin, boolean isEqual) {}
 
     private final Sides sides;
     private final long revision;
     private final List<Entry> entries = new ArrayList<>();
-    private final List<KeyVersion> onlyAtServer = new ArrayList<>();
+    private final List<StoredKey> onlyAtServer = new ArrayList<>();
 
     /// The server's pairs for the entries just before `next`, whose values are not yet compared.
     /// Their lengths tell how many keys can be read from etcd at once.
-    private final Map<ByteString, KeyValue> span = new HashMap<>();
+    private final Map<ByteString, StoredKey> span = new HashMap<>();
 
     /// The spans that are being read from etcd, while the server sends the next ones.
     private final Queue<Pending> pending = new ArrayDeque<>();
@@ -56,23 +48,21 @@ final class Comparison {
         this.revision = revision;
     }
 
-    /// Compares etcd at a revision with the server in a view.
-    static Comparison of(Sides sides, long revision, View view) {
+    /// Compares etcd at a revision with the server at one of its own, or 0 for the newest.
+    public static Comparison of(Sides sides, long revision, long serverRevision) {
         Comparison comparison = new Comparison(sides, revision);
-        comparison.run(view);
+        comparison.run(serverRevision);
         return comparison;
     }
 
-    private void run(View view) {
+    private void run(long serverRevision) {
         sides.listEtcd(
                 revision,
                 listed -> entries.add(new Entry(
                         listed.getKey(), listed.getCreateRevision(), listed.getLease(), Optional.empty(), false)));
-        RangeQuery query =
-                RangeQuery.of(new KeyRange.Prefix(sides.prefix())).in(view).valueBytesMax(Integer.MAX_VALUE);
-        try (RangeCursor pairs = sides.server().range(entries.isEmpty() ? query.withoutValues() : query);
-                StatusLine status = new StatusLine(sides.call().here())) {
-            pairs.stream().filter(pair -> sides.covers(pair.key())).forEach(pair -> {
+        try (Stream<StoredKey> pairs = sides.server().range(sides.prefix(), serverRevision, !entries.isEmpty());
+                CopyLog.Status status = sides.log().status()) {
+            pairs.filter(pair -> sides.covers(pair.key())).forEach(pair -> {
                 match(pair);
                 status.progress(next, entries.size());
             });
@@ -81,8 +71,8 @@ final class Comparison {
         }
     }
 
-    private void match(KeyValue pair) {
-        ByteString key = Sides.wire(pair.key());
+    private void match(StoredKey pair) {
+        ByteString key = pair.key();
         while (next < entries.size()
                 && ByteString.unsignedLexicographicalComparator()
                                 .compare(entries.get(next).key(), key)
@@ -91,7 +81,7 @@ final class Comparison {
             next++;
         }
         if (next == entries.size() || !entries.get(next).key().equals(key)) {
-            onlyAtServer.add(pair.version());
+            onlyAtServer.add(pair.withoutValue());
             return;
         }
         next++;
@@ -109,7 +99,7 @@ final class Comparison {
         int index = next - span.size();
         ByteString first = entries.get(index).key();
         ByteString last = entries.get(next - 1).key();
-        Map<ByteString, KeyValue> twins = new HashMap<>(span);
+        Map<ByteString, StoredKey> twins = new HashMap<>(span);
         pending.add(new Pending(
                 index, CompletableFuture.supplyAsync(() -> compare(first, last, twins), Thread::startVirtualThread)));
         span.clear();
@@ -117,18 +107,17 @@ final class Comparison {
         awaitAllBut(SPANS_MAX - 1);
     }
 
-    private List<Entry> compare(ByteString first, ByteString last, Map<ByteString, KeyValue> twins) {
+    private List<Entry> compare(ByteString first, ByteString last, Map<ByteString, StoredKey> twins) {
         List<Entry> compared = new ArrayList<>();
         for (var original : sides.etcd().readSpan(first, last, revision)) {
-            KeyValue twin = twins.get(original.getKey());
+            StoredKey twin = twins.get(original.getKey());
             if (twin != null) {
-                boolean isEqual =
-                        twin.value().buffer().equals(original.getValue().asReadOnlyByteBuffer());
+                boolean isEqual = twin.value().equals(original.getValue());
                 compared.add(new Entry(
                         original.getKey(),
                         original.getCreateRevision(),
                         original.getLease(),
-                        Optional.of(twin.version()),
+                        Optional.of(twin.withoutValue()),
                         isEqual));
             }
         }
@@ -146,17 +135,17 @@ final class Comparison {
     }
 
     /// etcd's revision that was compared.
-    long revision() {
+    public long revision() {
         return revision;
     }
 
     /// etcd's keys, in their order.
-    List<Entry> entries() {
+    public List<Entry> entries() {
         return entries;
     }
 
     /// Returns the lease of each of etcd's keys. Those that the server lacks are read for this.
-    List<Long> leases() {
+    public List<Long> leases() {
         List<ByteString> unread = entries.stream()
                 .filter(entry -> entry.twin().isEmpty())
                 .map(Entry::key)
@@ -167,14 +156,14 @@ final class Comparison {
                 .toList();
     }
 
-    List<KeyVersion> onlyAtServer() {
+    public List<StoredKey> onlyAtServer() {
         return onlyAtServer;
     }
 
     /// Returns the keys that one side lacks, or that have two values.
-    Stream<Key> differing() {
+    public Stream<ByteString> differing() {
         return Stream.concat(
-                entries.stream().filter(entry -> !entry.isEqual()).map(entry -> Sides.key(entry.key())),
-                onlyAtServer.stream().map(KeyVersion::key));
+                entries.stream().filter(entry -> !entry.isEqual()).map(Entry::key),
+                onlyAtServer.stream().map(StoredKey::key));
     }
 }

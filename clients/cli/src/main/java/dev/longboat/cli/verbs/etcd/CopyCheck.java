@@ -1,47 +1,56 @@
 package dev.longboat.cli.verbs.etcd;
 
 import com.google.protobuf.ByteString;
-import dev.longboat.cli.language.Phrase;
-import dev.longboat.cli.process.ExitCode;
-import dev.longboat.cli.run.Call;
 import dev.longboat.cli.verbs.etcd.connection.EtcdException;
-import dev.longboat.client.Key;
-import dev.longboat.kube.CopyState;
-import dev.longboat.kube.PauseDriver;
-import dev.longboat.kube.Storage;
-import dev.longboat.kube.Target;
+import dev.longboat.cli.verbs.etcd.connection.Sentence;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 /// Makes sure that a plan from a live copy holds for an etcd: the copy follows that very cluster,
-/// and has caught up with it. Confined to the main thread.
-record CopyCheck(Call call, EtcdSource etcd, Storage copy) {
+/// and has caught up with it. Confined to one thread.
+///
+/// @param folder that of the keys which are planned for
+public record CopyCheck(Sides sides, ByteString folder) {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final int POLLS_MAX = 30;
 
-    void run(Target target) {
-        String followed = CopyState.checkpoint(copy)
-                .map(CopyState::prefixOf)
-                .filter(copy.prefix()::startsWith)
-                .orElseThrow(CopyCheck::noCopy);
-        Sides sides = new Sides(call, etcd, Key.of(followed));
+    /// Fails unless it holds.
+    ///
+    /// @param compare may fail first, with a better reason why this is another cluster
+    public void run(Runnable compare) {
+        if (!folder.startsWith(sides.prefix())) {
+            throw noCopy();
+        }
         Checkpoint checkpoint = checkpoint(sides);
-        long goal = etcd.revision(ByteString.copyFromUtf8(copy.prefix()));
+        long goal = sides.etcd().revision(folder);
         if (checkpoint.stage() != Checkpoint.Stage.FOLLOWING) {
             throw lags(goal - checkpoint.revision());
         }
-        CopyState.requireSameCluster(copy, target);
-        if (etcd.cluster() != checkpoint.cluster() || goal < checkpoint.revision()) {
-            throw EtcdException.refused(
-                    Phrase.of("the copy follows another etcd, or this one was restored; nothing was changed"));
-        }
+        compare.run();
+        requireSource(checkpoint, goal);
         for (int polls = 0; checkpoint.revision() < goal && polls < POLLS_MAX; polls++) {
-            PauseDriver.pause(POLL);
+            try {
+                Thread.sleep(POLL);
+            } catch (InterruptedException e) {
+                throw EtcdException.interrupted();
+            }
             checkpoint = checkpoint(sides);
         }
-        if (checkpoint.revision() < goal && (followed.isEmpty() || hasChanged(checkpoint.revision(), goal))) {
+        if (checkpoint.revision() < goal && (sides.prefix().isEmpty() || hasChanged(checkpoint.revision(), goal))) {
             throw lags(goal - checkpoint.revision());
+        }
+    }
+
+    /// Fails unless the copy is live, and of the etcd that answers now.
+    public void requireSource() {
+        requireSource(checkpoint(sides), sides.etcd().revision(folder));
+    }
+
+    private void requireSource(Checkpoint checkpoint, long newest) {
+        if (sides.running().cluster() != checkpoint.cluster() || newest < checkpoint.revision()) {
+            throw EtcdException.refused(
+                    Sentence.of("the copy follows another etcd, or this one was restored; nothing was changed"));
         }
     }
 
@@ -64,19 +73,19 @@ record CopyCheck(Call call, EtcdSource etcd, Storage copy) {
 
     private List<Long> revisions(long at) {
         List<Long> revisions = new ArrayList<>();
-        etcd.list(ByteString.copyFromUtf8(copy.prefix()), at, listed -> revisions.add(listed.getModRevision()));
+        sides.etcd().list(folder, at, listed -> revisions.add(listed.getModRevision()));
         return revisions;
     }
 
     private static EtcdException noCopy() {
-        return EtcdException.refused(Phrase.of(
+        return EtcdException.refused(Sentence.of(
                 "--into needs a live copy of all keys of Kubernetes, as import --follow keeps it until --finish"));
     }
 
     private static EtcdException lags(long revisions) {
         return new EtcdException(
-                ExitCode.EXHAUSTED,
-                Phrase.of(
+                EtcdException.Kind.EXHAUSTED,
+                Sentence.of(
                         "the copy lags behind etcd by %d revisions; let import --follow catch up. Nothing was changed",
                         revisions));
     }

@@ -1,14 +1,8 @@
 package dev.longboat.cli.verbs.etcd;
 
-import dev.longboat.cli.language.Phrase;
-import dev.longboat.cli.output.ShownText;
+import com.google.protobuf.ByteString;
 import dev.longboat.cli.verbs.etcd.connection.EtcdException;
-import dev.longboat.client.Key;
-import dev.longboat.client.LongboatException;
-import dev.longboat.client.Watch;
-import dev.longboat.client.WatchBatch;
-import dev.longboat.client.WatchEvent;
-import dev.longboat.client.WatchQuery;
+import dev.longboat.cli.verbs.etcd.connection.Sentence;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -17,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 /// Notices when somebody else changes a live copy. A thread of its own watches the server: a
 /// revision that changes a copied key, and does not put the [Checkpoint], is not the import's. The
 /// watch begins in the past, so it covers the time in which no import ran. Safe for concurrent use.
-final class CopyGuard implements AutoCloseable {
+public final class CopyGuard implements AutoCloseable {
     private final Sides sides;
-    private final Key checkpoint;
-    private final Watch watch;
+    private final ByteString checkpoint;
+    private final CopyStore.Feed watch;
     private long checked;
     private @Nullable RuntimeException failure;
 
@@ -28,8 +22,7 @@ final class CopyGuard implements AutoCloseable {
         this.sides = sides;
         this.checkpoint = Checkpoint.key(sides);
         this.checked = checked;
-        this.watch = sides.server()
-                .watch(WatchQuery.prefix("").from(checked + 1).withPrevious().withoutValues());
+        this.watch = sides.server().watch(checked + 1);
     }
 
     /// Begins to check the server's revisions after this one.
@@ -40,23 +33,18 @@ final class CopyGuard implements AutoCloseable {
     }
 
     /// Returns the failure for a key that somebody else has changed.
-    static EtcdException changed(Key key) {
-        return EtcdException.refused(Phrase.of(
+    public static EtcdException changed(ByteString key) {
+        return new EtcdException.Diverged(Sentence.of(
                 "somebody else has changed '%s' at the server, so the import stops;"
                         + " --replace makes all keys equal to etcd's again",
-                ShownText.of(key)));
-    }
-
-    /// Whether a failure says that the server no longer has the revisions to be checked.
-    static boolean lacksHistory(LongboatException failure) {
-        return failure.reason().equals("REVISION_TRIMMED") || failure.reason().equals("REVISION_LOST");
+                key));
     }
 
     private void run() {
         try {
-            while (watch.hasNext()) {
-                WatchBatch batch = watch.next();
-                check(batch.events());
+            while (true) {
+                CopyStore.Changes batch = watch.next().get();
+                check(batch.changes());
                 reached(batch.revision());
             }
         } catch (RuntimeException e) {
@@ -64,24 +52,21 @@ final class CopyGuard implements AutoCloseable {
         }
     }
 
-    private void check(List<WatchEvent> events) {
+    private void check(List<CopyStore.Change> events) {
         Set<Long> own = events.stream()
-                .filter(event -> event instanceof WatchEvent.Put && event.key().equals(checkpoint))
-                .map(WatchEvent::revision)
+                .filter(event -> event.isPut() && event.key().equals(checkpoint))
+                .map(CopyStore.Change::revision)
                 .collect(Collectors.toSet());
-        for (WatchEvent event : events) {
+        for (CopyStore.Change event : events) {
             if (!own.contains(event.revision()) && sides.covers(event.key()) && !mayBeExpiry(event)) {
                 throw changed(event.key());
             }
         }
     }
 
-    /// Keys have leases only after a [Cutover] that broke off, and then all are compared anyway.
-    private static boolean mayBeExpiry(WatchEvent event) {
-        return event instanceof WatchEvent.Deleted deleted
-                && deleted.previous()
-                        .filter(before -> before.version().lease() != 0)
-                        .isPresent();
+    /// Keys have leases only after a cutover that broke off, and then all are compared anyway.
+    private static boolean mayBeExpiry(CopyStore.Change event) {
+        return !event.isPut() && event.hadLease();
     }
 
     private synchronized void reached(long revision) {
@@ -115,6 +100,6 @@ final class CopyGuard implements AutoCloseable {
 
     @Override
     public void close() {
-        watch.close();
+        watch.close().run();
     }
 }

@@ -5,12 +5,22 @@ import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
-import dev.longboat.cli.verbs.etcd.Checkpoint.Stage;
-import dev.longboat.cli.verbs.etcd.connection.EtcdException;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyValue;
+import dev.longboat.cli.run.Call;
+import dev.longboat.client.KeptLease;
+import dev.longboat.client.Lifetime;
 import dev.longboat.client.LongboatException;
 import dev.longboat.client.View;
+import dev.longboat.cli.verbs.etcd.connection.EtcdException;
+import dev.longboat.cli.verbs.etcd.Checkpoint;
+import dev.longboat.cli.verbs.etcd.Checkpoint.Stage;
+import dev.longboat.cli.verbs.etcd.Comparison;
+import dev.longboat.cli.verbs.etcd.CopyGuard;
+import dev.longboat.cli.verbs.etcd.ImportLock;
+import dev.longboat.cli.verbs.etcd.LiveCopy;
+import dev.longboat.cli.verbs.etcd.Replay;
+import dev.longboat.cli.verbs.etcd.Resync;
+import dev.longboat.cli.verbs.etcd.Sides;
+import dev.longboat.cli.verbs.etcd.StoredKey;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
@@ -22,7 +32,7 @@ import java.util.function.Function;
 /// Implements `import --finish`, after which the server can take etcd's place. Confined to the main
 /// thread.
 ///
-/// 1. It takes the copy from the [Follower], which waits, and applies what that has not.
+/// 1. It takes the copy from the follower, which waits, and applies what that has not.
 /// 2. It compares all keys and values, and makes sure that nobody writes to etcd.
 /// 3. It grants the leases, and puts their keys again with them.
 /// 4. It compacts the server, so that whoever resumes from an older revision lists again.
@@ -35,18 +45,23 @@ final class Cutover {
     /// After so many steps without a word from etcd's watch, the comparison does its work.
     private static final int SILENT_STEPS_MAX = 50;
 
+    /// For how long the follower waits for a `--finish` that was killed.
+    private static final Duration LOCK_TTL = Duration.ofSeconds(30);
+
+    private final Call call;
     private final Sides sides;
     private final CopiedLeases leases;
 
-    Cutover(Sides sides) {
+    Cutover(Call call, Sides sides) {
+        this.call = call;
         this.sides = sides;
-        this.leases = new CopiedLeases(sides.etcd(), new ServerLeases(sides.server()));
+        this.leases = new CopiedLeases(sides.etcd()::timeToLive, new ServerLeases(call.client()));
     }
 
     /// Compares both sides as of the checkpoint, so etcd's writers and the follower can go on.
     Facts compare() {
-        View view = View.at(sides.serverRevision());
-        KeyValue stored = stored(view);
+        View view = View.at(new ServerStore(call.client()).newestRevision(sides.prefix()));
+        StoredKey stored = stored(view);
         Checkpoint checkpoint = Checkpoint.decode(stored).orElseThrow(() -> CopyGuard.changed(stored.key()));
         if (checkpoint.isFinished()) {
             return finishedBefore(checkpoint);
@@ -54,11 +69,11 @@ final class Cutover {
         long newest = checkpoint.requireSource(sides);
         Comparison comparison = compareAt(checkpoint, view)
                 .orElseThrow(() ->
-                        EtcdException.refused(Phrase.of("the copy cannot be compared yet; let --follow catch up")));
+                        CopyException.refused(Phrase.of("the copy cannot be compared yet; let --follow catch up")));
         comparison.differing().findFirst().ifPresent(key -> {
-            throw EtcdException.refused(Phrase.of(
+            throw CopyException.refused(Phrase.of(
                     "keys that differ from etcd's: %d, such as '%s'",
-                    comparison.differing().count(), ShownText.of(key)));
+                    comparison.differing().count(), ShownText.of(ServerStore.key(key))));
         });
         return new Facts()
                 .number("source_revision", checkpoint.revision())
@@ -69,7 +84,7 @@ final class Cutover {
     private Optional<Comparison> compareAt(Checkpoint checkpoint, View view) {
         try {
             return checkpoint.stage() == Stage.FOLLOWING && checkpoint.events() == 0
-                    ? Optional.of(Comparison.of(sides, checkpoint.revision(), view))
+                    ? Optional.of(Comparison.of(sides, checkpoint.revision(), view.revision()))
                     : Optional.empty();
         } catch (EtcdException.Compacted _) {
             return Optional.empty();
@@ -84,15 +99,21 @@ final class Cutover {
         }
         long begun = sides.etcdRevision();
         long begunNanos = System.nanoTime();
-        try (ImportLock lock = new ImportLock(sides, ImportLock.Purpose.FINISH);
-                LiveCopy copy = LiveCopy.open(sides, lock, replace)) {
+        try (KeptLease lease = call.client().keepLease(LOCK_TTL);
+                LiveCopy copy = LiveCopy.open(
+                        sides,
+                        new ImportLock(
+                                sides,
+                                ImportLock.Purpose.FINISH,
+                                lease.lifetime().lease()),
+                        replace)) {
             long revision = catchUp(copy, begun);
-            Comparison comparison = Comparison.of(sides, revision, View.NEWEST);
+            Comparison comparison = Comparison.of(sides, revision, 0);
             Thread.sleep(QUIET_MIN.minusNanos(System.nanoTime() - begunNanos));
             requireOnlyExpiries(comparison, begun);
             return finish(copy, comparison);
         } catch (LongboatException e) {
-            throw new EtcdException(
+            throw new CopyException(
                     ExitCode.of(e),
                     Phrase.of("do not switch yet, but repeat --finish: %s", String.valueOf(e.getMessage())));
         } catch (InterruptedException e) {
@@ -100,10 +121,11 @@ final class Cutover {
         }
     }
 
-    private KeyValue stored(View view) {
-        return sides.server()
-                .get(Checkpoint.key(sides), view)
-                .orElseThrow(() -> EtcdException.refused(
+    private StoredKey stored(View view) {
+        return call.client()
+                .get(ServerStore.key(Checkpoint.key(sides)), view)
+                .map(ServerStore::stored)
+                .orElseThrow(() -> CopyException.refused(
                         Phrase.of("there is no import to finish; run --follow first, with the same --prefix")));
     }
 
@@ -115,14 +137,14 @@ final class Cutover {
                 sides.listEtcd(checkpoint.revision(), listed -> copied.add(listed.getKey()));
             }
         } catch (EtcdException.Compacted _) {
-            sides.call().say("etcd was compacted after the import, so deletes since then cannot be found");
+            call.say("etcd was compacted after the import, so deletes since then cannot be found");
         }
         requireOnlyExpiries(
                 copied,
                 checkpoint.revision(),
                 checkpoint.revision(),
                 key -> Phrase.of("'%s' was written to etcd after the import was finished, and is not copied", key));
-        sides.call().say("the import is finished");
+        call.say("the import is finished");
         return new Facts().number("source_revision", checkpoint.revision());
     }
 
@@ -135,7 +157,7 @@ final class Cutover {
                     silent = replay.step(goal) ? 0 : silent + 1;
                 }
             } catch (EtcdException.Compacted _) {
-                sides.call().say("etcd has compacted revisions that the copy needs; comparing all keys");
+                call.say("etcd has compacted revisions that the copy needs; comparing all keys");
             }
             copy.sync();
         }
@@ -147,12 +169,12 @@ final class Cutover {
         leases.copyAll(sides.prefix().size() == 0 ? sides.etcd().leases() : comparison.leases());
         new Resync(sides, copy, comparison, lease -> {
                     leases.keepAlive();
-                    return leases.copy(lease);
+                    return leases.copy(lease).map(Lifetime::lease);
                 })
                 .run();
         requireOnlyExpiries(comparison, comparison.revision()).forEach(copy::delete);
         long compacted = copy.sync();
-        sides.compactServer(compacted);
+        sides.server().compact(compacted);
         leases.renewAll();
         copy.moveTo(Stage.FINISHED, comparison.revision(), 0);
         copy.sync();
@@ -164,7 +186,7 @@ final class Cutover {
                 .number("revision", compacted);
     }
 
-    private List<Key> requireOnlyExpiries(Comparison comparison, long since) {
+    private List<ByteString> requireOnlyExpiries(Comparison comparison, long since) {
         return requireOnlyExpiries(
                 comparison.entries().stream().map(Comparison.Entry::key).toList(),
                 comparison.revision(),
@@ -178,7 +200,7 @@ final class Cutover {
     ///
     /// @param before  the keys that etcd had at the revision `listedAt`
     /// @param refusal gives the message for a key that was changed
-    private List<Key> requireOnlyExpiries(
+    private List<ByteString> requireOnlyExpiries(
             Collection<ByteString> before, long listedAt, long since, Function<String, Phrase> refusal) {
         long newest = sides.etcdRevision();
         if (newest == since) {
@@ -187,7 +209,7 @@ final class Cutover {
         Set<ByteString> gone = new HashSet<>(before);
         sides.listEtcd(newest, listed -> {
             if (listed.getModRevision() > since) {
-                throw EtcdException.refused(refusal.apply(ShownText.of(Sides.key(listed.getKey()))));
+                throw CopyException.refused(refusal.apply(ShownText.of(ServerStore.key(listed.getKey()))));
             }
             gone.remove(listed.getKey());
             leases.keepAlive();
@@ -196,9 +218,9 @@ final class Cutover {
         sides.etcd().leasesOf(List.copyOf(gone), listedAt).forEach((key, lease) -> {
             if (lease == 0
                     || (asked.add(lease) && sides.etcd().timeToLive(lease).isPresent())) {
-                throw EtcdException.refused(refusal.apply(ShownText.of(Sides.key(key))));
+                throw CopyException.refused(refusal.apply(ShownText.of(ServerStore.key(key))));
             }
         });
-        return gone.stream().map(Sides::key).toList();
+        return List.copyOf(gone);
     }
 }

@@ -6,13 +6,16 @@ import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.output.StatusLine;
 import dev.longboat.cli.process.ExitCode;
-import dev.longboat.cli.verbs.etcd.connection.EtcdException;
+import dev.longboat.cli.run.Call;
 import dev.longboat.client.KeyValue;
-import dev.longboat.client.KeyVersion;
 import dev.longboat.client.LongboatException;
 import dev.longboat.client.Session;
 import dev.longboat.client.View;
 import dev.longboat.etcdproto.PutRequest;
+import dev.longboat.cli.verbs.etcd.connection.EtcdException;
+import dev.longboat.cli.verbs.etcd.Comparison;
+import dev.longboat.cli.verbs.etcd.Sides;
+import dev.longboat.cli.verbs.etcd.StoredKey;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
@@ -30,6 +33,7 @@ final class EtcdExport {
     private static final int BATCH_KEYS_MAX = 128;
     private static final int BATCH_BYTES_MAX = 1 << 20;
 
+    private final Call call;
     private final Sides sides;
     private final EtcdTarget target;
     private final ServerLeases serverLeases;
@@ -39,49 +43,45 @@ final class EtcdExport {
     private long bytesCopied;
 
     /// Asks the server for the revision that is copied.
-    EtcdExport(Sides sides, EtcdTarget target) {
+    EtcdExport(Call call, Sides sides, EtcdTarget target) {
+        this.call = call;
         this.sides = sides;
         this.target = target;
-        this.serverLeases = new ServerLeases(sides.server());
+        this.serverLeases = new ServerLeases(call.client());
         this.leases = new CopiedLeases(serverLeases, target);
-        this.revision = sides.serverRevision();
+        this.revision = new ServerStore(call.client()).newestRevision(sides.prefix());
     }
 
     /// Copies, and reports what was done. The exit code says whether clients can switch.
     ExitCode run() throws IOException {
-        Comparison comparison = Comparison.of(sides, sides.etcdRevision(), View.at(revision));
+        Comparison comparison = Comparison.of(sides, sides.etcdRevision(), revision);
         for (Comparison.Entry entry : comparison.entries()) {
             if (!entry.isEqual() || entry.twin().orElseThrow().lease() != entry.lease()) {
-                throw EtcdException.refused(Phrase.of(
+                throw CopyException.refused(Phrase.of(
                         "etcd has keys that differ from the server's, such as '%s'; nothing was changed."
                                 + " Export into an empty etcd",
-                        ShownText.of(Sides.key(entry.key()))));
+                        ShownText.of(ServerStore.key(entry.key()))));
             }
         }
         boolean isRaised = comparison.revision() > revision && isCompactedInEtcd();
         if (!isRaised) {
-            sides.call()
-                    .say(
-                            "etcd's revision is not raised, so clients that have used the server would miss changes. Before they connect,"
-                                    + " save a snapshot of etcd, and start etcd anew from: etcdutl snapshot restore FILE --bump-revision %d --mark-compacted",
-                            revision + Sides.REVISIONS_AHEAD_MIN);
+            call.say(
+                    "etcd's revision is not raised, so clients that have used the server would miss changes. Before they connect,"
+                            + " save a snapshot of etcd, and start etcd anew from: etcdutl snapshot restore FILE --bump-revision %d --mark-compacted",
+                    revision + Sides.REVISIONS_AHEAD_MIN);
         }
         boolean changed;
         try {
             copy(comparison);
             changed = isChangedSince(comparison);
             leases.renewAll();
-        } catch (LongboatException e) {
-            throw stopped(ExitCode.of(e), Phrase.exactly(String.valueOf(e.getMessage())));
-        } catch (EtcdException e) {
-            throw stopped(e.code(), e.phrase());
+        } catch (LongboatException | EtcdException | CopyException e) {
+            throw stopped(CopyException.of(e));
         }
         if (changed) {
-            sides.call()
-                    .say("the server was written to during the export. Stop its writers, empty etcd, and export again");
+            call.say("the server was written to during the export. Stop its writers, empty etcd, and export again");
         }
-        sides.call()
-                .report()
+        call.report()
                 .facts(new Facts()
                         .number("source_revision", revision)
                         .number("keys_present", comparison.entries().size())
@@ -94,29 +94,30 @@ final class EtcdExport {
         return isRaised && !changed ? ExitCode.OK : ExitCode.DEGRADED;
     }
 
-    private EtcdException stopped(ExitCode code, Phrase why) {
-        return new EtcdException(
-                code,
+    private CopyException stopped(CopyException why) {
+        return new CopyException(
+                why.code(),
                 Phrase.of(
-                        "the export has stopped after %d keys, and resumes when it is repeated: %s", keysCopied, why));
+                        "the export has stopped after %d keys, and resumes when it is repeated: %s",
+                        keysCopied, why.phrase()));
     }
 
     private void copy(Comparison comparison) {
-        List<KeyVersion> missing = comparison.onlyAtServer().stream()
-                .sorted(Comparator.comparingLong(KeyVersion::createRevision))
+        List<StoredKey> missing = comparison.onlyAtServer().stream()
+                .sorted(Comparator.comparingLong(StoredKey::createRevision))
                 .toList();
         comparison.entries().forEach(entry -> leases.resume(entry.lease()));
         leases.copyAll(
                 sides.prefix().size() == 0
                         ? serverLeases.all()
-                        : missing.stream().map(KeyVersion::lease).toList());
-        try (Session session = sides.server().session();
-                StatusLine status = new StatusLine(sides.call().here())) {
+                        : missing.stream().map(StoredKey::lease).toList());
+        try (Session session = call.client().session();
+                StatusLine status = new StatusLine(call.here())) {
             int done = 0;
             while (done < missing.size()) {
-                List<KeyVersion> batch = firstBatch(missing.subList(done, missing.size()));
+                List<StoredKey> batch = firstBatch(missing.subList(done, missing.size()));
                 put(batch.stream()
-                        .map(version -> session.get(version.key(), View.at(revision)))
+                        .map(version -> session.get(ServerStore.key(version.key()), View.at(revision)))
                         .toList());
                 leases.keepAlive();
                 done += batch.size();
@@ -125,11 +126,11 @@ final class EtcdExport {
         }
     }
 
-    private static List<KeyVersion> firstBatch(List<KeyVersion> keys) {
+    private static List<StoredKey> firstBatch(List<StoredKey> keys) {
         long bytes = 0;
         long lease = 0;
         int count = 0;
-        for (KeyVersion key : keys) {
+        for (StoredKey key : keys) {
             bytes += key.key().size() + key.valueBytes();
             lease = lease == 0 ? key.lease() : lease;
             if (count == BATCH_KEYS_MAX
@@ -160,8 +161,8 @@ final class EtcdExport {
         if (leases.copy(pair.version().lease()).isPresent()) {
             return true;
         }
-        if (sides.server().version(pair.key(), View.NEWEST).equals(Optional.of(pair.version()))) {
-            throw EtcdException.refused(Phrase.of(
+        if (call.client().version(pair.key(), View.NEWEST).equals(Optional.of(pair.version()))) {
+            throw CopyException.refused(Phrase.of(
                     "the lease of '%s' cannot be found; export as an administrator, or set the key again",
                     ShownText.of(pair.key())));
         }
@@ -170,11 +171,11 @@ final class EtcdExport {
 
     private static PutRequest request(KeyValue pair) {
         if (pair.valueOmitted()) {
-            throw EtcdException.refused(Phrase.of(
+            throw CopyException.refused(Phrase.of(
                     "the value of '%s' is longer than 8 MiB, which is too long for etcd", ShownText.of(pair.key())));
         }
         return PutRequest.newBuilder()
-                .setKey(Sides.wire(pair.key()))
+                .setKey(ServerStore.wire(pair.key()))
                 .setValue(ByteString.copyFrom(pair.value().buffer()))
                 .setLease(pair.version().lease())
                 .build();
@@ -188,9 +189,9 @@ final class EtcdExport {
                         comparison.onlyAtServer().stream())
                 .filter(version -> version.lease() == 0)
                 .count();
-        try (Stream<KeyVersion> versions = sides.listServer(View.NEWEST)) {
+        try (Stream<StoredKey> versions = sides.listServer()) {
             for (var each = versions.iterator(); each.hasNext(); leases.keepAlive()) {
-                KeyVersion version = each.next();
+                StoredKey version = each.next();
                 if (version.revision() > revision) {
                     return true;
                 }
@@ -203,7 +204,7 @@ final class EtcdExport {
     /// Whether etcd makes a client that resumes from the server's revision list again.
     private boolean isCompactedInEtcd() {
         try {
-            sides.running().requireReadable(Sides.wire(sides.prefix()), revision);
+            sides.running().requireReadable(sides.prefix(), revision);
             return false;
         } catch (EtcdException.Compacted _) {
             return true;

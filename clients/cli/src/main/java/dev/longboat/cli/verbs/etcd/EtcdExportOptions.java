@@ -3,11 +3,12 @@ package dev.longboat.cli.verbs.etcd;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
-import dev.longboat.cli.verbs.etcd.connection.EtcdConnection;
-import dev.longboat.cli.verbs.etcd.connection.EtcdException;
-import dev.longboat.cli.verbs.etcd.connection.TargetOptions;
 import dev.longboat.client.Key;
 import dev.longboat.client.View;
+import dev.longboat.cli.verbs.etcd.connection.EtcdConnection;
+import dev.longboat.cli.verbs.etcd.connection.EtcdException;
+import dev.longboat.cli.verbs.etcd.EtcdSource;
+import dev.longboat.cli.verbs.etcd.Sides;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -30,7 +31,7 @@ public final class EtcdExportOptions {
     public EtcdExportOptions() {}
 
     public boolean isGiven() {
-        return url != null || target.dialer().isGiven();
+        return url != null || target.access().isGiven();
     }
 
     /// Exports the keys with a prefix.
@@ -40,12 +41,11 @@ public final class EtcdExportOptions {
         } else if (!view.equals(View.NEWEST)) {
             throw new UsageException("--to copies only the present, because leases have no history");
         }
-        try (EtcdConnection connection = target.dialer().connect(call, url)) {
-            Sides sides = new Sides(call, new EtcdSource(connection), prefix);
-            return new EtcdExport(sides, new EtcdTarget(connection)).run();
-        } catch (EtcdException e) {
-            call.here().say(e.phrase());
-            return e.code();
+        try (EtcdConnection connection = target.access().connect(call, url)) {
+            Sides sides = ServerStore.sides(call, new EtcdSource(connection), prefix);
+            return new EtcdExport(call, sides, new EtcdTarget(connection)).run();
+        } catch (EtcdException | CopyException e) {
+            return CopyException.of(e).report(call);
         }
     }
 }

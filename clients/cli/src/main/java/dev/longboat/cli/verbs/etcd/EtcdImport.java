@@ -5,16 +5,18 @@ import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.output.StatusLine;
-import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
-import dev.longboat.cli.verbs.etcd.connection.EtcdException;
 import dev.longboat.client.Key;
-import dev.longboat.client.KeyVersion;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
 import dev.longboat.client.Operation;
 import dev.longboat.client.Session;
-import dev.longboat.client.View;
+import dev.longboat.cli.verbs.etcd.connection.EtcdException;
+import dev.longboat.cli.verbs.etcd.Checkpoint;
+import dev.longboat.cli.verbs.etcd.Comparison;
+import dev.longboat.cli.verbs.etcd.EtcdKeys;
+import dev.longboat.cli.verbs.etcd.Sides;
+import dev.longboat.cli.verbs.etcd.StoredKey;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -44,7 +46,7 @@ final class EtcdImport {
     private final Call call;
     private final EtcdKeys source;
     private final LongboatClient target;
-    private final Key prefix;
+    private final ByteString prefix;
     private final long revision;
     private final CopiedLeases leases;
 
@@ -61,26 +63,26 @@ final class EtcdImport {
     private long bytesCopied;
 
     /// Asks etcd for the revision that is copied.
-    EtcdImport(Sides sides) {
+    EtcdImport(Call call, Sides sides) {
         this.sides = sides;
-        this.call = sides.call();
+        this.call = call;
         this.source = sides.etcd();
-        this.target = sides.server();
+        this.target = call.client();
         this.prefix = sides.prefix();
         this.revision = sides.etcdRevision();
-        this.leases = new CopiedLeases(source, new ServerLeases(target));
+        this.leases = new CopiedLeases(source::timeToLive, new ServerLeases(target));
     }
 
     /// Returns what was done, or would be.
     ///
     /// @param replace whether keys that differ are deleted, instead of stopping the import
     Facts run(boolean replace, boolean dryRun) {
-        target.get(Checkpoint.key(sides)).flatMap(Checkpoint::decode).ifPresent(checkpoint -> {
+        sides.server().get(Checkpoint.key(sides)).flatMap(Checkpoint::decode).ifPresent(checkpoint -> {
             checkpoint.requireUnfinished(sides);
-            throw EtcdException.refused(
+            throw CopyException.refused(
                     Phrase.of("the server has a live copy of these keys; give --follow or --finish"));
         });
-        Comparison comparison = Comparison.of(sides, revision, View.NEWEST);
+        Comparison comparison = Comparison.of(sides, revision, 0);
         classify(comparison, replace);
         List<ByteString> missing = missingKeys(comparison);
         Facts facts = new Facts().number("source_revision", revision).number("keys_present", present.size());
@@ -105,10 +107,10 @@ final class EtcdImport {
     }
 
     private void classify(Comparison comparison, boolean replace) {
-        comparison.onlyAtServer().forEach(version -> differing.add(version.key()));
+        comparison.onlyAtServer().forEach(version -> differing.add(ServerStore.key(version.key())));
         comparison.entries().forEach(entry -> entry.twin().ifPresent(twin -> classify(entry, twin)));
         if (!differing.isEmpty() && !replace) {
-            throw EtcdException.refused(Phrase.of(
+            throw CopyException.refused(Phrase.of(
                     "the server has keys that differ from etcd's, such as '%s'; nothing was changed."
                             + " Import into an empty store or --prefix, or give --replace",
                     ShownText.of(Collections.min(differing))));
@@ -116,10 +118,10 @@ final class EtcdImport {
     }
 
     /// An equal key with a revision that etcd may have used too is written again.
-    private void classify(Comparison.Entry entry, KeyVersion twin) {
+    private void classify(Comparison.Entry entry, StoredKey twin) {
         boolean hasSameLease = entry.lease() < 0 ? twin.lease() != 0 : twin.lease() == entry.lease();
         if (!entry.isEqual() || !hasSameLease) {
-            differing.add(twin.key());
+            differing.add(ServerStore.key(twin.key()));
         } else if (twin.revision() > revision && entry.lease() >= 0) {
             present.add(entry.key());
             presentLeases.add(entry.lease());
@@ -146,19 +148,17 @@ final class EtcdImport {
             copyLeasesWithoutKeys();
             leases.renewAll();
             return compact();
-        } catch (LongboatException e) {
-            throw stopped(ExitCode.of(e), Phrase.exactly(String.valueOf(e.getMessage())), missing.size());
-        } catch (EtcdException e) {
-            throw stopped(e.code(), e.phrase(), missing.size());
+        } catch (LongboatException | EtcdException e) {
+            throw stopped(CopyException.of(e), missing.size());
         }
     }
 
-    private EtcdException stopped(ExitCode code, Phrase why, long keysTotal) {
-        return new EtcdException(
-                code,
+    private CopyException stopped(CopyException why, long keysTotal) {
+        return new CopyException(
+                why.code(),
                 Phrase.of(
                         "the import has stopped after %d of %d keys, and resumes when it is repeated: %s",
-                        keysCopied, keysTotal, why));
+                        keysCopied, keysTotal, why.phrase()));
     }
 
     private void deleteDiffering() {
@@ -193,7 +193,7 @@ final class EtcdImport {
 
     /// Returns the put that copies a key; empty when its lease has ended meanwhile.
     private Optional<Operation.Put> put(dev.longboat.etcdproto.KeyValue original) {
-        return leases.copy(original.getLease()).map(Sides.put(original)::living);
+        return leases.copy(original.getLease()).map(ServerStore.put(original.getKey(), original.getValue())::living);
     }
 
     private void send(Operation.Put put, Session session, Queue<CompletableFuture<?>> unanswered) {
@@ -226,8 +226,8 @@ final class EtcdImport {
     }
 
     private long compact() {
-        long newest = sides.serverRevision();
-        sides.compactServer(newest);
+        long newest = new ServerStore(call.client()).newestRevision(sides.prefix());
+        sides.server().compact(newest);
         return newest;
     }
 }

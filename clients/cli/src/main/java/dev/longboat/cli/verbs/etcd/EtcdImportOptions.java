@@ -5,10 +5,12 @@ import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.source.etcd.EtcdSnapshot;
 import dev.longboat.cli.verbs.access.PasswordOption;
-import dev.longboat.cli.verbs.etcd.connection.EtcdConnection;
-import dev.longboat.cli.verbs.etcd.connection.EtcdDialer;
-import dev.longboat.cli.verbs.etcd.connection.EtcdException;
 import dev.longboat.client.Key;
+import dev.longboat.cli.verbs.etcd.connection.EtcdConnection;
+import dev.longboat.cli.verbs.etcd.connection.EtcdException;
+import dev.longboat.cli.verbs.etcd.connection.EtcdUrl;
+import dev.longboat.cli.verbs.etcd.EtcdSource;
+import dev.longboat.cli.verbs.etcd.Sides;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -48,23 +50,28 @@ public final class EtcdImportOptions {
     }
 
     public boolean isGiven() {
-        return follow || finish || dialer().isGiven();
+        return follow || finish || access().isGiven();
     }
 
-    private EtcdDialer dialer() {
-        return new EtcdDialer("--source", authority, certificate, key, password);
+    private EtcdAccess access() {
+        return new EtcdAccess("--source", authority, certificate, key, password);
+    }
+
+    /// Whether the server has admitted this client without a login or a certificate.
+    private static boolean isOpen(Call call) {
+        String user = call.client().access().whoAmI().user();
+        return (user.isEmpty() || user.equals("guest")) && !call.target().certified();
     }
 
     /// Imports the keys with a prefix from a snapshot.
     public static ExitCode run(Call call, EtcdSnapshot snapshot, Key prefix, boolean replace, boolean dryRun)
             throws IOException {
         try {
-            Sides sides = new Sides(call, new SnapshotKeys(snapshot), prefix);
-            call.report().facts(new EtcdImport(sides).run(replace, dryRun));
+            Sides sides = ServerStore.sides(call, new SnapshotKeys(snapshot), prefix);
+            call.report().facts(new EtcdImport(call, sides).run(replace, dryRun));
             return ExitCode.OK;
-        } catch (EtcdException e) {
-            call.here().say(e.phrase());
-            return e.code();
+        } catch (EtcdException | CopyException e) {
+            return CopyException.of(e).report(call);
         }
     }
 
@@ -73,21 +80,24 @@ public final class EtcdImportOptions {
         if (follow && (finish || dryRun)) {
             throw new UsageException("give --finish and --dry-run without --follow");
         }
-        try (EtcdConnection connection = dialer().connect(call, url)) {
+        try (EtcdConnection connection = access().connect(call, url)) {
             EtcdSource source = new EtcdSource(connection);
-            Sides sides = new Sides(call, source, prefix);
+            Sides sides = ServerStore.sides(call, source, prefix);
+            if (!finish && (certificate != null || EtcdUrl.parse(url).user().isPresent()) && isOpen(call)) {
+                call.say(
+                        "warning: etcd is read with a login or a certificate, but anybody may read the copy, with all its secrets; start the server with --secure");
+            }
             if (follow) {
-                new Follower(sides).run(replace);
+                new FollowingImport(call, sides).run(replace);
             } else if (finish) {
-                Cutover cutover = new Cutover(sides);
+                Cutover cutover = new Cutover(call, sides);
                 call.report().facts(dryRun ? cutover.compare() : cutover.run(replace));
             } else {
-                call.report().facts(new EtcdImport(sides).run(replace, dryRun));
+                call.report().facts(new EtcdImport(call, sides).run(replace, dryRun));
             }
             return ExitCode.OK;
-        } catch (EtcdException e) {
-            call.here().say(e.phrase());
-            return e.code();
+        } catch (EtcdException | CopyException e) {
+            return CopyException.of(e).report(call);
         }
     }
 }

@@ -1,11 +1,22 @@
 package dev.longboat.cli.verbs.etcd;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
+import dev.longboat.client.FollowedEtcdCalls;
+import dev.longboat.client.Key;
+import dev.longboat.client.LongboatException;
+import dev.longboat.etcdproto.TxnRequest;
+import dev.longboat.etcdproto.TxnResponse;
 import dev.longboat.cli.verbs.etcd.connection.EtcdConnection;
 import dev.longboat.cli.verbs.etcd.connection.EtcdException;
-import dev.longboat.cli.verbs.etcd.connection.TargetOptions;
+import dev.longboat.cli.verbs.etcd.connection.Sentence;
+import dev.longboat.cli.verbs.etcd.CopyCheck;
+import dev.longboat.cli.verbs.etcd.EtcdEditor;
+import dev.longboat.cli.verbs.etcd.EtcdSource;
+import dev.longboat.kube.CopyState;
 import dev.longboat.kube.Storage;
 import dev.longboat.kube.Target;
 import java.io.IOException;
@@ -36,7 +47,7 @@ public final class EtcdIntoOptions {
     public EtcdIntoOptions() {}
 
     public boolean isGiven() {
-        return url != null || target.dialer().isGiven();
+        return url != null || target.access().isGiven();
     }
 
     /// Connects to the etcd, and reports its failures.
@@ -44,13 +55,49 @@ public final class EtcdIntoOptions {
         if (url == null) {
             throw new UsageException("--password-file and --target-... are for --into etcd:// only");
         }
-        try (EtcdConnection connection = target.dialer().connect(call, url)) {
+        try (EtcdConnection connection = target.access().connect(call, url)) {
             EtcdSource reader = new EtcdSource(connection);
-            Target etcd = new KubeTarget(connection, reader, copy.prefix());
-            return work.run(etcd, copy.isBackup() ? () -> {} : () -> new CopyCheck(call, reader, copy).run(etcd));
-        } catch (EtcdException e) {
-            call.here().say(e.phrase());
-            return e.code();
+            Target etcd = new KubeTarget(EtcdEditor.of(connection, reader), copy.prefix());
+            return work.run(etcd, copy.isBackup() ? () -> {} : () -> check(call, reader, copy, etcd));
+        } catch (EtcdException | CopyException e) {
+            return CopyException.of(e).report(call);
         }
+    }
+
+    /// Whether these keys are a live copy whose server writes to etcd for its callers.
+    public static boolean isWrittenBack(Call call, Storage server) {
+        return CopyState.isLive(server)
+                && call.client().cluster().followedEtcd().isWritable();
+    }
+
+    /// Like [#run], for the etcd that the server follows.
+    public static ExitCode runThroughServer(Call call, Storage source, Work work) throws IOException {
+        FollowedEtcdCalls server = call.client().cluster().followedEtcd();
+        Target etcd = new KubeTarget(new EtcdEditor(request -> transact(server, request)), source.prefix());
+        try {
+            return work.run(etcd, () -> {
+                if (!source.isBackup()) {
+                    server.requireCurrent(Key.of(source.prefix()));
+                    CopyState.requireSameCluster(source, etcd);
+                }
+            });
+        } catch (EtcdException e) {
+            return CopyException.of(e).report(call);
+        }
+    }
+
+    private static TxnResponse transact(FollowedEtcdCalls server, TxnRequest request) {
+        try {
+            return TxnResponse.parseFrom(server.transact(request.toByteArray()));
+        } catch (InvalidProtocolBufferException | LongboatException.InvalidRequest e) {
+            throw EtcdException.refused(Sentence.about(e));
+        }
+    }
+
+    private static void check(Call call, EtcdSource reader, Storage copy, Target etcd) {
+        Key followed =
+                Key.of(CopyState.checkpoint(copy).map(CopyState::prefixOf).orElse(""));
+        new CopyCheck(ServerStore.sides(call, reader, followed), ByteString.copyFromUtf8(copy.prefix()))
+                .run(() -> CopyState.requireSameCluster(copy, etcd));
     }
 }

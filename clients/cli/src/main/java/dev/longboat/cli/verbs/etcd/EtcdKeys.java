@@ -2,14 +2,16 @@ package dev.longboat.cli.verbs.etcd;
 
 import com.google.protobuf.ByteString;
 import dev.longboat.etcdproto.KeyValue;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
 /// The keys and leases of an etcd, which runs or has left a snapshot. Safe for concurrent use.
-interface EtcdKeys extends CopiedLeases.Origin {
+public interface EtcdKeys {
     /// How many values of unknown length are read at once. Each may have 1.5 MiB.
     int VALUES_MAX = 32;
 
@@ -30,6 +32,9 @@ interface EtcdKeys extends CopiedLeases.Origin {
 
     /// Returns the ids of all leases.
     List<Long> leases();
+
+    /// Returns the time to live with which a lease was granted; empty when it has ended.
+    Optional<Duration> timeToLive(long lease);
 
     /// Returns the leases that keys had at a revision, which are 0 for none.
     default Map<ByteString, Long> leasesOf(List<ByteString> keys, long revision) {

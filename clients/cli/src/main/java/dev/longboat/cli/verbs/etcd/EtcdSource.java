@@ -1,9 +1,6 @@
 package dev.longboat.cli.verbs.etcd;
 
 import com.google.protobuf.ByteString;
-import dev.longboat.cli.language.Phrase;
-import dev.longboat.cli.verbs.etcd.connection.EtcdConnection;
-import dev.longboat.cli.verbs.etcd.connection.EtcdException;
 import dev.longboat.etcdproto.KVGrpc;
 import dev.longboat.etcdproto.KeyValue;
 import dev.longboat.etcdproto.LeaseGrpc;
@@ -18,25 +15,27 @@ import dev.longboat.etcdproto.ResponseHeader;
 import dev.longboat.etcdproto.TxnRequest;
 import dev.longboat.etcdproto.TxnResponse;
 import dev.longboat.etcdproto.WatchCreateRequest;
+import dev.longboat.cli.verbs.etcd.connection.EtcdConnection;
+import dev.longboat.cli.verbs.etcd.connection.EtcdException;
+import dev.longboat.cli.verbs.etcd.connection.Sentence;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /// Reads a running etcd. An import has nothing else of it, and so cannot write to it. Safe for
 /// concurrent use.
-final class EtcdSource implements EtcdKeys {
+public final class EtcdSource implements EtcdKeys {
     /// How many keys are listed at once. For each page, etcd counts all the keys that remain.
     private static final int PAGE_KEYS = 5000;
 
-    private static final ByteString ZERO_BYTE = ByteString.copyFrom(new byte[1]);
+    static final ByteString ZERO_BYTE = ByteString.copyFrom(new byte[1]);
 
     private final EtcdConnection connection;
     private final AtomicLong cluster = new AtomicLong();
 
-    EtcdSource(EtcdConnection connection) {
+    public EtcdSource(EtcdConnection connection) {
         this.connection = connection;
     }
 
@@ -56,7 +55,7 @@ final class EtcdSource implements EtcdKeys {
     }
 
     /// Fails unless all keys with a prefix may be read at a revision.
-    void requireReadable(ByteString prefix, long revision) {
+    public void requireReadable(ByteString prefix, long revision) {
         call(range(prefix).setRevision(revision).setCountOnly(true));
     }
 
@@ -74,7 +73,7 @@ final class EtcdSource implements EtcdKeys {
         }
     }
 
-    private static RangeRequest.Builder range(ByteString prefix) {
+    static RangeRequest.Builder range(ByteString prefix) {
         return RangeRequest.newBuilder()
                 .setKey(prefix.isEmpty() ? ZERO_BYTE : prefix)
                 .setRangeEnd(end(prefix));
@@ -102,17 +101,6 @@ final class EtcdSource implements EtcdKeys {
         return response.getResponsesList().stream()
                 .flatMap(each -> each.getResponseRange().getKvsList().stream())
                 .toList();
-    }
-
-    /// Returns the newest keys with a prefix, with their values. They are read page by page.
-    Stream<KeyValue> scan(ByteString prefix) {
-        RangeRequest.Builder request = range(prefix).setLimit(VALUES_MAX);
-        return Stream.iterate(
-                        call(request).getKvsList(),
-                        page -> !page.isEmpty(),
-                        page -> call(request.setKey(page.getLast().getKey().concat(ZERO_BYTE)))
-                                .getKvsList())
-                .flatMap(List::stream);
     }
 
     @Override
@@ -161,11 +149,11 @@ final class EtcdSource implements EtcdKeys {
         return response;
     }
 
-    private void requireSameCluster(ResponseHeader header) {
+    void requireSameCluster(ResponseHeader header) {
         long known = cluster.compareAndExchange(0, header.getClusterId());
         if (known != 0 && known != header.getClusterId()) {
             throw EtcdException.refused(
-                    Phrase.of("two different clusters of etcd have answered at %s", connection.address()));
+                    Sentence.of("two different clusters of etcd have answered at %s", connection.address()));
         }
     }
 }

@@ -2,8 +2,6 @@ package dev.longboat.cli.verbs.etcd;
 
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.ShownText;
-import dev.longboat.cli.verbs.etcd.connection.EtcdConnection;
-import dev.longboat.cli.verbs.etcd.connection.EtcdException;
 import dev.longboat.etcdproto.KVGrpc;
 import dev.longboat.etcdproto.LeaseGrantRequest;
 import dev.longboat.etcdproto.LeaseGrpc;
@@ -11,6 +9,8 @@ import dev.longboat.etcdproto.LeaseKeepAliveRequest;
 import dev.longboat.etcdproto.PutRequest;
 import dev.longboat.etcdproto.RequestOp;
 import dev.longboat.etcdproto.TxnRequest;
+import dev.longboat.cli.verbs.etcd.connection.EtcdConnection;
+import dev.longboat.cli.verbs.etcd.connection.EtcdException;
 import java.time.Duration;
 import java.util.List;
 
@@ -37,9 +37,9 @@ final class EtcdTarget implements CopiedLeases.Destination {
                 throw e;
             }
             if (puts.size() == 1) {
-                throw EtcdException.refused(Phrase.of(
+                throw CopyException.refused(Phrase.of(
                         "'%s' has %d bytes; raise etcd's --max-request-bytes, or delete the key",
-                        ShownText.of(Sides.key(puts.getFirst().getKey())),
+                        ShownText.of(ServerStore.key(puts.getFirst().getKey())),
                         puts.getFirst().getSerializedSize()));
             }
             put(puts.subList(0, puts.size() / 2));
@@ -71,7 +71,7 @@ final class EtcdTarget implements CopiedLeases.Destination {
         LeaseKeepAliveRequest request =
                 LeaseKeepAliveRequest.newBuilder().setID(lease).build();
         if (connection.call(LeaseGrpc.getLeaseKeepAliveMethod(), request).getTTL() <= 0) {
-            throw EtcdException.refused(Phrase.of("the lease %d has ended in etcd", lease));
+            throw CopyException.refused(Phrase.of("the lease %d has ended in etcd", lease));
         }
     }
 }

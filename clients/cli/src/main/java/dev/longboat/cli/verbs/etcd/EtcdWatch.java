@@ -1,9 +1,5 @@
 package dev.longboat.cli.verbs.etcd;
 
-import dev.longboat.cli.language.Phrase;
-import dev.longboat.cli.process.ExitCode;
-import dev.longboat.cli.verbs.etcd.connection.EtcdConnection;
-import dev.longboat.cli.verbs.etcd.connection.EtcdException;
 import dev.longboat.etcdproto.MaintenanceGrpc;
 import dev.longboat.etcdproto.ResponseHeader;
 import dev.longboat.etcdproto.StatusRequest;
@@ -12,6 +8,9 @@ import dev.longboat.etcdproto.WatchGrpc;
 import dev.longboat.etcdproto.WatchProgressRequest;
 import dev.longboat.etcdproto.WatchRequest;
 import dev.longboat.etcdproto.WatchResponse;
+import dev.longboat.cli.verbs.etcd.connection.EtcdConnection;
+import dev.longboat.cli.verbs.etcd.connection.EtcdException;
+import dev.longboat.cli.verbs.etcd.connection.Sentence;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
@@ -24,7 +23,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// A watch at one member of an etcd. It takes responses only as fast as they are polled. Confined
-/// to the main thread.
+/// to one thread.
 final class EtcdWatch implements AutoCloseable {
     private static final Pattern VERSION = Pattern.compile("3\\.(\\d{1,4})\\.(\\d{1,4}).*");
 
@@ -53,7 +52,7 @@ final class EtcdWatch implements AutoCloseable {
                             EtcdConnection.PROBE_DEADLINE)
                     .getVersion();
         } catch (EtcdException e) {
-            if (e.code() == ExitCode.UNAVAILABLE) {
+            if (e.kind() == EtcdException.Kind.UNAVAILABLE) {
                 throw e;
             }
             return ""; // A user who may read keys need not be allowed to ask this.
@@ -123,7 +122,8 @@ final class EtcdWatch implements AutoCloseable {
     private EtcdException broken(Status status) {
         close();
         return new EtcdException(
-                ExitCode.UNAVAILABLE, Phrase.of("the watch of etcd has ended: %s", EtcdConnection.said(status)));
+                EtcdException.Kind.UNAVAILABLE,
+                Sentence.of("the watch of etcd has ended: %s", EtcdConnection.said(status)));
     }
 
     /// Cancels the stream and drains it, because gRPC frees a response only when it is read.

@@ -1,105 +1,57 @@
 package dev.longboat.cli.verbs.etcd;
 
-import dev.longboat.cli.language.Phrase;
-import dev.longboat.cli.output.StatusLine;
-import dev.longboat.cli.process.ExitCode;
-import dev.longboat.cli.verbs.etcd.Checkpoint.Stage;
 import dev.longboat.cli.verbs.etcd.connection.EtcdException;
-import dev.longboat.client.Key;
-import dev.longboat.client.Lifetime;
-import dev.longboat.client.LongboatException;
-import dev.longboat.client.View;
+import dev.longboat.cli.verbs.etcd.connection.Sentence;
+import dev.longboat.cli.verbs.etcd.Checkpoint.Stage;
 import java.time.Duration;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 
-/// Implements `import --follow`: keeps a [LiveCopy] up to date until a [Cutover] ends it. Once it
-/// has begun, it waits out every outage of either side. Confined to the main thread.
+/// Keeps a [LiveCopy] up to date until something fails. Confined to one thread.
 ///
 /// Keys are copied without their leases. So nothing expires at the server, whether or not the
 /// import runs, and a key goes when etcd deletes it.
-final class Follower {
+public final class Follower {
     private static final Duration TICK = Duration.ofMillis(500);
-    private static final Duration PAUSE_MAX = Duration.ofSeconds(5);
+
+    /// A copy that lags by more puts no heartbeat.
+    private static final Duration LAG_MAX = Duration.ofSeconds(5);
     private static final Duration COMPACTION_INTERVAL = Duration.ofMinutes(1);
-    private static final Set<String> TRANSIENT_REASONS = Set.of("OVERLOADED", "DISK_FULL", "QUOTA_REACHED");
 
     private final Sides sides;
-    private final ImportLock lock;
-    private boolean hasBegun;
-    private int failures;
+    private final BooleanSupplier goesOn;
 
-    /// The last reason for waiting that the user was told.
-    private String told = "";
-
-    Follower(Sides sides) {
+    /// @param goesOn is asked twice a second while all is well
+    public Follower(Sides sides, BooleanSupplier goesOn) {
         this.sides = sides;
-        this.lock = new ImportLock(sides, ImportLock.Purpose.FOLLOW);
+        this.goesOn = goesOn;
     }
 
-    /// Returns when the import is finished, or the thread is interrupted.
-    void run(boolean replace) {
-        if (sides.server().stat().settings().retention().startsWith("newest")) {
+    /// Fails if the server cannot hold a live copy.
+    public void checkServer() {
+        if (sides.server().skipsVersions()) {
             throw EtcdException.refused(
-                    Phrase.of("--follow needs a server that keeps history by age, not --retention newest-N"));
+                    Sentence.of("--follow needs a server that keeps history by age, not --retention newest-N"));
         }
-        if (sides.prefix().size() > 0) {
-            sides.call().say("the server is compacted every minute, which also holds for keys outside --prefix");
-        }
+    }
+
+    /// Returns when it is not to go on, or the thread is interrupted.
+    public void follow(LiveCopy copy) {
         while (!Thread.currentThread().isInterrupted()) {
             try {
-                if (!hasBegun) {
-                    follow(replace);
-                } else if (!resume()) {
-                    sides.call().say("the import is finished");
-                    return;
+                if (copy.checkpoint().stage() == Stage.COPYING) {
+                    resync(copy);
                 }
-            } catch (EtcdException.Fenced _) {
-                hasBegun = true; // The next round finds out who has taken over.
-            } catch (EtcdException e) {
-                waitOut(e, e.code() == ExitCode.UNAVAILABLE, e.phrase());
-            } catch (LongboatException e) {
-                waitOut(e, isTransient(e), Phrase.exactly(String.valueOf(e.getMessage())));
-            }
-        }
-    }
-
-    /// Returns false if the import is finished.
-    private boolean resume() {
-        Optional<ImportLock.Purpose> rival = lock.rival();
-        Key key = Checkpoint.key(sides);
-        if (rival.equals(Optional.of(ImportLock.Purpose.FOLLOW))) {
-            throw EtcdException.refused(Phrase.of("another import has taken over the copy"));
-        } else if (sides.server()
-                .get(key)
-                .flatMap(Checkpoint::decode)
-                .orElseThrow(() -> CopyGuard.changed(key))
-                .isFinished()) {
-            return false;
-        } else if (rival.isPresent()) {
-            pause(Phrase.of("waiting for --finish"), TICK);
-        } else {
-            follow(false);
-        }
-        return true;
-    }
-
-    private void follow(boolean replace) {
-        try (LiveCopy copy = LiveCopy.open(sides, lock, replace)) {
-            hasBegun = true;
-            while (!Thread.currentThread().isInterrupted()) {
-                try {
-                    if (copy.checkpoint().stage() == Stage.COPYING) {
-                        resync(copy);
-                    }
-                    replay(copy);
-                } catch (EtcdException.Compacted _) {
-                    sides.call().say("etcd has compacted revisions that the copy needs; comparing all keys");
-                    copy.moveTo(Stage.COPYING, copy.checkpoint().revision(), 0);
-                    copy.sync();
-                }
+                replay(copy);
+                return;
+            } catch (EtcdException.Compacted _) {
+                sides.log().say("etcd has compacted revisions that the copy needs; comparing all keys");
+                copy.moveTo(Stage.COPYING, copy.checkpoint().revision(), 0);
+                copy.openGap();
+                copy.sync();
             }
         }
     }
@@ -107,12 +59,12 @@ final class Follower {
     private void resync(LiveCopy copy) {
         long revision = copy.checkpoint().requireSource(sides);
         sides.advanceServerPast(revision);
-        sides.call().say("copying etcd's revision %d", revision);
-        Comparison comparison = Comparison.of(sides, revision, View.NEWEST);
-        new Resync(sides, copy, comparison, _ -> Optional.of(Lifetime.UNLIMITED)).run();
+        sides.log().say("copying etcd's revision %d", revision);
+        Comparison comparison = Comparison.of(sides, revision, 0);
+        new Resync(sides, copy, comparison, _ -> Optional.of(0L)).run();
         copy.moveTo(Stage.FOLLOWING, revision, 0);
         copy.sync();
-        sides.call()
+        sides.log()
                 .say(
                         "the copy is complete at etcd's revision %d; keys: %d",
                         revision, comparison.entries().size());
@@ -124,8 +76,9 @@ final class Follower {
         NavigableMap<Long, Long> seenNanos = new TreeMap<>();
         long compactable = copy.checkpoint().checked();
         long compactedNanos = System.nanoTime();
+        long beatNanos = compactedNanos - CopyStatus.HEARTBEAT_INTERVAL.toNanos();
         try (Replay replay = new Replay(sides, copy);
-                StatusLine status = new StatusLine(sides.call().here())) {
+                CopyLog.Status status = sides.log().status()) {
             while (!Thread.currentThread().isInterrupted()) {
                 long newest = copy.checkpoint().requireSource(sides);
                 long tickNanos = System.nanoTime();
@@ -133,11 +86,17 @@ final class Follower {
                 while (since(tickNanos).compareTo(TICK) < 0) {
                     replay.step(newest);
                 }
+                Map.Entry<Long, Long> reached = seenNanos.floorEntry(replay.revision());
+                boolean isCurrent = reached != null && since(reached.getValue()).compareTo(LAG_MAX) < 0;
+                if (isCurrent && since(beatNanos).compareTo(CopyStatus.HEARTBEAT_INTERVAL) >= 0 && copy.beat()) {
+                    beatNanos = tickNanos;
+                }
                 copy.confirm();
-                failures = 0;
-                told = "";
+                if (!goesOn.getAsBoolean()) {
+                    return;
+                }
                 seenNanos.headMap(replay.revision(), true).clear();
-                status.show(Phrase.of(
+                status.show(Sentence.of(
                         "following etcd at revision %d; lag: %d revisions, %d s",
                         replay.revision(),
                         Math.max(0, newest - replay.revision()),
@@ -145,7 +104,8 @@ final class Follower {
                                 ? 0
                                 : since(seenNanos.firstEntry().getValue()).toSeconds()));
                 if (since(compactedNanos).compareTo(COMPACTION_INTERVAL) >= 0) {
-                    sides.compactServer(compactable);
+                    sides.server().compact(compactable);
+                    copy.forgetOldGaps();
                     compactable = copy.checkpoint().checked();
                     compactedNanos = tickNanos;
                 }
@@ -153,39 +113,7 @@ final class Follower {
         }
     }
 
-    private static Duration since(long nanos) {
+    static Duration since(long nanos) {
         return Duration.ofNanos(System.nanoTime() - nanos);
-    }
-
-    private static boolean isTransient(LongboatException failure) {
-        return Set.of(ExitCode.UNAVAILABLE, ExitCode.DEADLINE, ExitCode.UNKNOWN_OUTCOME)
-                        .contains(ExitCode.of(failure))
-                || TRANSIENT_REASONS.contains(failure.reason())
-                || CopyGuard.lacksHistory(failure);
-    }
-
-    private void waitOut(RuntimeException failure, boolean isTransient, Phrase why) {
-        if (Thread.currentThread().isInterrupted()) {
-            return;
-        }
-        if (!hasBegun || !isTransient) {
-            throw failure;
-        }
-        failures++;
-        pause(
-                Phrase.of("the copy falls behind, and the import keeps trying: %s", why),
-                Duration.ofMillis(Math.min(failures * TICK.toMillis(), PAUSE_MAX.toMillis())));
-    }
-
-    private void pause(Phrase why, Duration time) {
-        if (!why.toString().equals(told)) {
-            told = why.toString();
-            sides.call().here().say(why);
-        }
-        try {
-            Thread.sleep(time);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
     }
 }

@@ -1,80 +1,86 @@
 package dev.longboat.cli.verbs.etcd;
 
+import com.google.protobuf.ByteString;
 import dev.longboat.cli.verbs.etcd.connection.EtcdException;
-import dev.longboat.client.Commit;
-import dev.longboat.client.Condition;
-import dev.longboat.client.KeptLease;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyValue;
-import dev.longboat.client.Lifetime;
-import dev.longboat.client.LongboatClient;
-import dev.longboat.client.Operation;
-import dev.longboat.client.Transaction;
-import dev.longboat.client.Value;
-import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 
-/// Says which process may write a live copy. A new process just takes it, so none waits for one
-/// that was killed. The revision of the lock's key is a fencing token: whatever an earlier holder
-/// still has in flight fails. Confined to the main thread.
-final class ImportLock implements AutoCloseable {
+/// Says which process may write a live copy. A new import just takes it, so none waits for one that
+/// was killed. The revision of the lock's key is a fencing token: whatever an earlier holder still
+/// has in flight fails. Confined to one thread.
+public final class ImportLock {
     /// What a process takes the lock for.
-    enum Purpose {
+    public enum Purpose {
+        /// An import follows.
         FOLLOW,
-        FINISH
+        /// An import finishes.
+        FINISH,
+        /// The server follows. Everybody may take the lock from it.
+        SERVER;
+
+        static Purpose of(StoredKey lock) {
+            return Stream.of(values())
+                    .filter(it -> lock.text().startsWith(it.name()))
+                    .findFirst()
+                    .orElse(FOLLOW);
+        }
     }
 
-    /// For how long the following import waits for a `--finish` that was killed.
-    private static final Duration FINISH_TTL = Duration.ofSeconds(30);
+    /// Ends the name of a holder that puts heartbeats, as none did up to release 1.2.0.
+    static final String BEATS = " heartbeat";
 
-    private final LongboatClient server;
-    private final Key key;
-    private final Value name;
-    private final Optional<KeptLease> lease;
+    private final Sides sides;
+    private final ByteString key;
+    private final Purpose purpose;
+    private final ByteString name;
+    private final long lease;
     private long token;
 
-    ImportLock(Sides sides, Purpose purpose) {
-        this.server = sides.server();
+    /// @param lease that with which the lock ends; 0 for none
+    public ImportLock(Sides sides, Purpose purpose, long lease) {
+        this.sides = sides;
         this.key = sides.stateKey("lock");
-        this.name = Value.of(purpose + " " + UUID.randomUUID());
-        this.lease = purpose == Purpose.FINISH ? Optional.of(server.keepLease(FINISH_TTL)) : Optional.empty();
+        this.purpose = purpose;
+        this.name = ByteString.copyFromUtf8(purpose + " " + UUID.randomUUID() + BEATS);
+        this.lease = lease;
     }
 
-    /// Takes the lock, and returns the revision of that. Only the first call takes it from another
-    /// process.
+    /// Takes the lock, and returns the revision of that. Only the first call of an import takes it
+    /// from another import.
     long take() {
-        Operation put =
-                Operation.put(key, name).living(lease.map(KeptLease::lifetime).orElse(Lifetime.UNLIMITED));
-        Commit commit = server.commit(
-                token == 0
-                        ? Transaction.of(put)
-                        : Transaction.when(Condition.on(key).value(Condition.Is.NOT_EQUAL, name))
-                                .otherwise(put));
-        if (commit.results().isEmpty()) {
+        if (token == 0 && purpose != Purpose.SERVER) {
+            return put(List.of());
+        }
+        Optional<StoredKey> holder = sides.server().get(key);
+        if (holder.filter(this::isRival).isPresent()) {
             throw new EtcdException.Fenced();
         }
-        token = commit.revision();
+        return takeFrom(holder.map(StoredKey::revision).orElse(0L));
+    }
+
+    /// Takes the lock from whoever took it at a revision.
+    long takeFrom(long revision) {
+        return put(List.of(new CopyStore.Expected.Revision(key, revision)));
+    }
+
+    private long put(List<CopyStore.Expected> conditions) {
+        token = sides.commit(conditions, new CopyStore.Write(key, Optional.of(name), lease))
+                .orElseThrow(EtcdException.Fenced::new);
         return token;
     }
 
-    Condition isHeld() {
-        return Condition.on(key).revision(Condition.Is.EQUAL, token);
+    CopyStore.Expected isHeld() {
+        return new CopyStore.Expected.Revision(key, token);
     }
 
-    /// Returns what another process holds the lock for; empty if none does.
-    Optional<Purpose> rival() {
-        return server.get(key)
-                .map(KeyValue::value)
-                .filter(holder -> !holder.equals(name))
-                .map(holder -> holder.isText() && holder.text().startsWith(Purpose.FINISH.name())
-                        ? Purpose.FINISH
-                        : Purpose.FOLLOW);
+    /// Returns what another import holds the lock for; empty if none does.
+    public Optional<Purpose> rival() {
+        return sides.server().get(key).filter(this::isRival).map(Purpose::of);
     }
 
-    /// Gives up a lock that another process may wait for.
-    @Override
-    public void close() {
-        lease.ifPresent(KeptLease::close);
+    boolean isRival(StoredKey holder) {
+        return !holder.value().equals(name) && Purpose.of(holder) != Purpose.SERVER;
     }
 }

@@ -1,21 +1,19 @@
 package dev.longboat.cli.verbs.etcd;
 
-import dev.longboat.cli.language.Phrase;
-import dev.longboat.cli.verbs.etcd.Checkpoint.Stage;
-import dev.longboat.cli.verbs.etcd.connection.EtcdException;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyValue;
-import dev.longboat.client.Operation;
-import dev.longboat.client.Value;
+import com.google.protobuf.ByteString;
 import dev.longboat.etcdproto.Event;
+import dev.longboat.etcdproto.KeyValue;
 import dev.longboat.etcdproto.WatchResponse;
+import dev.longboat.cli.verbs.etcd.connection.EtcdException;
+import dev.longboat.cli.verbs.etcd.connection.Sentence;
+import dev.longboat.cli.verbs.etcd.Checkpoint.Stage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /// Applies etcd's changes to a live copy, from its checkpoint on. Each revision of etcd becomes one
-/// of the server, or several if it is too large for a transaction. Confined to the main thread.
-final class Replay implements AutoCloseable {
+/// of the server, or several if it is too large for a transaction. Confined to one thread.
+public final class Replay implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(100);
 
     private final Sides sides;
@@ -33,15 +31,15 @@ final class Replay implements AutoCloseable {
 
     /// The watch begins with the last revision that is copied, not after it: etcd can drop a delete
     /// at the very revision of a compaction without saying so.
-    Replay(Sides sides, LiveCopy copy) {
+    public Replay(Sides sides, LiveCopy copy) {
         this.sides = sides;
         this.copy = copy;
         this.start = copy.checkpoint();
-        this.watch = sides.running().watch(Sides.wire(sides.prefix()), start.revision());
+        this.watch = sides.running().watch(sides.prefix(), start.revision());
     }
 
     /// Returns the revision up to which etcd says that it has sent everything.
-    long revision() {
+    public long revision() {
         return Math.max(reported, copy.checkpoint().revision());
     }
 
@@ -49,7 +47,7 @@ final class Replay implements AutoCloseable {
     /// asks whether the revisions in between concern other keys.
     ///
     /// @return whether etcd has sent anything
-    boolean step(long goal) {
+    public boolean step(long goal) {
         Optional<WatchResponse> response = watch.poll(POLL);
         response.ifPresent(this::apply);
         if (response.isEmpty() && revision() < goal) {
@@ -75,7 +73,7 @@ final class Replay implements AutoCloseable {
 
     private void apply(Event event) {
         long revision = event.getKv().getModRevision();
-        Key key = Sides.key(event.getKv().getKey());
+        ByteString key = event.getKv().getKey();
         if (revision <= start.revision() || !sides.covers(key)) {
             return;
         }
@@ -90,7 +88,7 @@ final class Replay implements AutoCloseable {
         if (event.getType() == Event.EventType.DELETE) {
             copy.delete(key);
         } else {
-            copy.put(Sides.put(event.getKv()));
+            copy.put(event.getKv(), 0);
         }
         copy.moveTo(Stage.FOLLOWING, revision - 1, events);
     }
@@ -104,13 +102,13 @@ final class Replay implements AutoCloseable {
         if (copied.isEmpty() || start.events() > 0) {
             return;
         }
-        Operation.Put last = Sides.put(copied.getLast().getKv());
-        Optional<Value> expected =
-                copied.getLast().getType() == Event.EventType.PUT ? Optional.of(last.value()) : Optional.empty();
-        if (sides.covers(last.key())
-                && !sides.server().get(last.key()).map(KeyValue::value).equals(expected)) {
+        KeyValue last = copied.getLast().getKv();
+        Optional<ByteString> expected =
+                copied.getLast().getType() == Event.EventType.PUT ? Optional.of(last.getValue()) : Optional.empty();
+        if (sides.covers(last.getKey())
+                && !sides.server().get(last.getKey()).map(StoredKey::value).equals(expected)) {
             copy.confirm(); // Another import may have changed the key.
-            throw EtcdException.refused(Phrase.of(
+            throw new EtcdException.Diverged(Sentence.of(
                     "etcd's revision %d is not the one that was copied, as after a restore; --replace compares all keys",
                     start.revision()));
         }

@@ -1,50 +1,27 @@
 package dev.longboat.cli.verbs.etcd;
 
 import com.google.protobuf.ByteString;
-import dev.longboat.cli.run.Call;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyRange;
-import dev.longboat.client.KeyValue;
-import dev.longboat.client.KeyVersion;
-import dev.longboat.client.LongboatClient;
-import dev.longboat.client.LongboatException;
-import dev.longboat.client.Operation;
-import dev.longboat.client.RangeCursor;
-import dev.longboat.client.RangeQuery;
-import dev.longboat.client.Value;
-import dev.longboat.client.View;
+import dev.longboat.etcdproto.KeyValue;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// The two sides of a copy, an etcd and the server, and the prefix of the keys that are copied.
-/// Confined to the main thread.
-record Sides(Call call, EtcdKeys etcd, Key prefix) {
+/// Confined to one thread.
+public record Sides(CopyLog log, EtcdKeys etcd, CopyStore server, ByteString prefix) {
     /// How far the revision of a copy is ahead at least, in case the original is still written to.
-    static final long REVISIONS_AHEAD_MIN = 1_000_000_000;
+    public static final long REVISIONS_AHEAD_MIN = 1_000_000_000;
 
     /// The folder in which imports keep their state. It is never copied.
-    private static final Key STATE = Key.of(".longboat/import/");
-
-    static ByteString wire(Key key) {
-        return ByteString.copyFrom(key.bytes());
-    }
-
-    static Key key(ByteString wire) {
-        return Key.of(wire.toByteArray());
-    }
-
-    /// Returns the put that copies one of etcd's keys, without its lease.
-    static Operation.Put put(dev.longboat.etcdproto.KeyValue original) {
-        return Operation.put(
-                key(original.getKey()), Value.wrap(original.getValue().toByteArray()));
-    }
+    static final ByteString STATE = ByteString.copyFromUtf8(".longboat/import/");
 
     /// Waits for a response, and throws its failure as a blocking call would.
-    static <T> T await(CompletableFuture<T> response) {
+    public static <T> T await(CompletableFuture<T> response) {
         try {
             return response.join();
         } catch (CompletionException e) {
@@ -53,61 +30,55 @@ record Sides(Call call, EtcdKeys etcd, Key prefix) {
     }
 
     /// Returns the etcd of a live copy or an export, which is never a snapshot.
-    EtcdSource running() {
+    public EtcdSource running() {
         return (EtcdSource) etcd;
     }
 
-    LongboatClient server() {
-        return call.client();
+    /// Commits one write, and returns its revision; empty if a condition does not hold.
+    OptionalLong commit(List<CopyStore.Expected> conditions, CopyStore.Write write) {
+        try (CopyStore.Writer writer = server.writer()) {
+            return await(writer.commit(conditions, List.of(write)));
+        }
     }
 
     /// Whether a key is among those that are copied.
-    boolean covers(Key key) {
+    public boolean covers(ByteString key) {
         return key.startsWith(prefix) && !key.startsWith(STATE);
     }
 
     /// Returns the key for a part of the state of this prefix's import.
-    Key stateKey(String name) {
-        return key(wire(STATE)
-                .concat(ByteString.copyFromUtf8(prefix.size() == 0 ? name : name + ":"))
-                .concat(wire(prefix)));
+    ByteString stateKey(String name) {
+        return stateKey(name, prefix);
     }
 
-    long etcdRevision() {
-        return etcd.revision(wire(prefix));
+    static ByteString stateKey(String name, ByteString prefix) {
+        return STATE.concat(ByteString.copyFromUtf8(prefix.isEmpty() ? name : name + ":"))
+                .concat(prefix);
     }
 
-    /// Returns the server's newest revision by a read, because the statistics of a node may lag.
-    long serverRevision() {
-        try (RangeCursor first = server().range(RangeQuery.of(new KeyRange.Prefix(prefix))
-                .withoutValues()
-                .limit(1))) {
-            first.forEachRemaining(_ -> {});
-            return first.revision();
-        }
+    public long etcdRevision() {
+        return etcd.revision(prefix);
     }
 
     /// Lists the keys that etcd had at a revision, without their values.
-    void listEtcd(long revision, Consumer<dev.longboat.etcdproto.KeyValue> each) {
-        etcd.list(wire(prefix), revision, listed -> {
-            if (covers(key(listed.getKey()))) {
+    public void listEtcd(long revision, Consumer<KeyValue> each) {
+        etcd.list(prefix, revision, listed -> {
+            if (covers(listed.getKey())) {
                 each.accept(listed);
             }
         });
     }
 
-    /// Returns the keys that the server has in a view. The stream must be closed.
-    Stream<KeyVersion> listServer(View view) {
-        RangeCursor cursor = server().range(
-                        RangeQuery.of(new KeyRange.Prefix(prefix)).in(view).withoutValues());
-        return cursor.stream().onClose(cursor::close).map(KeyValue::version).filter(version -> covers(version.key()));
+    /// Returns the keys that the server has. The stream must be closed.
+    public Stream<StoredKey> listServer() {
+        return server.range(prefix, 0, false).filter(version -> covers(version.key()));
     }
 
     /// Returns a key that the server has written after a revision.
-    Optional<Key> writtenAtServerAfter(long revision) {
-        try (Stream<KeyVersion> versions = listServer(View.NEWEST)) {
+    Optional<ByteString> writtenAtServerAfter(long revision) {
+        try (Stream<StoredKey> versions = listServer()) {
             return versions.filter(version -> version.revision() > revision)
-                    .map(KeyVersion::key)
+                    .map(StoredKey::key)
                     .findFirst();
         }
     }
@@ -117,20 +88,9 @@ record Sides(Call call, EtcdKeys etcd, Key prefix) {
     ///
     /// The clock puts it past a store that an earlier import has filled, too. It counts in
     /// milliseconds, because clients in Lua, such as APISIX, round numbers to 14 digits.
-    void advanceServerPast(long revision) {
+    public void advanceServerPast(long revision) {
         long least = revision + REVISIONS_AHEAD_MIN;
         long millis = Instant.now().toEpochMilli();
-        server().advanceRevision(server().stat().revision() >= least ? least : Math.max(least, millis));
-    }
-
-    /// Marks the server's revisions before this one as compacted, unless they are already.
-    void compactServer(long revision) {
-        try {
-            server().compact(revision);
-        } catch (LongboatException e) {
-            if (!e.reason().equals("REVISION_TRIMMED")) {
-                throw e;
-            }
-        }
+        server().advanceRevision(server().revision() >= least ? least : Math.max(least, millis));
     }
 }

@@ -8,6 +8,7 @@ import dev.longboat.client.KeyRange;
 import dev.longboat.client.RangeQuery;
 import dev.longboat.client.View;
 import dev.longboat.etcdproto.KeyValue;
+import dev.longboat.cli.verbs.etcd.EtcdKeys;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -33,7 +34,7 @@ final class SnapshotKeys implements EtcdKeys {
 
     @Override
     public void list(ByteString prefix, long revision, Consumer<KeyValue> each) {
-        range(RangeQuery.of(new KeyRange.Prefix(Sides.key(prefix))).withoutValues(), revision)
+        range(RangeQuery.of(new KeyRange.Prefix(ServerStore.key(prefix))).withoutValues(), revision)
                 .forEach(each);
     }
 
@@ -47,14 +48,14 @@ final class SnapshotKeys implements EtcdKeys {
     @Override
     public List<KeyValue> readSpan(ByteString first, ByteString last, long revision) {
         Key end = Key.of(Arrays.copyOf(last.toByteArray(), last.size() + 1));
-        return range(RangeQuery.of(new KeyRange.Between(Sides.key(first), end)), revision)
+        return range(RangeQuery.of(new KeyRange.Between(ServerStore.key(first), end)), revision)
                 .toList();
     }
 
     private Stream<KeyValue> range(RangeQuery query, long revision) {
         return snapshot.range(query.in(View.at(revision)))
                 .map(pair -> KeyValue.newBuilder()
-                        .setKey(Sides.wire(pair.key()))
+                        .setKey(ServerStore.wire(pair.key()))
                         .setCreateRevision(pair.version().createRevision())
                         .setModRevision(pair.version().revision())
                         .setVersion(pair.version().version())

@@ -1,13 +1,10 @@
 package dev.longboat.cli.verbs.etcd.connection;
 
-import dev.longboat.cli.language.Phrase;
-import dev.longboat.cli.process.ExitCode;
 import dev.longboat.etcdproto.AuthGrpc;
 import dev.longboat.etcdproto.AuthenticateRequest;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
-import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
@@ -15,11 +12,11 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.BlockingClientCall;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Collectors;
 
 /// Calls one member of an etcd, and the next when that does not answer. It logs in when etcd asks
 /// for that, and again when the token has expired. A request may be sent more than once. Every
@@ -36,20 +33,27 @@ public final class EtcdConnection implements AutoCloseable {
     private static final Metadata.Key<String> HAS_LEADER =
             Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
 
-    private final List<Member> members;
+    private final List<String> members;
+    private final EtcdDialer dialer;
     private final Optional<AuthenticateRequest> login;
     private final String flag;
     private final AtomicInteger failovers = new AtomicInteger();
     private volatile boolean loggedIn;
     private volatile String token = "";
 
-    public record Member(String address, ManagedChannel channel) {}
-
-    /// @param members their channels are owned by this object from now on
-    /// @param flag    as in [EtcdDialer]
-    public EtcdConnection(List<Member> members, Optional<AuthenticateRequest> login, String flag) {
-        this.members = members;
-        this.login = login;
+    /// Reads the certificates. Nothing is sent yet.
+    ///
+    /// @param password that of the URL's user, if it has one
+    /// @param tls empty for clear text
+    /// @param flag what the names of the options for TLS begin with, such as `--source`
+    public EtcdConnection(EtcdUrl url, String password, Optional<EtcdTls.Reader> tls, String flag) throws IOException {
+        this.members = url.members();
+        this.dialer = new EtcdDialer(members, tls);
+        this.login = url.user()
+                .map(user -> AuthenticateRequest.newBuilder()
+                        .setName(user)
+                        .setPassword(password)
+                        .build());
         this.flag = flag;
     }
 
@@ -59,7 +63,7 @@ public final class EtcdConnection implements AutoCloseable {
     }
 
     public String address() {
-        return members.stream().map(Member::address).collect(Collectors.joining(","));
+        return String.join(",", members);
     }
 
     public <Q, R> R call(MethodDescriptor<Q, R> method, Q request) {
@@ -92,8 +96,7 @@ public final class EtcdConnection implements AutoCloseable {
     private boolean prepareRetry(Status status, int turn) {
         if (isOutage(status)) {
             if (failovers.compareAndSet(turn, turn + 1)) {
-                // Its next call connects anew, and does not wait for gRPC's backoff.
-                members.get(turn % members.size()).channel().enterIdle();
+                dialer.redial(turn);
             }
             return !Thread.currentThread().isInterrupted();
         }
@@ -139,8 +142,7 @@ public final class EtcdConnection implements AutoCloseable {
             headers.put(TOKEN, credentials);
         }
         return ClientInterceptors.intercept(
-                members.get(failovers.get() % members.size()).channel(),
-                MetadataUtils.newAttachHeadersInterceptor(headers));
+                dialer.channel(failovers.get()), MetadataUtils.newAttachHeadersInterceptor(headers));
     }
 
     private static boolean says(Status status, String text) {
@@ -153,12 +155,12 @@ public final class EtcdConnection implements AutoCloseable {
         }
         if (says(status, "user name is empty")) {
             return new EtcdException(
-                    ExitCode.NOT_PERMITTED, Phrase.of("etcd wants a login: etcd://USER@%s", address()));
+                    EtcdException.Kind.NOT_PERMITTED, Sentence.of("etcd wants a login: etcd://USER@%s", address()));
         }
         if (isOutage(status)) {
             return new EtcdException(
-                    ExitCode.UNAVAILABLE,
-                    Phrase.of(
+                    EtcdException.Kind.UNAVAILABLE,
+                    Sentence.of(
                             "no answer from etcd at %s; check the address, and for TLS %s-ca and %s-cert: %s",
                             address(), flag, flag, said(status)));
         }
@@ -166,8 +168,8 @@ public final class EtcdConnection implements AutoCloseable {
                 || status.getCode() == Status.Code.PERMISSION_DENIED
                 || says(status, "authentication failed");
         return new EtcdException(
-                isDenied ? ExitCode.NOT_PERMITTED : ExitCode.REFUSED,
-                Phrase.of("etcd at %s refused: %s", address(), said(status)));
+                isDenied ? EtcdException.Kind.NOT_PERMITTED : EtcdException.Kind.REFUSED,
+                Sentence.of("etcd at %s refused: %s", address(), said(status)));
     }
 
     /// Returns the innermost cause, which knows best why a connection has failed.
@@ -181,6 +183,6 @@ public final class EtcdConnection implements AutoCloseable {
 
     @Override
     public void close() {
-        members.forEach(member -> member.channel().shutdownNow());
+        dialer.close();
     }
 }

@@ -1,43 +1,49 @@
 package dev.longboat.cli.verbs.etcd.connection;
 
-import dev.longboat.cli.language.Phrase;
-import dev.longboat.cli.process.ExitCode;
-
-/// A copy from or to an etcd cannot begin, or cannot go on. The phrase says why, and what to do.
+/// A copy from or to an etcd cannot begin, or cannot go on. The sentence says why, and what to do.
 /// Immutable.
 public sealed class EtcdException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    private final ExitCode code;
-    private final transient Phrase phrase;
-
-    public EtcdException(ExitCode code, Phrase phrase) {
-        super(phrase.toString());
-        this.code = code;
-        this.phrase = phrase;
+    /// What went wrong, as far as a caller can act on it.
+    public enum Kind {
+        USAGE,
+        REFUSED,
+        UNAVAILABLE,
+        NOT_PERMITTED,
+        EXHAUSTED
     }
 
-    public static EtcdException refused(Phrase phrase) {
-        return new EtcdException(ExitCode.REFUSED, phrase);
+    private final Kind kind;
+    private final transient Sentence sentence;
+
+    public EtcdException(Kind kind, Sentence sentence) {
+        super(sentence.toString());
+        this.kind = kind;
+        this.sentence = sentence;
+    }
+
+    public static EtcdException refused(Sentence sentence) {
+        return new EtcdException(Kind.REFUSED, sentence);
     }
 
     /// Sets the thread's interrupt flag again, and returns the failure that ends the work.
     public static EtcdException interrupted() {
         Thread.currentThread().interrupt();
-        return new EtcdException(ExitCode.UNAVAILABLE, Phrase.of("the copy was interrupted"));
+        return new EtcdException(Kind.UNAVAILABLE, Sentence.of("the copy was interrupted"));
     }
 
-    public ExitCode code() {
-        return code;
+    public Kind kind() {
+        return kind;
     }
 
-    public Phrase phrase() {
-        return phrase;
+    public Sentence sentence() {
+        return sentence;
     }
 
     /// Whether etcd has answered with this text. Its errors have no other identity.
     public boolean says(String text) {
-        return phrase.toString().contains(text);
+        return sentence.toString().contains(text);
     }
 
     /// Whether a request had more bytes or operations than etcd takes.
@@ -51,17 +57,26 @@ public sealed class EtcdException extends RuntimeException {
 
         public Compacted(String address) {
             super(
-                    ExitCode.EXHAUSTED,
-                    Phrase.of("etcd at %s was compacted during the import; stop its writers first", address));
+                    Kind.EXHAUSTED,
+                    Sentence.of("etcd at %s was compacted during the import; stop its writers first", address));
         }
     }
 
-    /// The [ImportLock] or the [Checkpoint] is not as this process left it. Immutable.
+    /// The copy and etcd no longer have the same history, so a person must decide. Immutable.
+    public static final class Diverged extends EtcdException {
+        private static final long serialVersionUID = 1L;
+
+        public Diverged(Sentence sentence) {
+            super(Kind.REFUSED, sentence);
+        }
+    }
+
+    /// The lock or the checkpoint of a copy is not as this process left it. Immutable.
     public static final class Fenced extends EtcdException {
         private static final long serialVersionUID = 1L;
 
         public Fenced() {
-            super(ExitCode.REFUSED, Phrase.of("another import has taken over the copy"));
+            super(Kind.REFUSED, Sentence.of("another import has taken over the copy"));
         }
     }
 }

@@ -1,4 +1,4 @@
-/// The connection to a running etcd: its options, its calls and their failures.
+/// The connection to a running etcd: its address, its credentials, its calls and their failures.
 @NullMarked
 package dev.longboat.cli.verbs.etcd.connection;
 

@@ -1,4 +1,4 @@
-package dev.longboat.cli.verbs.etcd.connection;
+package dev.longboat.cli.verbs.etcd;
 
 import dev.longboat.cli.verbs.access.PasswordOption;
 import java.nio.file.Path;
@@ -20,7 +20,7 @@ public final class TargetOptions {
     @Mixin
     private PasswordOption password = new PasswordOption();
 
-    public EtcdDialer dialer() {
-        return new EtcdDialer("--target", authority, certificate, key, password);
+    public EtcdAccess access() {
+        return new EtcdAccess("--target", authority, certificate, key, password);
     }
 }

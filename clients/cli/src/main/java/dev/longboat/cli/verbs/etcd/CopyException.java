@@ -1,0 +1,51 @@
+package dev.longboat.cli.verbs.etcd;
+
+import dev.longboat.cli.language.Phrase;
+import dev.longboat.cli.process.ExitCode;
+import dev.longboat.cli.run.Call;
+import dev.longboat.client.LongboatException;
+import dev.longboat.cli.verbs.etcd.connection.EtcdException;
+import dev.longboat.cli.verbs.etcd.connection.Sentence;
+
+/// Ends a command that works with an etcd. The phrase says why, and what to do. Immutable.
+final class CopyException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private final ExitCode code;
+    private final transient Phrase phrase;
+
+    CopyException(ExitCode code, Phrase phrase) {
+        super(phrase.toString());
+        this.code = code;
+        this.phrase = phrase;
+    }
+
+    static CopyException refused(Phrase phrase) {
+        return new CopyException(ExitCode.REFUSED, phrase);
+    }
+
+    /// Returns what a failure of etcd or of the server means for the command. Throws any other.
+    static CopyException of(RuntimeException failure) {
+        Phrase why = TerminalLog.phrase(Sentence.about(failure));
+        return switch (failure) {
+            case CopyException own -> own;
+            case EtcdException etcd ->
+                new CopyException(ExitCode.valueOf(etcd.kind().name()), why);
+            case LongboatException server -> new CopyException(ExitCode.of(server), why);
+            default -> throw failure;
+        };
+    }
+
+    ExitCode code() {
+        return code;
+    }
+
+    Phrase phrase() {
+        return phrase;
+    }
+
+    ExitCode report(Call call) {
+        call.here().say(phrase);
+        return code;
+    }
+}

@@ -1,0 +1,181 @@
+package dev.longboat.cli.verbs.etcd;
+
+import com.google.protobuf.ByteString;
+import dev.longboat.cli.run.Call;
+import dev.longboat.client.Condition;
+import dev.longboat.client.Key;
+import dev.longboat.client.KeyRange;
+import dev.longboat.client.KeyValue;
+import dev.longboat.client.KeyVersion;
+import dev.longboat.client.Lifetime;
+import dev.longboat.client.LongboatClient;
+import dev.longboat.client.LongboatException;
+import dev.longboat.client.Operation;
+import dev.longboat.client.RangeCursor;
+import dev.longboat.client.RangeQuery;
+import dev.longboat.client.Session;
+import dev.longboat.client.SessionOptions;
+import dev.longboat.client.Transaction;
+import dev.longboat.client.Value;
+import dev.longboat.client.View;
+import dev.longboat.client.Watch;
+import dev.longboat.client.WatchBatch;
+import dev.longboat.client.WatchEvent;
+import dev.longboat.client.WatchQuery;
+import dev.longboat.cli.verbs.etcd.CopyStore;
+import dev.longboat.cli.verbs.etcd.EtcdKeys;
+import dev.longboat.cli.verbs.etcd.Sides;
+import dev.longboat.cli.verbs.etcd.StoredKey;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/// A server as the store of a copy. Safe for concurrent use.
+record ServerStore(LongboatClient client) implements CopyStore {
+    private static final int SESSION_BYTES_MAX = 2 << 20;
+
+    static Sides sides(Call call, EtcdKeys etcd, Key prefix) {
+        return new Sides(new TerminalLog(call), etcd, new ServerStore(call.client()), wire(prefix));
+    }
+
+    static ByteString wire(Key key) {
+        return ByteString.copyFrom(key.bytes());
+    }
+
+    static Key key(ByteString wire) {
+        return Key.of(wire.toByteArray());
+    }
+
+    static Operation.Put put(ByteString key, ByteString value) {
+        return Operation.put(key(key), Value.wrap(value.toByteArray()));
+    }
+
+    static StoredKey stored(KeyValue pair) {
+        KeyVersion it = pair.version();
+        return new StoredKey(
+                wire(it.key()),
+                it.revision(),
+                it.createRevision(),
+                it.version(),
+                it.lease(),
+                it.stampMs(),
+                it.valueBytes(),
+                pair.valueOmitted()
+                        ? ByteString.EMPTY
+                        : ByteString.copyFrom(pair.value().buffer()));
+    }
+
+    @Override
+    public Optional<StoredKey> get(ByteString key) {
+        return client.get(key(key)).map(ServerStore::stored);
+    }
+
+    @Override
+    public Stream<StoredKey> range(ByteString prefix, long revision, boolean withValues) {
+        RangeQuery query = RangeQuery.of(new KeyRange.Prefix(key(prefix))).in(View.at(revision));
+        RangeCursor cursor = client.range(withValues ? query.valueBytesMax(Integer.MAX_VALUE) : query.withoutValues());
+        return cursor.stream().onClose(cursor::close).map(ServerStore::stored);
+    }
+
+    @Override
+    public CopyStore.Writer writer() {
+        Session session =
+                client.session(new SessionOptions(SessionOptions.DEFAULTS.operationsMax(), SESSION_BYTES_MAX));
+        return new CopyStore.Writer() {
+            @Override
+            public CompletableFuture<OptionalLong> commit(List<Expected> conditions, List<Write> writes) {
+                Transaction transaction = new Transaction(
+                        conditions.stream().map(ServerStore::condition).toList(),
+                        writes.stream().map(ServerStore::operation).toList(),
+                        List.of());
+                return session.commit(transaction)
+                        .thenApply(it -> it.succeeded() ? OptionalLong.of(it.revision()) : OptionalLong.empty());
+            }
+
+            @Override
+            public void close() {
+                session.close();
+            }
+        };
+    }
+
+    private static Condition condition(Expected expected) {
+        return switch (expected) {
+            case Expected.Revision it -> Condition.on(key(it.key())).revision(Condition.Is.EQUAL, it.revision());
+            case Expected.Version it -> Condition.on(key(it.key())).version(Condition.Is.EQUAL, it.version());
+            case Expected.Text it -> Condition.on(key(it.key())).value(Condition.Is.EQUAL, Value.of(it.text()));
+        };
+    }
+
+    private static Operation operation(Write write) {
+        return write.value().isEmpty()
+                ? Operation.delete(key(write.key()))
+                : put(write.key(), write.value().get())
+                        .living(write.lease() == 0 ? Lifetime.UNLIMITED : Lifetime.ofLease(write.lease()));
+    }
+
+    @Override
+    public Feed watch(long fromRevision) {
+        Watch watch = client.watch(
+                WatchQuery.prefix("").from(fromRevision).withPrevious().withoutValues());
+        return new Feed(() -> changes(watch.next()), watch::close);
+    }
+
+    private static Changes changes(WatchBatch batch) {
+        return new Changes(batch.events().stream().map(ServerStore::change).toList(), batch.revision());
+    }
+
+    private static Change change(WatchEvent event) {
+        boolean hadLease =
+                event.previous().filter(it -> it.version().lease() != 0).isPresent();
+        return new Change(wire(event.key()), event.revision(), event instanceof WatchEvent.Put, hadLease);
+    }
+
+    @Override
+    public long revision() {
+        return client.stat().revision();
+    }
+
+    @Override
+    public long oldestRevision() {
+        return client.stat().oldestRevision();
+    }
+
+    /// Returns the newest revision by a read, because the statistics of a node may lag.
+    long newestRevision(ByteString prefix) {
+        try (RangeCursor first = client.range(
+                RangeQuery.of(new KeyRange.Prefix(key(prefix))).withoutValues().limit(1))) {
+            first.forEachRemaining(_ -> {});
+            return first.revision();
+        }
+    }
+
+    @Override
+    public void advanceRevision(long revision) {
+        client.advanceRevision(revision);
+    }
+
+    @Override
+    public void compact(long revision) {
+        try {
+            client.compact(revision);
+        } catch (LongboatException e) {
+            if (!e.reason().equals("REVISION_TRIMMED")) {
+                throw e;
+            }
+        }
+    }
+
+    @Override
+    public boolean skipsVersions() {
+        return client.stat().settings().retention().startsWith("newest");
+    }
+
+    @Override
+    public boolean lacksHistory(RuntimeException failure) {
+        return failure instanceof LongboatException e
+                && (e.reason().equals("REVISION_TRIMMED") || e.reason().equals("REVISION_LOST"));
+    }
+}
