@@ -10,7 +10,7 @@
   </parent>
   <artifactId>longboat-etcdproto</artifactId>
   <name>Longboat etcdproto</name>
-  <description>The .proto files of the etcd v3 API, and their stubs.</description>
+  <description>The .proto files of the etcd v3 API, their stubs, and the live copy of an etcd.</description>
 
   <properties>
     <!-- The generator's Linux binary ends at 1.83.x: pinned apart from the runtime. -->
@@ -45,7 +45,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
-        <!-- All of this module is generated: no warnings. -->
+        <!-- Most of this module is generated: no warnings. scripts/error-prone checks the rest. -->
         <configuration>
           <showWarnings>false</showWarnings>
           <compilerArgs combine.self="override"/>

@@ -37,6 +37,7 @@ import javax.tools.ToolProvider;
 /// out, because they have sentences of their own. Confined to its test's thread.
 final class Sentences extends TreeScanner<Void, Void> {
     private static final Path SOURCES = Path.of("src/main/java/dev/longboat/cli");
+    private static final Path COPY_SOURCES = Path.of("../../service/etcdproto/src/main/java");
     private static final Set<String> SAYING = Set.of("say", "told");
     private static final Set<String> NAMING =
             Set.of("text", "number", "bytes", "said", "flag", "milliseconds", "instant");
@@ -51,8 +52,12 @@ final class Sentences extends TreeScanner<Void, Void> {
     /// Returns the sentences of the whole program.
     static Sentences ofProgram() throws IOException {
         Sentences sentences = new Sentences();
-        try (Stream<Path> files = Files.walk(SOURCES)) {
-            for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+        try (Stream<Path> files = Files.walk(SOURCES);
+                Stream<Path> shared = Files.walk(COPY_SOURCES)) {
+            for (Path file : Stream.concat(files, shared)
+                    .filter(Files::isRegularFile)
+                    .sorted()
+                    .toList()) {
                 if (!file.getFileName().toString().startsWith("Classic")) {
                     sentences.read(Files.readString(file));
                 }
@@ -107,7 +112,7 @@ final class Sentences extends TreeScanner<Void, Void> {
         String name = call.getMethodSelect() instanceof MemberSelectTree member
                 ? member.getIdentifier().toString()
                 : call.getMethodSelect().toString();
-        if (call.getMethodSelect().toString().equals("Phrase.of")) {
+        if (call.getMethodSelect().toString().matches("(Phrase|Sentence)\\.of")) {
             sentence(call.getArguments().getFirst(), true);
         } else if (SAYING.contains(name) && !call.getArguments().isEmpty()) {
             sentence(call.getArguments().getFirst(), false);

@@ -31,7 +31,7 @@ final class ModulesTest {
     /// The modules that may use files, clocks and threads directly. `testkit` is one of them
     /// because it reads golden files, and because its simulated machine replaces the real one.
     /// `text`, `certs` and `s3` are because they read files of the operator, which are no part of a
-    /// store, and `transport` because it works on real sockets, in real time.
+    /// store, and `transport` and `etcdproto` because they work on real sockets, in real time.
     private static final Set<String> FREE = Set.of(
             "disk",
             "testkit",
@@ -40,6 +40,7 @@ final class ModulesTest {
             "certs",
             "s3",
             "transport",
+            "etcdproto",
             "server",
             "cli",
             "rig",

@@ -4,8 +4,8 @@ import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
 import dev.longboat.client.LongboatException;
-import dev.longboat.cli.verbs.etcd.connection.EtcdException;
-import dev.longboat.cli.verbs.etcd.connection.Sentence;
+import dev.longboat.etcdproto.internal.connection.EtcdException;
+import dev.longboat.etcdproto.internal.connection.Sentence;
 
 /// Ends a command that works with an etcd. The phrase says why, and what to do. Immutable.
 final class CopyException extends RuntimeException {

@@ -9,8 +9,8 @@ import dev.longboat.etcdproto.LeaseKeepAliveRequest;
 import dev.longboat.etcdproto.PutRequest;
 import dev.longboat.etcdproto.RequestOp;
 import dev.longboat.etcdproto.TxnRequest;
-import dev.longboat.cli.verbs.etcd.connection.EtcdConnection;
-import dev.longboat.cli.verbs.etcd.connection.EtcdException;
+import dev.longboat.etcdproto.internal.connection.EtcdConnection;
+import dev.longboat.etcdproto.internal.connection.EtcdException;
 import java.time.Duration;
 import java.util.List;
 

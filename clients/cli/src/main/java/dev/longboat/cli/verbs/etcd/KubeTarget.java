@@ -1,7 +1,7 @@
 package dev.longboat.cli.verbs.etcd;
 
 import dev.longboat.etcdproto.KeyValue;
-import dev.longboat.cli.verbs.etcd.EtcdEditor;
+import dev.longboat.etcdproto.internal.copy.EtcdEditor;
 import dev.longboat.kube.Target;
 import dev.longboat.kube.Version;
 import java.util.List;

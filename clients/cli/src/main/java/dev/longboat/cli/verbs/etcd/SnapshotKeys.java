@@ -8,7 +8,7 @@ import dev.longboat.client.KeyRange;
 import dev.longboat.client.RangeQuery;
 import dev.longboat.client.View;
 import dev.longboat.etcdproto.KeyValue;
-import dev.longboat.cli.verbs.etcd.EtcdKeys;
+import dev.longboat.etcdproto.internal.copy.EtcdKeys;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;

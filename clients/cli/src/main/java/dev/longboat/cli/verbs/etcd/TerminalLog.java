@@ -5,8 +5,8 @@ import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.output.StatusLine;
 import dev.longboat.cli.run.Call;
-import dev.longboat.cli.verbs.etcd.connection.Sentence;
-import dev.longboat.cli.verbs.etcd.CopyLog;
+import dev.longboat.etcdproto.internal.connection.Sentence;
+import dev.longboat.etcdproto.internal.copy.CopyLog;
 
 /// Tells the user how a copy is going, in their language. Confined to the main thread.
 record TerminalLog(Call call) implements CopyLog {

@@ -2,7 +2,7 @@
 ///
 /// An [EtcdAccess] opens the connection. [EtcdImport] and [EtcdExport] copy one revision, with its
 /// [CopiedLeases]. A [FollowingImport] keeps a live copy in a [ServerStore], by the package
-/// `dev.longboat.cli.verbs.etcd`, and a [Cutover] ends that.
+/// `dev.longboat.etcdproto.internal.copy`, and a [Cutover] ends that.
 @NullMarked
 package dev.longboat.cli.verbs.etcd;
 

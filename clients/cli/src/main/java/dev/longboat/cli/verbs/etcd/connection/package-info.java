@@ -1,5 +1,0 @@
-/// The connection to a running etcd: its address, its credentials, its calls and their failures.
-@NullMarked
-package dev.longboat.cli.verbs.etcd.connection;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,92 @@
+package dev.longboat.etcdproto.internal.copy;
+
+import com.google.protobuf.ByteString;
+import dev.longboat.etcdproto.internal.connection.EtcdException;
+import dev.longboat.etcdproto.internal.connection.Sentence;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Makes sure that a plan from a live copy holds for an etcd: the copy follows that very cluster,
+/// and has caught up with it. Confined to one thread.
+///
+/// @param folder that of the keys which are planned for
+public record CopyCheck(Sides sides, ByteString folder) {
+    private static final Duration POLL = Duration.ofMillis(100);
+    private static final int POLLS_MAX = 30;
+
+    /// Fails unless it holds.
+    ///
+    /// @param compare may fail first, with a better reason why this is another cluster
+    public void run(Runnable compare) {
+        if (!folder.startsWith(sides.prefix())) {
+            throw noCopy();
+        }
+        Checkpoint checkpoint = checkpoint(sides);
+        long goal = sides.etcd().revision(folder);
+        if (checkpoint.stage() != Checkpoint.Stage.FOLLOWING) {
+            throw lags(goal - checkpoint.revision());
+        }
+        compare.run();
+        requireSource(checkpoint, goal);
+        for (int polls = 0; checkpoint.revision() < goal && polls < POLLS_MAX; polls++) {
+            try {
+                Thread.sleep(POLL);
+            } catch (InterruptedException e) {
+                throw EtcdException.interrupted();
+            }
+            checkpoint = checkpoint(sides);
+        }
+        if (checkpoint.revision() < goal && (sides.prefix().isEmpty() || hasChanged(checkpoint.revision(), goal))) {
+            throw lags(goal - checkpoint.revision());
+        }
+    }
+
+    /// Fails unless the copy is live, and of the etcd that answers now.
+    public void requireSource() {
+        requireSource(checkpoint(sides), sides.etcd().revision(folder));
+    }
+
+    private void requireSource(Checkpoint checkpoint, long newest) {
+        if (sides.running().cluster() != checkpoint.cluster() || newest < checkpoint.revision()) {
+            throw EtcdException.refused(
+                    Sentence.of("the copy follows another etcd, or this one was restored; nothing was changed"));
+        }
+    }
+
+    private static Checkpoint checkpoint(Sides sides) {
+        return sides.server()
+                .get(Checkpoint.key(sides))
+                .flatMap(Checkpoint::decode)
+                .filter(it -> !it.isFinished())
+                .orElseThrow(CopyCheck::noCopy);
+    }
+
+    /// The import of a prefix may not hear of revisions that concern only other keys.
+    private boolean hasChanged(long from, long to) {
+        try {
+            return !revisions(from).equals(revisions(to));
+        } catch (EtcdException.Compacted _) {
+            return true;
+        }
+    }
+
+    private List<Long> revisions(long at) {
+        List<Long> revisions = new ArrayList<>();
+        sides.etcd().list(folder, at, listed -> revisions.add(listed.getModRevision()));
+        return revisions;
+    }
+
+    private static EtcdException noCopy() {
+        return EtcdException.refused(Sentence.of(
+                "--into needs a live copy of all keys of Kubernetes, as import --follow keeps it until --finish"));
+    }
+
+    private static EtcdException lags(long revisions) {
+        return new EtcdException(
+                EtcdException.Kind.EXHAUSTED,
+                Sentence.of(
+                        "the copy lags behind etcd by %d revisions; let import --follow catch up. Nothing was changed",
+                        revisions));
+    }
+}

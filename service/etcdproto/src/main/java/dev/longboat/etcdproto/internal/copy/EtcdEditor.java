@@ -1,0 +1,139 @@
+package dev.longboat.etcdproto.internal.copy;
+
+import com.google.protobuf.ByteString;
+import dev.longboat.etcdproto.Compare;
+import dev.longboat.etcdproto.KVGrpc;
+import dev.longboat.etcdproto.KeyValue;
+import dev.longboat.etcdproto.PutRequest;
+import dev.longboat.etcdproto.RangeRequest;
+import dev.longboat.etcdproto.RequestOp;
+import dev.longboat.etcdproto.TxnRequest;
+import dev.longboat.etcdproto.TxnResponse;
+import dev.longboat.etcdproto.internal.connection.EtcdConnection;
+import dev.longboat.etcdproto.internal.connection.EtcdException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+
+/// Reads the newest keys of a running etcd, and puts them conditionally. It needs only
+/// transactions, so a server can pass them on. Safe for concurrent use.
+public record EtcdEditor(Function<TxnRequest, TxnResponse> etcd) {
+    /// A put that depends on the revision of its key, which is 0 for an absent one. Immutable.
+    public record Put(String key, long expectedRevision, byte[] value) {}
+
+    /// Returns an editor that fails if another cluster answers than the reader's.
+    public static EtcdEditor of(EtcdConnection connection, EtcdSource reader) {
+        return new EtcdEditor(request -> {
+            TxnResponse response = connection.call(KVGrpc.getTxnMethod(), request);
+            reader.requireSameCluster(response.getHeader());
+            return response;
+        });
+    }
+
+    /// Returns those of some keys that exist.
+    public List<KeyValue> read(List<String> keys) {
+        return keys.stream()
+                .gather(Gatherers.windowFixed(EtcdKeys.VALUES_MAX))
+                .flatMap(this::readAtOnce)
+                .toList();
+    }
+
+    private Stream<KeyValue> readAtOnce(List<String> keys) {
+        try {
+            return ranges(keys.stream().map(key -> RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key))));
+        } catch (EtcdException e) {
+            if (!e.isTooLarge() || keys.size() == 1) {
+                throw e;
+            }
+            int half = keys.size() / 2;
+            return Stream.concat(readAtOnce(keys.subList(0, half)), readAtOnce(keys.subList(half, keys.size())));
+        }
+    }
+
+    /// Returns the keys with a prefix. They are read page by page.
+    public Stream<KeyValue> scan(String prefix) {
+        RangeRequest.Builder request =
+                EtcdSource.range(ByteString.copyFromUtf8(prefix)).setLimit(EtcdKeys.VALUES_MAX);
+        return Stream.iterate(
+                        page(request),
+                        page -> !page.isEmpty(),
+                        page -> page(request.setKey(page.getLast().getKey().concat(EtcdSource.ZERO_BYTE))))
+                .flatMap(List::stream);
+    }
+
+    private List<KeyValue> page(RangeRequest.Builder request) {
+        try {
+            return ranges(Stream.of(request)).toList();
+        } catch (EtcdException e) {
+            if (!e.isTooLarge() || request.getLimit() == 1) {
+                throw e;
+            }
+            return page(request.setLimit(request.getLimit() / 2));
+        }
+    }
+
+    private Stream<KeyValue> ranges(Stream<RangeRequest.Builder> ranges) {
+        TxnRequest.Builder request = TxnRequest.newBuilder();
+        ranges.forEach(range -> request.addSuccess(RequestOp.newBuilder().setRequestRange(range)));
+        return etcd.apply(request.build()).getResponsesList().stream()
+                .flatMap(each -> each.getResponseRange().getKvsList().stream());
+    }
+
+    /// Commits all puts in one revision, or none.
+    ///
+    /// @return whether all keys had their revisions; empty if the transaction is too large
+    public Optional<Boolean> commit(List<Put> puts) {
+        TxnRequest.Builder request = TxnRequest.newBuilder();
+        for (Put put : puts) {
+            ByteString key = ByteString.copyFromUtf8(put.key());
+            request.addCompare(Compare.newBuilder()
+                    .setKey(key)
+                    .setTarget(Compare.CompareTarget.MOD)
+                    .setResult(Compare.CompareResult.EQUAL)
+                    .setModRevision(put.expectedRevision()));
+            request.addSuccess(RequestOp.newBuilder()
+                    .setRequestPut(PutRequest.newBuilder().setKey(key).setValue(ByteString.copyFrom(put.value()))));
+        }
+        try {
+            return Optional.of(etcd.apply(request.build()).getSucceeded());
+        } catch (EtcdException e) {
+            if (e.isTooLarge()) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    /// Whether a transaction only reads a page of the keys with a prefix, or puts such keys.
+    public static boolean isWithin(TxnRequest request, ByteString prefix) {
+        long pairs = request.getSuccessList().stream()
+                .filter(RequestOp::hasRequestRange)
+                .map(RequestOp::getRequestRange)
+                .mapToLong(range -> range.getRangeEnd().isEmpty()
+                        ? 1
+                        : range.getLimit() > 0 ? Math.min(range.getLimit(), Integer.MAX_VALUE) : Integer.MAX_VALUE)
+                .sum();
+        return pairs <= EtcdKeys.VALUES_MAX
+                && request.getFailureCount() == 0
+                && request.getCompareList().stream().allMatch(it -> isWithin(it.getKey(), it.getRangeEnd(), prefix))
+                && request.getSuccessList().stream()
+                        .allMatch(it -> it.hasRequestPut()
+                                ? it.getRequestPut().getKey().startsWith(prefix)
+                                        && it.getRequestPut().getLease() == 0
+                                        && !it.getRequestPut().getPrevKv()
+                                : it.hasRequestRange()
+                                        && isWithin(
+                                                it.getRequestRange().getKey(),
+                                                it.getRequestRange().getRangeEnd(),
+                                                prefix));
+    }
+
+    private static boolean isWithin(ByteString key, ByteString end, ByteString prefix) {
+        return key.startsWith(prefix)
+                && (end.isEmpty()
+                        || end.startsWith(prefix)
+                        || end.equals(EtcdSource.range(prefix).getRangeEnd()));
+    }
+}

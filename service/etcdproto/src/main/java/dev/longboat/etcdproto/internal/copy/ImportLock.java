@@ -1,0 +1,86 @@
+package dev.longboat.etcdproto.internal.copy;
+
+import com.google.protobuf.ByteString;
+import dev.longboat.etcdproto.internal.connection.EtcdException;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/// Says which process may write a live copy. A new import just takes it, so none waits for one that
+/// was killed. The revision of the lock's key is a fencing token: whatever an earlier holder still
+/// has in flight fails. Confined to one thread.
+public final class ImportLock {
+    /// What a process takes the lock for.
+    public enum Purpose {
+        /// An import follows.
+        FOLLOW,
+        /// An import finishes.
+        FINISH,
+        /// The server follows. Everybody may take the lock from it.
+        SERVER;
+
+        static Purpose of(StoredKey lock) {
+            return Stream.of(values())
+                    .filter(it -> lock.text().startsWith(it.name()))
+                    .findFirst()
+                    .orElse(FOLLOW);
+        }
+    }
+
+    /// Ends the name of a holder that puts heartbeats, as none did up to release 1.2.0.
+    static final String BEATS = " heartbeat";
+
+    private final Sides sides;
+    private final ByteString key;
+    private final Purpose purpose;
+    private final ByteString name;
+    private final long lease;
+    private long token;
+
+    /// @param lease that with which the lock ends; 0 for none
+    public ImportLock(Sides sides, Purpose purpose, long lease) {
+        this.sides = sides;
+        this.key = sides.stateKey("lock");
+        this.purpose = purpose;
+        this.name = ByteString.copyFromUtf8(purpose + " " + UUID.randomUUID() + BEATS);
+        this.lease = lease;
+    }
+
+    /// Takes the lock, and returns the revision of that. Only the first call of an import takes it
+    /// from another import.
+    long take() {
+        if (token == 0 && purpose != Purpose.SERVER) {
+            return put(List.of());
+        }
+        Optional<StoredKey> holder = sides.server().get(key);
+        if (holder.filter(this::isRival).isPresent()) {
+            throw new EtcdException.Fenced();
+        }
+        return takeFrom(holder.map(StoredKey::revision).orElse(0L));
+    }
+
+    /// Takes the lock from whoever took it at a revision.
+    long takeFrom(long revision) {
+        return put(List.of(new CopyStore.Expected.Revision(key, revision)));
+    }
+
+    private long put(List<CopyStore.Expected> conditions) {
+        token = sides.commit(conditions, new CopyStore.Write(key, Optional.of(name), lease))
+                .orElseThrow(EtcdException.Fenced::new);
+        return token;
+    }
+
+    CopyStore.Expected isHeld() {
+        return new CopyStore.Expected.Revision(key, token);
+    }
+
+    /// Returns what another import holds the lock for; empty if none does.
+    public Optional<Purpose> rival() {
+        return sides.server().get(key).filter(this::isRival).map(Purpose::of);
+    }
+
+    boolean isRival(StoredKey holder) {
+        return !holder.value().equals(name) && Purpose.of(holder) != Purpose.SERVER;
+    }
+}

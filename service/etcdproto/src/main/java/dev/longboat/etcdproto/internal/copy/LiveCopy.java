@@ -1,0 +1,275 @@
+package dev.longboat.etcdproto.internal.copy;
+
+import com.google.protobuf.ByteString;
+import dev.longboat.etcdproto.KeyValue;
+import dev.longboat.etcdproto.internal.connection.EtcdException;
+import dev.longboat.etcdproto.internal.connection.Sentence;
+import dev.longboat.etcdproto.internal.copy.Checkpoint.Stage;
+import dev.longboat.etcdproto.internal.copy.CopyStore.Expected;
+import dev.longboat.etcdproto.internal.copy.CopyStore.Write;
+import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The server's copy of an etcd, open for writing. Confined to one thread.
+///
+/// Many transactions are in flight at once. Each requires the [ImportLock] and the [Checkpoint] of
+/// the one before it, so none counts after one that has failed. After any failure the copy is
+/// closed, and opened again at the stored checkpoint.
+public final class LiveCopy implements AutoCloseable {
+    /// With the conditions and the checkpoint, a transaction may have 128 steps.
+    private static final int CHANGES_MAX = 124;
+
+    private static final int BYTES_MAX = 2 << 20;
+
+    private static final int IN_FLIGHT_MAX = 256;
+    private static final int IN_FLIGHT_BYTES_MAX = 8 << 20;
+    private static final String OPEN = "open ";
+    private static final String CLOSED = "closed ";
+
+    private record Sent(CompletableFuture<OptionalLong> revision, long bytes) {}
+
+    private final Sides sides;
+    private final ImportLock lock;
+    private final CopyGuard guard;
+    private final CopyStore.Writer session;
+    private final ByteString checkpointKey;
+    private final Queue<Sent> inFlight = new ArrayDeque<>();
+    private final Map<ByteString, Write> changes = new LinkedHashMap<>();
+    private long changedBytes;
+    private long inFlightBytes;
+    private Checkpoint checkpoint;
+    private long serverRevision;
+
+    /// The checkpoint of the last transaction; null before the first.
+    private @Nullable String sent;
+
+    /// When the copy was last known to be current; empty once the store knows better.
+    private OptionalLong currentAtMs = OptionalLong.empty();
+
+    private LiveCopy(Sides sides, ImportLock lock, CopyGuard guard, Checkpoint checkpoint) {
+        this.sides = sides;
+        this.lock = lock;
+        this.guard = guard;
+        this.session = sides.server().writer();
+        this.checkpointKey = Checkpoint.key(sides);
+        this.checkpoint = checkpoint;
+    }
+
+    /// Takes the lock, and resumes the copy or begins one.
+    ///
+    /// @param replace whether to begin anew, whatever the server has
+    public static LiveCopy open(Sides sides, ImportLock lock, boolean replace) {
+        long revision = sides.etcdRevision();
+        sides.running().requireReadable(sides.prefix(), 0);
+        // A wrong command is refused before it takes the lock from a running import.
+        CopyStatus status = CopyStatus.read(sides);
+        Optional<Checkpoint> before = resumable(sides, status.stored(), replace);
+        sides.advanceServerPast(revision);
+        before.ifPresent(found -> sides.server().compact(found.checked())); // A full store needs this first.
+
+        long locked = lock.take();
+        Optional<StoredKey> stored = sides.server().get(Checkpoint.key(sides));
+        long version = stored.map(StoredKey::version).orElse(0L);
+        Checkpoint anew = new Checkpoint(Stage.COPYING, 0, 0, sides.running().cluster(), locked, version);
+        Checkpoint start = resumable(sides, stored, replace).orElse(anew);
+        try {
+            return openAt(sides, lock, start, locked, status);
+        } catch (RuntimeException e) {
+            if (stored.isEmpty() || !sides.server().lacksHistory(e)) {
+                throw e;
+            }
+            sides.writtenAtServerAfter(stored.get().revision()).ifPresent(key -> {
+                throw CopyGuard.changed(key);
+            });
+            sides.log().say("the server has forgotten what happened since the last import; comparing all keys");
+            return openAt(sides, lock, anew.at(Stage.COPYING, start.revision(), 0), locked, status);
+        }
+    }
+
+    private static LiveCopy openAt(Sides sides, ImportLock lock, Checkpoint start, long locked, CopyStatus before) {
+        LiveCopy copy = new LiveCopy(sides, lock, CopyGuard.open(sides, start.checked()), start);
+        try {
+            copy.guard.await(locked);
+            copy.currentAtMs = OptionalLong.of(before.currentAtMs());
+            boolean wasComplete = before.checkpoint()
+                    .map(it -> it.revision() != 0)
+                    .orElse(before.stored().isPresent());
+            if (start.revision() == 0 && wasComplete) {
+                copy.openGap();
+            } else if (start.stage() == Stage.FOLLOWING) {
+                copy.closeGap(); // An import of an earlier release may have filled it.
+            }
+            copy.sync();
+            return copy;
+        } catch (RuntimeException e) {
+            copy.close();
+            throw e;
+        }
+    }
+
+    /// Returns the checkpoint to resume from, or nothing to begin anew. Fails if neither is safe.
+    private static Optional<Checkpoint> resumable(Sides sides, Optional<StoredKey> stored, boolean replace) {
+        Optional<Checkpoint> found = stored.flatMap(Checkpoint::decode);
+        found.ifPresent(checkpoint -> checkpoint.requireUnfinished(sides));
+        if (replace) {
+            return Optional.empty();
+        } else if (stored.isPresent()) {
+            found.orElseThrow(() -> CopyGuard.changed(Checkpoint.key(sides))).requireSource(sides);
+        } else {
+            sides.writtenAtServerAfter(0).ifPresent(key -> {
+                throw EtcdException.refused(Sentence.of(
+                        "the server already has keys, such as '%s'. Import into an empty store or --prefix,"
+                                + " or give --replace",
+                        key));
+            });
+        }
+        return found;
+    }
+
+    /// Returns where the copy is once all changes so far are committed.
+    public Checkpoint checkpoint() {
+        return checkpoint;
+    }
+
+    /// Says where the changes so far bring the copy. The next commit stores it.
+    public void moveTo(Stage stage, long revision, long events) {
+        checkpoint = checkpoint.at(stage, revision, events);
+    }
+
+    /// Records that the next changes are only the net result of etcd's, unless that is recorded.
+    /// `CopyGap` in the module `kube` reads the record, and describes it.
+    void openGap() {
+        if (gaps(OPEN).isEmpty()) {
+            long since = currentAtMs.orElseGet(() -> CopyStatus.read(sides).currentAtMs());
+            add(Write.put(sides.stateKey("gap/" + guard.checked()), OPEN + "since=" + since));
+            sync();
+        }
+    }
+
+    /// Records with the next commit that the net result is complete.
+    void closeGap() {
+        gaps(OPEN).forEach(gap -> add(Write.put(gap.key(), gap.text().replace(OPEN, CLOSED))));
+    }
+
+    /// Deletes the records of gaps that lie before all history.
+    void forgetOldGaps() {
+        gaps(CLOSED).stream()
+                .filter(gap -> gap.revision() < sides.server().oldestRevision())
+                .forEach(gap -> sides.commit(List.of(), new Write(gap.key(), Optional.empty(), 0)));
+    }
+
+    private List<StoredKey> gaps(String state) {
+        ByteString folder = Sides.stateKey("gap/", ByteString.EMPTY);
+        try (Stream<StoredKey> gaps = sides.server().range(folder, 0, true)) {
+            return gaps.filter(gap -> gap.text().startsWith(state))
+                    .filter(gap -> gap.key()
+                            .substring(folder.size())
+                            .toStringUtf8()
+                            .replaceFirst("^\\d+:?", "")
+                            .equals(sides.prefix().toStringUtf8()))
+                    .toList();
+        }
+    }
+
+    /// Records that the copy is current.
+    ///
+    /// @return false if that has to wait for the rest of a revision
+    boolean beat() {
+        if (!changes.isEmpty()) {
+            return false;
+        }
+        add(Write.put(sides.stateKey(CopyStatus.HEARTBEAT), ""));
+        commit();
+        currentAtMs = OptionalLong.empty();
+        return true;
+    }
+
+    void put(KeyValue original, long lease) {
+        add(new Write(original.getKey(), Optional.of(original.getValue()), lease));
+    }
+
+    public void delete(ByteString key) {
+        add(new Write(key, Optional.empty(), 0));
+    }
+
+    private void add(Write change) {
+        ByteString key = change.key();
+        int bytes = key.size() + change.value().map(ByteString::size).orElse(0);
+        if (changes.size() == CHANGES_MAX
+                || changes.containsKey(key)
+                || (!changes.isEmpty() && changedBytes + bytes > BYTES_MAX)) {
+            commit();
+        }
+        changes.put(key, change);
+        changedBytes += bytes;
+    }
+
+    /// Sends the changes since the last commit as one revision, and does not wait for it.
+    void commit() {
+        List<Expected> conditions = conditions();
+        checkpoint = checkpoint.next(guard.checked());
+        String encoded = checkpoint.encode();
+        changes.put(checkpointKey, Write.put(checkpointKey, encoded));
+        inFlight.add(new Sent(session.commit(conditions, List.copyOf(changes.values())), changedBytes));
+        inFlightBytes += changedBytes;
+        sent = encoded;
+        changes.clear();
+        changedBytes = 0;
+        while (inFlight.size() > IN_FLIGHT_MAX
+                || inFlightBytes > IN_FLIGHT_BYTES_MAX
+                || (!inFlight.isEmpty() && inFlight.element().revision().isDone())) {
+            awaitFirst();
+        }
+    }
+
+    private List<Expected> conditions() {
+        Expected version = new Expected.Version(checkpointKey, checkpoint.version());
+        return sent == null
+                ? List.of(lock.isHeld(), version)
+                : List.of(lock.isHeld(), version, new Expected.Text(checkpointKey, sent));
+    }
+
+    /// Waits for all commits, and makes sure that the copy is still this process's. Writes nothing.
+    void confirm() {
+        awaitAll(); // A transaction without writes need not wait its turn.
+        inFlight.add(new Sent(session.commit(conditions(), List.of()), 0));
+        awaitAll();
+        guard.checked();
+    }
+
+    /// Commits, and waits until that is durable and known to follow no change of somebody else.
+    ///
+    /// @return the server's revision of the commit
+    public long sync() {
+        commit();
+        awaitAll();
+        guard.await(serverRevision);
+        return serverRevision;
+    }
+
+    private void awaitAll() {
+        while (!inFlight.isEmpty()) {
+            awaitFirst();
+        }
+    }
+
+    private void awaitFirst() {
+        Sent first = inFlight.remove();
+        inFlightBytes -= first.bytes();
+        serverRevision = Sides.await(first.revision()).orElseThrow(EtcdException.Fenced::new);
+    }
+
+    @Override
+    public void close() {
+        guard.close();
+        session.close();
+    }
+}

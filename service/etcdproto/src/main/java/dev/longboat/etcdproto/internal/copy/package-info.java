@@ -1,0 +1,10 @@
+/// Keeps a live copy of an etcd in a [CopyStore], for `lbclient import` and `lbserver --follow`.
+///
+/// A [Follower] keeps a [LiveCopy] up to date: by a [Comparison] and a [Resync] at first and after
+/// a gap, and otherwise by a [Replay] of etcd's changes. All state is in the store: the
+/// [Checkpoint], the [ImportLock], the [CopyStatus] and the gaps. The thread `import-guard` of the
+/// [CopyGuard] notices other writers.
+@NullMarked
+package dev.longboat.etcdproto.internal.copy;
+
+import org.jspecify.annotations.NullMarked;
