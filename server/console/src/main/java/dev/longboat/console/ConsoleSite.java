@@ -11,6 +11,7 @@ import dev.longboat.web.Turns;
 import dev.longboat.web.Visitor;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 
@@ -54,12 +55,17 @@ final class ConsoleSite implements Site {
 
     /// @param whole the store, with the right to read everything
     /// @param threads runs one measurement of the store's files at a time
-    ConsoleSite(CallResources resources, GuardedStore whole, ServerSettings settings, Executor threads) {
+    ConsoleSite(
+            CallResources resources,
+            GuardedStore whole,
+            ServerSettings settings,
+            Executor threads,
+            Optional<FollowedEtcd> etcd) {
         CommitTimes times = new CommitTimes(resources.statistics());
         Measurement measurement = new Measurement(whole, times, threads);
-        MomentCalls moments = new MomentCalls(times);
+        MomentCalls moments = new MomentCalls(times, whole);
         RevertCalls reverts = new RevertCalls(times);
-        KubeCalls kube = new KubeCalls(times);
+        KubeCalls kube = new KubeCalls(times, etcd);
         SessionCalls sessions = new SessionCalls(resources.access());
         ServerCalls server = new ServerCalls(resources, whole, settings, measurement, times);
         ClusterCalls cluster = new ClusterCalls(resources, whole);

@@ -7,6 +7,7 @@ import dev.longboat.engine.Store;
 import dev.longboat.web.Site;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// Makes the sites of the console, for the program that assembles a server. Immutable; holds no
 /// state.
@@ -36,9 +37,13 @@ public final class ConsoleSites {
     ///
     /// @param store the store of the resources, of which everybody may know some figures
     /// @param settings what the server was started with
-    public static Map<String, Site> of(CallResources resources, Store store, ServerSettings settings) {
+    public static Map<String, Site> of(
+            CallResources resources, Store store, ServerSettings settings, Optional<FollowedEtcd> etcd) {
         GuardedStore whole = new GuardedStore(store, Principal.EVERYBODY);
         return Map.of(
-                "/api/v1", new ConsoleSite(resources, whole, settings, MeasureDriver::execute), "/", new PageSite());
+                "/api/v1",
+                new ConsoleSite(resources, whole, settings, MeasureDriver::execute, etcd),
+                "/",
+                new PageSite());
     }
 }

@@ -2,6 +2,8 @@ package dev.longboat.console;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.longboat.access.Principal;
+import dev.longboat.access.Right;
 import dev.longboat.api.Key;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
@@ -23,6 +25,7 @@ import dev.longboat.kube.Restore;
 import dev.longboat.kube.RestorePlan;
 import dev.longboat.kube.Span;
 import dev.longboat.kube.Storage;
+import dev.longboat.kube.Target;
 import dev.longboat.proto.v1.ErrorReason;
 import java.time.Instant;
 import java.util.List;
@@ -32,7 +35,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Shows the objects of Kubernetes, and takes their changes back. Safe for concurrent use.
-record KubeCalls(CommitTimes times) {
+record KubeCalls(CommitTimes times, Optional<FollowedEtcd> etcd) {
     private static final int JSON_BYTES_MAX = 3 << 20;
     private static final int LISTED_MAX = 2000;
 
@@ -161,10 +164,25 @@ record KubeCalls(CommitTimes times) {
                 () -> restoreIn(storage).plan(Span.ofBurst(storage, burst, storage.selection(), edits, now()), now()));
     }
 
-    private static Restore restoreIn(KubeStorage storage) {
+    /// Whether a plan goes to the etcd of which these keys are a live copy.
+    private boolean writesBack(KubeStorage storage) {
+        Principal caller = storage.question().store().principal();
+        return etcd.isPresent()
+                && caller.hasCredentials()
+                && caller.rights().allowOnAll(Right.ADMIN)
+                && CopyState.isLive(storage);
+    }
+
+    private Target followed(KubeStorage storage) {
+        Target target = etcd.orElseThrow().open(storage.question().store().principal(), storage.prefix());
+        CopyState.requireSameCluster(storage, target);
+        return target;
+    }
+
+    private Restore restoreIn(KubeStorage storage) {
         return new Restore(
                 storage,
-                storage,
+                writesBack(storage) ? followed(storage) : storage,
                 new Restore.Options(
                         storage.question().flag("replace"),
                         false,
@@ -175,7 +193,7 @@ record KubeCalls(CommitTimes times) {
                 Observer.SILENT);
     }
 
-    private static Plan shown(Storage storage, ObjectKey key, RestorePlan plan) {
+    private Plan shown(KubeStorage storage, ObjectKey key, RestorePlan plan) {
         Rows items = Rows.beside(plan.items().stream().limit(LISTED_MAX).map(Item::of));
         return new Plan(
                 key.kind(),
@@ -188,12 +206,15 @@ record KubeCalls(CommitTimes times) {
                 items,
                 Note.list(plan.warnings().stream()),
                 Note.list(plan.elsewhere().stream()),
-                CopyState.isLive(storage) ? Optional.of(Note.of(Reason.LIVE_COPY.of())) : Optional.empty());
+                CopyState.isLive(storage) && !writesBack(storage)
+                        ? Optional.of(Note.of(Reason.LIVE_COPY.of()))
+                        : Optional.empty());
     }
 
     private Restored carryOut(KubeStorage storage, Supplier<RestorePlan> planner) {
         Question question = storage.question();
-        if (CopyState.isLive(storage)) {
+        if (CopyState.isLive(storage) && !writesBack(storage)) {
+            etcd.ifPresent(it -> it.admit(question.store().principal()));
             throw conflict(Reason.LIVE_COPY.sentence());
         }
         RestorePlan plan = planner.get();
@@ -225,7 +246,7 @@ record KubeCalls(CommitTimes times) {
                     : Optional.empty();
             String message = e.notice() + limit.map(it -> "; " + it).orElse("");
             throw switch (e.notice().reason()) {
-                case BEING_DELETED -> conflict(message);
+                case BEING_DELETED, OTHER_CLUSTER -> conflict(message);
                 case TOO_MANY, FUTURE, BAD_EXCLUSION, UNKNOWN_KIND, AMBIGUOUS_KIND -> Json.malformed(message);
                 default -> new NotFoundException(message);
             };

@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /// Answers what the slider asks: where a moment lies, how much has changed, and when. Safe for
 /// concurrent use.
-record MomentCalls(CommitTimes times) {
+record MomentCalls(CommitTimes times, GuardedStore whole) {
     private static final int PARTS = 240;
     private static final int LARGE = 5;
     private static final int LARGE_MAX = 200;
@@ -18,7 +18,8 @@ record MomentCalls(CommitTimes times) {
     /// A point in time.
     ///
     /// @param oldest the oldest revision that can be read
-    private record Moment(long revision, Optional<Long> stampMs, long newest, long oldest) {}
+    private record Moment(
+            long revision, Optional<Long> stampMs, long newest, long oldest, Optional<List<ShownGap>> gaps) {}
 
     Object moment(Question question) {
         GuardedStore store = question.store();
@@ -35,7 +36,7 @@ record MomentCalls(CommitTimes times) {
                     .orElse(revision);
             newest = Math.max(newest, revision);
         }
-        return new Moment(revision, times.of(store, revision), newest, store.oldestRevision());
+        return new Moment(revision, times.of(store, revision), newest, store.oldestRevision(), ShownGap.all(whole));
     }
 
     private static boolean isForward(String step) {

@@ -597,7 +597,7 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/KubePlan'}}}
         default: {$ref: '#/components/responses/Refusal'}
     post:
-      summary: Takes it back, like a restore. In a live copy of an etcd, the answer of both is 409.
+      summary: Takes it back, like a restore. In a live copy of an etcd, both need --follow-write, or answer 409.
       parameters:
         - $ref: '#/components/parameters/own'
       requestBody:
@@ -1026,6 +1026,18 @@ components:
         stamp_ms: {type: integer, description: 'The second in which it was committed, as far as that is known.'}
         newest: {type: integer}
         oldest: {type: integer, description: The oldest revision that can be read.}
+        gaps:
+          description: The times of which a live copy lacks etcd's changes, the newest first.
+          type: array
+          items:
+            type: object
+            required: [prefix, after, from_ms, to_ms]
+            properties:
+              prefix: {type: string, description: That of the copied keys.}
+              after: {type: integer, description: The last revision before the net result of those changes.}
+              until: {type: integer, description: 'Its last revision, once it is complete.'}
+              from_ms: {type: integer}
+              to_ms: {type: integer}
 
     LargeChange:
       type: object

@@ -72,7 +72,8 @@ final class OpenConsole implements AutoCloseable {
                 "0.1.0-test",
                 new SingleServer("localhost:50051", "0.1.0-test", store::revision),
                 sites);
-        site = new ConsoleSite(resources, new GuardedStore(store, Principal.EVERYBODY), SETTINGS, measurements::add);
+        site = new ConsoleSite(
+                resources, new GuardedStore(store, Principal.EVERYBODY), SETTINGS, measurements::add, Optional.empty());
     }
 
     /// Puts keys that end in a number from 0 on, and returns their one revision.

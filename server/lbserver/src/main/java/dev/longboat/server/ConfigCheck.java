@@ -5,6 +5,7 @@ import dev.longboat.server.config.ConfigException;
 import dev.longboat.server.config.ServerConfig;
 import dev.longboat.server.config.Setting;
 import dev.longboat.server.config.SiteConfig;
+import dev.longboat.server.follow.EtcdFiles;
 import dev.longboat.server.listen.Listening;
 import dev.longboat.server.node.Protection;
 import dev.longboat.server.node.SecretFiles;
@@ -64,9 +65,13 @@ final class ConfigCheck {
                         + " give --data a new directory, and run: lbclient import etcd://HOST:2379");
     }
 
-    /// Returns a warning if this user could not write to the data directory. It is no fault,
-    /// because the server often runs as another user than the one who checks.
+    /// Returns a warning if this user could not write to the data directory, or read the files for
+    /// etcd. It is no fault, because the server often runs with other rights than who checks.
     static Optional<String> warning(ServerConfig config) {
+        return unwritable(config).or(() -> config.follow().map(EtcdFiles::new).flatMap(EtcdFiles::fault));
+    }
+
+    private static Optional<String> unwritable(ServerConfig config) {
         Stream<Path> directory = nearestExisting(config.data()).filter(Files::isDirectory).stream();
         Stream<Path> lock = Stream.of(config.data().resolve(DataDirectory.LOCK)).filter(Files::exists);
         return Stream.concat(directory, lock)

@@ -109,7 +109,8 @@ final class ServedNode implements Clock, Membership {
                             resources,
                             store(),
                             Optional.empty(),
-                            new ServerMetrics(resources, store(), new CallTimer(this)))
+                            new ServerMetrics(resources, store(), new CallTimer(this)),
+                            Optional.empty())
                     .start(new WebPort(config, listening), prepared)
                     .orElseThrow();
         }

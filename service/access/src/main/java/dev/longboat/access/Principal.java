@@ -32,7 +32,7 @@ public record Principal(String name, Rights rights, boolean isProgram, long sinc
     }
 
     /// Whether he has shown who he is.
-    boolean hasCredentials() {
+    public boolean hasCredentials() {
         return !name.isEmpty() && !name.equals(StoredUser.GUEST);
     }
 

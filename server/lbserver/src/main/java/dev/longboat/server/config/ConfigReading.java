@@ -137,6 +137,7 @@ public final class ConfigReading {
                 machine.leasesHeldMax(),
                 (int) number(Setting.DRAIN_SECONDS, 0, 3600),
                 etcd(),
+                FollowConfig.read(this::text, this::file, this::flag, this::fault),
                 textPort(),
                 (int) number(Setting.TEXT_IDLE_SECONDS, 0, 86_400),
                 given);

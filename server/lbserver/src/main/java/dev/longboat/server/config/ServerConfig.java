@@ -45,6 +45,7 @@ import java.util.OptionalInt;
 /// @param backups the backups that the server takes by itself, and how it reaches buckets
 /// @param drainSeconds how long a stop waits for calls under way
 /// @param etcd what makes the server serve the etcd API; empty if it does not
+/// @param follow the etcd of which the server keeps a live copy; empty for none
 /// @param textPort the port of the text protocol; 0 for a free one, empty for none
 /// @param textIdleSeconds after how long a silent text connection is closed; 0 for never
 /// @param given the settings that have another value than their default, as text
@@ -83,6 +84,7 @@ public record ServerConfig(
         int leasesHeldMax,
         int drainSeconds,
         Optional<EtcdConfig> etcd,
+        Optional<FollowConfig> follow,
         OptionalInt textPort,
         int textIdleSeconds,
         Map<Setting, Given> given) {

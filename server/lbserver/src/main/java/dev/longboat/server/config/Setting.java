@@ -258,6 +258,31 @@ public enum Setting {
             "VERSION",
             "3.5.24",
             "the version that the etcd API claims, for clients that refuse an older one; it changes nothing else"),
+    FOLLOW(
+            "follow",
+            "URL",
+            "off",
+            "keeps a live copy of the etcd at etcd://[USER@]HOST[:PORT][,HOST[:PORT]...], in a cluster at its leader"),
+    FOLLOW_PREFIX("follow-prefix", "PREFIX", "all", "the keys that --follow copies"),
+    FOLLOW_CERTS(
+            "follow-certs",
+            "DIR",
+            "off",
+            "the directory with etcd's CA and a client certificate, as kubeadm or k3s make it, or with ca.crt, tls.crt and tls.key"),
+    FOLLOW_CA("follow-ca", "FILE", "off", "the CA of etcd's certificate in a PEM file, in place of --follow-certs"),
+    FOLLOW_CERT("follow-cert", "FILE", "off", "the certificate in a PEM file that the server shows to etcd"),
+    FOLLOW_KEY("follow-key", "FILE", "off", "the private key of --follow-cert, in a PEM file without a password"),
+    FOLLOW_PASSWORD_FILE("follow-password-file", "FILE", "off", "a file with the password of the user in --follow"),
+    FOLLOW_WRITE(
+            "follow-write",
+            "",
+            "false",
+            "lets administrators of all keys take changes of Kubernetes back in the etcd of --follow"),
+    FOLLOW_OPEN(
+            "follow-open",
+            "",
+            "false",
+            "allow serving the copy without a login or a certificate, although etcd is shown one"),
     TEXT_PORT("text-port", "N", "off", "TCP port of the text protocol, 0 to 65535; 0 takes a free one, off is none"),
     TEXT_IDLE_SECONDS(
             "text-idle-seconds",

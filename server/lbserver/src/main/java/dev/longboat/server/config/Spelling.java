@@ -26,7 +26,9 @@ record Spelling(Map<String, String> environment, List<String> faults, List<Strin
             case "FILE", "DIR" ->
                 isDefaultKeyword(setting, text) && !Files.exists(Path.of(text)) ? setting.fallback() : path(name, text);
             default ->
-                setting == Setting.NODE || setting == Setting.SHARE ? literal(setting, given) : word(text.strip());
+                setting == Setting.NODE || setting == Setting.SHARE || setting == Setting.FOLLOW_PREFIX
+                        ? literal(setting, given)
+                        : word(text.strip());
         };
         return new Given(spelled, given.source());
     }

@@ -3,6 +3,7 @@ package dev.longboat.server.listen;
 import dev.longboat.calls.CallResources;
 import dev.longboat.calls.ReaderPool;
 import dev.longboat.console.ConsoleSites;
+import dev.longboat.console.FollowedEtcd;
 import dev.longboat.console.ServerSettings;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.Store;
@@ -128,7 +129,12 @@ public final class WebSide implements Listener {
     /// @param store the whole store, whose figures and health are reported
     /// @param tls encrypts every connection; empty for clear text
     public record Prepared(
-            ServerConfig config, CallResources resources, Store store, Optional<Tls> tls, ServerMetrics metrics) {
+            ServerConfig config,
+            CallResources resources,
+            Store store,
+            Optional<Tls> tls,
+            ServerMetrics metrics,
+            Optional<FollowedEtcd> etcd) {
         /// Takes over the port, unless HTTP is off. This comes when the services are ready. On the
         /// usual port, what speaks HTTP is loaded later, so that no start waits.
         ///
@@ -166,7 +172,7 @@ public final class WebSide implements Listener {
         return new WebContent(
                 health,
                 parts.metrics()::get,
-                () -> ConsoleSites.of(parts.resources(), parts.store(), settings()),
+                () -> ConsoleSites.of(parts.resources(), parts.store(), settings(), parts.etcd()),
                 new Visitors(
                         parts.resources().access(),
                         session -> parts.tls().flatMap(it -> it.user(session)),

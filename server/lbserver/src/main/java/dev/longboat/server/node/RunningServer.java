@@ -18,6 +18,10 @@ import dev.longboat.server.backup.StartRepair;
 import dev.longboat.server.config.ConfigException;
 import dev.longboat.server.config.ServerConfig;
 import dev.longboat.server.config.TlsFiles;
+import dev.longboat.server.follow.CopyHealth;
+import dev.longboat.server.follow.RunningCopy;
+import dev.longboat.server.follow.WriteBack;
+import dev.longboat.server.follow.WriteBackService;
 import dev.longboat.server.health.HealthMonitor;
 import dev.longboat.server.listen.Backing;
 import dev.longboat.server.listen.CallThreads;
@@ -56,6 +60,7 @@ public final class RunningServer implements Running {
     private final Calls calls;
     private final Listeners listeners;
     private final RunningBackups backups;
+    private final Optional<RunningCopy> copy;
 
     private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -71,13 +76,15 @@ public final class RunningServer implements Running {
             Optional<RunningSite> site,
             Calls calls,
             Listeners listeners,
-            RunningBackups backups) {
+            RunningBackups backups,
+            Optional<RunningCopy> copy) {
         this.backing = backing;
         this.protection = protection;
         this.site = site;
         this.calls = calls;
         this.listeners = listeners;
         this.backups = backups;
+        this.copy = copy;
     }
 
     /// Opens the store and serves it.
@@ -182,6 +189,7 @@ public final class RunningServer implements Running {
         store.scrub().bytesPerSecond(config.scrubBytesPerSecond());
         store.scrub().repeatAfterHours(config.scrubHours());
         Protection protection = protect(config, listening, backing, startup.rootUser(), former);
+        Optional<RunningCopy> copy = prepareCopy(config, backing, protection);
         Optional<RunningSite> site = startSite(config, backing, protection);
         CallThreads threads = CallThreads.start(config.readers());
         Draining draining = new Draining();
@@ -214,16 +222,20 @@ public final class RunningServer implements Running {
             GrpcServer.Prepared prepared = network.join();
             TextServer.start(config, listening, resources, prepared.slots(), tls)
                     .ifPresent(text -> listeners.add(Port.TEXT, text));
+            Optional<WriteBack> writeBack = copy.flatMap(RunningCopy::writeBack);
+            writeBack.ifPresent(etcd -> prepared.builder().addService(new WriteBackService(resources, etcd)));
             listeners.add(Port.GRPC, prepared.start(config, resources, around, tls));
             new EtcdServer.Prepared(config, resources, backing, tls, metrics, around)
                     .start(listening, prepared)
                     .ifPresent(etcd -> listeners.add(Port.ETCD, etcd));
-            new WebSide.Prepared(config, resources, store, tls, metrics)
+            new WebSide.Prepared(config, resources, store, tls, metrics, writeBack.map(etcd -> etcd))
                     .start(startup.webPort(), prepared)
                     .ifPresent(web -> listeners.add(Port.HTTP, web));
+            health.add(new CopyHealth(store, config.follow(), Clock.system()::wallMillis));
             health.start();
             Calls shared = new Calls(threads, draining, metrics, health, Duration.ofSeconds(config.drainSeconds()));
-            return new RunningServer(backing, protection, site, shared, listeners, backups);
+            copy.ifPresent(it -> it.start(resources.membership()));
+            return new RunningServer(backing, protection, site, shared, listeners, backups, copy);
         } catch (IOException | RuntimeException e) {
             health.close();
             backups.close();
@@ -254,6 +266,18 @@ public final class RunningServer implements Running {
         try {
             return Protection.open(config, listening, backing, rootUser, former);
         } catch (ConfigException | RuntimeException e) {
+            backing.release();
+            throw e;
+        }
+    }
+
+    /// Protects the live copy of an etcd, if there is one. If that fails, the store is released.
+    private static Optional<RunningCopy> prepareCopy(ServerConfig config, Backing backing, Protection protection)
+            throws ConfigException {
+        try {
+            return RunningCopy.prepare(config, backing.store(), protection.access());
+        } catch (ConfigException | RuntimeException e) {
+            protection.giveUp();
             backing.release();
             throw e;
         }
@@ -355,6 +379,7 @@ public final class RunningServer implements Running {
 
     @Override
     public void abandon() {
+        copy.ifPresent(RunningCopy::close);
         backups.close();
         refuseNew();
         listeners.drain(Duration.ofSeconds(1));
@@ -380,6 +405,7 @@ public final class RunningServer implements Running {
                     "calls were still in flight after {0} s and were ended",
                     calls.drain().toSeconds());
         }
+        copy.ifPresent(RunningCopy::close);
         calls.threads().end();
         listeners.close();
         calls.metrics().close();

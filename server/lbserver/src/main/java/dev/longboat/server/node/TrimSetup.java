@@ -19,7 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// Gives a store the [TrimSettings] that a start asks for. A new store that serves the etcd API
+/// Gives a store the [TrimSettings] that a start asks for. A new store that serves or follows etcd
 /// gets defaults with which it does not grow for ever. Another store keeps what it has, so that no
 /// client wipes its history unasked. Confined to one thread at a time.
 public final class TrimSetup {
@@ -37,7 +37,7 @@ public final class TrimSetup {
 
     public TrimSetup(ServerConfig config) {
         this.config = config;
-        this.isDone = config.etcd().isEmpty() && config.trim().isEmpty();
+        this.isDone = !holdsEtcdKeys() && config.trim().isEmpty();
     }
 
     /// Does what must be done before a store is served. A node waits for the leader here only if
@@ -55,10 +55,15 @@ public final class TrimSetup {
         }
     }
 
+    private boolean holdsEtcdKeys() {
+        return config.etcd().isPresent() || config.follow().isPresent();
+    }
+
     private void check(Store store) throws ConfigException {
         Retention retention = config.retention().orElse(store.settings().retention());
-        if (config.etcd().isPresent() && retention instanceof Retention.Versions) {
-            throw fault("etcd-port: in this store, " + RetentionText.told(retention)
+        if (holdsEtcdKeys() && retention instanceof Retention.Versions) {
+            throw fault((config.etcd().isPresent() ? "etcd-port" : "follow") + ": in this store, "
+                    + RetentionText.told(retention)
                     + ", so watches would skip versions; give --retention all, or an age");
         }
         if (config.site().isPresent()) {
@@ -115,7 +120,7 @@ public final class TrimSetup {
 
     private void configure(Store store) {
         TrimSettings present = store.trimSettings();
-        boolean getsDefaults = wasNew && config.etcd().isPresent() && present.equals(TrimSettings.defaults());
+        boolean getsDefaults = wasNew && holdsEtcdKeys() && present.equals(TrimSettings.defaults());
         TrimSettings wanted =
                 config.trim().over(getsDefaults ? new TrimSettings(Optional.of(NEW_HISTORY), !isSite(store)) : present);
         if (!wanted.equals(present)) {

@@ -6,6 +6,7 @@ import { text } from '../strings.js';
 import * as format from '../format.js';
 import { Answered, Button, Dialog, explained, Icon, KeyName } from './basics.js';
 import { Command, commandLine } from './command.js';
+import { Gaps } from './gaps.js';
 import { Diff } from './value.js';
 import { tell } from './receipt.js';
 
@@ -28,6 +29,7 @@ function Plan({ plan, prefix, at, close, onOutdated }) {
   const [keepsNewer, setKeepsNewer] = useState(false);
   const [isBusy, setBusy] = useState(false);
   const [error, setError] = useState();
+  const present = useAnswer('/moment').data;
   const count = plan.created + plan.changed + (keepsNewer ? 0 : plan.deleted);
   const unlisted = plan.created + plan.changed + plan.deleted - plan.items.length;
   const items = plan.items.filter((item) => (!kind || item.kind === kind) && !(keepsNewer && item.kind === 'deleted'));
@@ -52,6 +54,7 @@ function Plan({ plan, prefix, at, close, onOutdated }) {
 
   return html`
     <h2>${text.revert.title(brief(prefix), moment)}</h2>
+    <${Gaps} moment=${present} prefix=${prefix} after=${plan.revision} />
     <div class="plan" role="group" aria-label=${text.revert.filter}>${Object.keys(signs).map((name) => html`
       <button type="button" class=${classes('figure', name, keepsNewer && name === 'deleted' && 'off')}
           aria-pressed=${String(kind === name)} onClick=${() => setKind(kind === name ? undefined : name)}>

@@ -6,6 +6,7 @@ import * as format from '../format.js';
 import { Answered, Button, Choice, Empty, KeyName, When } from '../parts/basics.js';
 import { Command, keyCommand } from '../parts/command.js';
 import { Conflicts } from '../parts/conflicts.js';
+import { Gaps } from '../parts/gaps.js';
 import { attempt, tell } from '../parts/receipt.js';
 import { stepTo } from '../parts/track.js';
 import { Diff } from '../parts/value.js';
@@ -47,6 +48,7 @@ export function History({ address, moment }) {
       <h1><a href=${linkTo('browse', { key })}><${KeyName} name=${key} /></a></h1>
       <span class="quiet">${newest.data?.more ? text.history.many(page) : text.history.changes(events.length)}</span>
     </div>
+    <${Gaps} moment=${moment} prefix=${key} />
     <${Answered} of=${answer}>${({ more }) => html`
       <div class="split">
         <ol class="versions" aria-label=${text.history.versions}>

@@ -58,6 +58,8 @@ export default {
     VERSION_FORGOTTEN: 'The store has forgotten this version',
   },
   time: {
+    gap: (from, to) =>
+      `The live copy has a gap from ${from} to ${to}: it lacks etcd’s changes of that time, and has only their result.`,
     bar: 'Time',
     slider: 'The moment that is shown',
     closer: 'Show a shorter time',
@@ -539,6 +541,7 @@ export default {
       write: 'Wrote',
       delete: 'Deleted',
       login: 'Signed in',
+      'etcd-write': 'Wrote to etcd',
       'login-failed': 'Could not sign in',
       refused: 'Was refused',
       user: 'Changed users',

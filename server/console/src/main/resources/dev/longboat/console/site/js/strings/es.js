@@ -59,6 +59,8 @@ export default {
     VERSION_FORGOTTEN: 'El almacén ha olvidado esta versión',
   },
   time: {
+    gap: (from, to) =>
+      `La copia en vivo tiene una laguna de ${from} a ${to}: le faltan los cambios de etcd de ese tiempo, y solo tiene su resultado.`,
     bar: 'Tiempo',
     slider: 'El momento que se muestra',
     closer: 'Mostrar menos tiempo',
@@ -552,6 +554,7 @@ export default {
       write: 'Escribió',
       delete: 'Eliminó',
       login: 'Inició sesión',
+      'etcd-write': 'Escribió en etcd',
       'login-failed': 'No pudo iniciar sesión',
       refused: 'Fue rechazado',
       user: 'Cambió usuarios',

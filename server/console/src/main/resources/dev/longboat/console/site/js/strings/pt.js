@@ -59,6 +59,8 @@ export default {
     VERSION_FORGOTTEN: 'O armazenamento esqueceu esta versão',
   },
   time: {
+    gap: (from, to) =>
+      `A cópia ao vivo tem uma lacuna de ${from} a ${to}: faltam as alterações do etcd desse período, e só tem o seu resultado.`,
     bar: 'Tempo',
     slider: 'O momento que é mostrado',
     closer: 'Mostrar menos tempo',
@@ -549,6 +551,7 @@ export default {
       write: 'Gravou',
       delete: 'Excluiu',
       login: 'Iniciou sessão',
+      'etcd-write': 'Escreveu no etcd',
       'login-failed': 'Não conseguiu iniciar sessão',
       refused: 'Foi recusado',
       user: 'Alterou usuários',

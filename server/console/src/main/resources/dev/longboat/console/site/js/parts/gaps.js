@@ -1,0 +1,19 @@
+import { html } from '../view.js';
+import { text } from '../strings.js';
+import * as format from '../format.js';
+
+const namedMax = 3;
+
+/**
+ * Names the gaps of a live copy that concern the keys with a prefix, and end after the revision `after`. With the
+ * address's `at`, only those that had begun by then.
+ */
+export function Gaps({ moment, prefix = '', after = 0, at = '' }) {
+  const hasBegun = (gap) => !at || gap.after <= after || (at[0] !== 'r' && Date.parse(at) > gap.from_ms);
+  return (moment?.gaps ?? [])
+    .filter((gap) => prefix.startsWith(gap.prefix) || gap.prefix.startsWith(prefix))
+    .filter((gap) => after < (gap.until ?? Infinity) && hasBegun(gap))
+    .slice(0, namedMax)
+    .map((gap) => html`
+      <p class="notice copy-gap">${text.time.gap(format.moment(gap.from_ms, true), format.moment(gap.to_ms, true))}</p>`);
+}

@@ -1,0 +1,104 @@
+package dev.longboat.server.follow;
+
+import dev.longboat.certs.Certificates;
+import dev.longboat.certs.KeyedCertificate;
+import dev.longboat.disk.FileErrors;
+import dev.longboat.etcdproto.internal.connection.EtcdConnection;
+import dev.longboat.etcdproto.internal.connection.EtcdTls;
+import dev.longboat.etcdproto.internal.copy.ServerFollower;
+import dev.longboat.server.config.FollowConfig;
+import dev.longboat.text.TextReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Reads the credentials for the followed etcd, each time anew. Immutable.
+public record EtcdFiles(FollowConfig config) implements ServerFollower.Connector {
+    /// The names of the CA's file, and of a client's two without their endings.
+    private record Layout(String authority, String client) {}
+
+    /// Those of kubeadm's `pki/etcd` and `pki`, of k3s' `tls/etcd`, and of a Secret.
+    private static final List<Layout> LAYOUTS = List.of(
+            new Layout("ca.crt", "healthcheck-client"),
+            new Layout("etcd/ca.crt", "apiserver-etcd-client"),
+            new Layout("server-ca.crt", "client"),
+            new Layout("ca.crt", "tls"));
+
+    @Override
+    public EtcdConnection connect() throws IOException {
+        try {
+            return new EtcdConnection(
+                    config.url(), password(), config.usesTls() ? Optional.of(this::tls) : Optional.empty(), "--follow");
+        } catch (IOException e) {
+            throw new IOException(FileErrors.describe(e), e);
+        }
+    }
+
+    /// Returns why the files cannot be used. Nothing is sent to etcd.
+    public Optional<String> fault() {
+        try {
+            connect().close();
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of("follow: " + e.getMessage());
+        }
+    }
+
+    private String password() throws IOException {
+        if (config.passwordFile().isEmpty()) {
+            return "";
+        }
+        Path file = rereadable(config.passwordFile().get());
+        try (TextReader reader = TextReader.open(file)) {
+            return reader.readLine()
+                    .filter(line -> !line.isEmpty())
+                    .orElseThrow(
+                            () -> new IOException("the first line of " + file + " is the password, and it is empty"));
+        }
+    }
+
+    private EtcdTls tls() throws IOException {
+        if (config.directory().isEmpty()) {
+            return tls(config.authority(), config.certificate(), config.key());
+        }
+        Path directory = config.directory().get();
+        
+        for (Layout layout : LAYOUTS) {
+            Path certificate = directory.resolve(layout.client() + ".crt");
+            if (Files.isRegularFile(certificate)) {
+                return tls(
+                        Optional.of(directory.resolve(layout.authority())),
+                        Optional.of(certificate),
+                        Optional.of(directory.resolve(layout.client() + ".key")));
+            }
+        }
+        // A missing directory, or a lack of rights, fails here with its own reason.
+try (var _ = Files.newDirectoryStream(directory)) { throw new IOException(
+                directory + " has none of "
+                        + LAYOUTS.stream().map(it -> it.client() + ".crt").collect(Collectors.joining(", "))
+                        + "; give /etc/kubernetes/pki/etcd, /var/lib/rancher/k3s/server/tls/etcd, or --follow-ca, --follow-cert and --follow-key"); }
+    }
+
+    private static EtcdTls tls(Optional<Path> authority, Optional<Path> certificate, Optional<Path> key)
+            throws IOException {
+        List<X509Certificate> trusted =
+                authority.isEmpty() ? List.of() : Certificates.read(rereadable(authority.get()));
+        if (certificate.isEmpty()) {
+            return new EtcdTls(Optional.empty(), List.of(), trusted);
+        }
+        KeyedCertificate own =
+                KeyedCertificate.read(rereadable(certificate.get()), rereadable(key.orElse(certificate.get())));
+        return new EtcdTls(Optional.of(own.key()), own.chain(), trusted);
+    }
+
+    private static Path rereadable(Path file) throws IOException {
+        if (Files.exists(file) && !Files.isRegularFile(file)) {
+            throw new IOException(file + " must be a regular file, because it is read for each connection");
+        }
+        return file;
+    }
+}

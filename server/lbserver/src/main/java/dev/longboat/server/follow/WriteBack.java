@@ -1,0 +1,152 @@
+package dev.longboat.server.follow;
+
+import com.google.protobuf.ByteString;
+import dev.longboat.access.Access;
+import dev.longboat.access.Principal;
+import dev.longboat.console.FollowedEtcd;
+import dev.longboat.etcdproto.RequestOp;
+import dev.longboat.etcdproto.TxnRequest;
+import dev.longboat.etcdproto.TxnResponse;
+import dev.longboat.etcdproto.internal.connection.EtcdConnection;
+import dev.longboat.etcdproto.internal.connection.EtcdException;
+import dev.longboat.etcdproto.internal.copy.Checkpoint;
+import dev.longboat.etcdproto.internal.copy.CopyCheck;
+import dev.longboat.etcdproto.internal.copy.CopyLog;
+import dev.longboat.etcdproto.internal.copy.CopyStatus;
+import dev.longboat.etcdproto.internal.copy.EtcdEditor;
+import dev.longboat.etcdproto.internal.copy.EtcdSource;
+import dev.longboat.etcdproto.internal.copy.Sides;
+import dev.longboat.grpc.Failure;
+import dev.longboat.grpc.RefusedException;
+import dev.longboat.kube.Target;
+import dev.longboat.proto.v1.ErrorReason;
+import dev.longboat.server.config.FollowConfig;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/// Reads and writes the followed etcd for an administrator of all keys who has logged in. No caller
+/// can name an address, delete a key, or reach one that is not copied. Safe for concurrent use.
+public final class WriteBack implements FollowedEtcd, AutoCloseable {
+    private final FollowConfig config;
+    private final ByteString prefix;
+    private final EngineStore store;
+    private final Access access;
+    private final CopyLog log;
+
+    /// Is opened when it is needed, and again after a failure.
+    private @Nullable EtcdConnection connection;
+
+    WriteBack(FollowConfig config, EngineStore store, Access access, CopyLog log) {
+        this.config = config;
+        this.prefix = ByteString.copyFromUtf8(config.prefix());
+        this.store = store;
+        this.access = access;
+        this.log = log;
+    }
+
+    @Override
+    public Target open(Principal by, String folder) {
+        check(by, ByteString.copyFromUtf8(folder));
+        return new EtcdObjects(new EtcdEditor(request -> transact(by, request)), folder);
+    }
+
+    @Override
+    public void admit(Principal by) {
+        access.requireAdmin(by.hasCredentials() ? by : Principal.NOBODY, "write to the followed etcd");
+    }
+
+    /// Fails unless the copy has all that etcd has in a folder now.
+    void check(Principal by, ByteString folder) {
+        var _ = call(by, (_, sides) -> {
+            new CopyCheck(sides, folder).run(() -> {});
+            return folder;
+        });
+    }
+
+    /// Passes on a transaction of an [EtcdEditor].
+    ///
+    /// @throws EtcdException only if it is too large; all else is a refusal for the caller
+    TxnResponse transact(Principal by, TxnRequest request) {
+        return call(by, (etcd, sides) -> {
+            if (!EtcdEditor.isWithin(request, prefix)) {
+                throw refusal("only reads and puts of the copied keys are passed on to etcd");
+            }
+            EtcdEditor editor = EtcdEditor.of(etcd, sides.running());
+            List<String> keys = request.getSuccessList().stream()
+                    .filter(RequestOp::hasRequestPut)
+                    .map(it -> it.getRequestPut().getKey().toStringUtf8())
+                    .toList();
+            if (keys.isEmpty()) {
+                return editor.etcd().apply(request);
+            }
+            new CopyCheck(sides, prefix).requireSource();
+            return write(
+                    by,
+                    editor,
+                    request,
+                    "at " + etcd.address() + ", keys: " + keys.size() + ", " + String.join(" ", keys));
+        });
+    }
+
+    /// The record comes first, so that a write whose answer never arrives has one too.
+    private TxnResponse write(Principal by, EtcdEditor editor, TxnRequest request, String what) {
+        access.noteEtcdWrite(by, "puts " + what);
+        try {
+            TxnResponse response = editor.etcd().apply(request);
+            if (!response.getSucceeded()) {
+                access.noteEtcdWrite(by, "met a conflict " + what);
+            }
+            return response;
+        } catch (EtcdException e) {
+            boolean isUnknown = e.kind() == EtcdException.Kind.UNAVAILABLE;
+            access.noteEtcdWrite(by, (isUnknown ? "got no answer " : "was refused ") + what);
+            throw isUnknown
+                    ? new RefusedException(
+                            Failure.of(ErrorReason.CONFLICT, e.getMessage() + "; repeat it for a new plan")
+                                    .perhapsApplied())
+                    : e;
+        }
+    }
+
+    private <T> T call(Principal by, BiFunction<EtcdConnection, Sides, T> work) {
+        admit(by);
+        CopyStatus status = CopyStatus.read(store::get, prefix);
+        if (status.isAt(Checkpoint.Stage.FINISHED)) {
+            throw refusal("the import is finished, so etcd is no longer written to");
+        } else if (status.isStopped()) {
+            throw refusal("the copy has " + status.trouble().orElseThrow());
+        }
+        try {
+            EtcdConnection etcd = connection();
+            return work.apply(etcd, new Sides(log, new EtcdSource(etcd), store, prefix));
+        } catch (IOException e) {
+            throw refusal(String.valueOf(e.getMessage()));
+        } catch (EtcdException e) {
+            if (e.kind() == EtcdException.Kind.NOT_PERMITTED) {
+                close(); // The password may have changed.
+            }
+            throw e.isTooLarge() ? e : refusal(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static RefusedException refusal(String why) {
+        return new RefusedException(Failure.of(ErrorReason.CONFLICT, why));
+    }
+
+    private synchronized EtcdConnection connection() throws IOException {
+        if (connection == null) {
+            connection = new EtcdFiles(config).connect();
+        }
+        return connection;
+    }
+
+    @Override
+    public synchronized void close() {
+        if (connection != null) {
+            connection.close();
+            connection = null;
+        }
+    }
+}

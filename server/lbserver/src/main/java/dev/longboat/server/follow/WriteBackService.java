@@ -1,0 +1,95 @@
+package dev.longboat.server.follow;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.BytesValue;
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.longboat.access.Principal;
+import dev.longboat.calls.CallResources;
+import dev.longboat.calls.Limits;
+import dev.longboat.calls.OneByOne;
+import dev.longboat.calls.ReaderPool;
+import dev.longboat.calls.Reply;
+import dev.longboat.etcdproto.TxnRequest;
+import dev.longboat.etcdproto.TxnResponse;
+import dev.longboat.etcdproto.internal.connection.EtcdException;
+import dev.longboat.grpc.Failure;
+import dev.longboat.grpc.RefusedException;
+import dev.longboat.grpc.method.ReceivedMarshaller;
+import dev.longboat.grpc.method.ServiceAssembly;
+import dev.longboat.grpc.method.UnaryMethod;
+import dev.longboat.proto.internal.WriteBackMethods;
+import dev.longboat.proto.v1.ErrorReason;
+import io.grpc.BindableService;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.ServiceDescriptor;
+import java.util.function.BiFunction;
+
+/// Offers a [WriteBack] to `lbclient`. Its calls wait for etcd, and so take turns on one thread.
+/// Safe for concurrent use.
+public final class WriteBackService implements BindableService {
+    /// The longest response with several values. The caller asks for fewer then.
+    private static final int RESPONSE_BYTES_MAX = 4 << 20;
+
+    private final CallResources resources;
+    private final WriteBack etcd;
+    private final ReaderPool turns;
+
+    public WriteBackService(CallResources resources, WriteBack etcd) {
+        this.resources = resources;
+        this.etcd = etcd;
+        this.turns = OneByOne.pool(resources.readers());
+    }
+
+    @Override
+    public ServerServiceDefinition bindService() {
+        ReceivedMarshaller<BytesValue> requests =
+                new ReceivedMarshaller<>(ReceivedMarshaller.Decoder.of(BytesValue.parser()), Limits.REQUEST_BYTES_MAX);
+        return new ServiceAssembly(new ServiceDescriptor(WriteBackMethods.SERVICE))
+                .method(
+                        WriteBackMethods.PROBE,
+                        requests,
+                        new UnaryMethod<>(
+                                resources,
+                                (_, responder) -> responder.answer(Reply.of(BytesValue.getDefaultInstance()))))
+                .method(WriteBackMethods.CHECK, requests, inTurn(this::check))
+                .method(WriteBackMethods.TXN, requests, inTurn(this::transact))
+                .build();
+    }
+
+    private UnaryMethod<BytesValue> inTurn(BiFunction<Principal, ByteString, ByteString> work) {
+        return new UnaryMethod<>(resources, (request, responder) -> {
+            etcd.admit(responder.store().principal());
+            turns.write(
+                    responder,
+                    () -> responder.done(
+                            Reply.of(BytesValue.of(work.apply(responder.store().principal(), request.getValue())))));
+        });
+    }
+
+    private ByteString check(Principal by, ByteString folder) {
+        etcd.check(by, folder);
+        return ByteString.EMPTY;
+    }
+
+    private ByteString transact(Principal by, ByteString request) {
+        try {
+            TxnResponse response = etcd.transact(by, TxnRequest.parseFrom(request));
+            if (response.getSerializedSize() > RESPONSE_BYTES_MAX
+                    && response.getResponsesList().stream()
+                                    .mapToInt(it -> it.getResponseRange().getKvsCount())
+                                    .sum()
+                            > 1) {
+                throw tooLarge("etcd's response is larger than max");
+            }
+            return response.toByteString();
+        } catch (InvalidProtocolBufferException e) {
+            throw new RefusedException(Failure.of(ErrorReason.MESSAGE_MALFORMED, "this is no TxnRequest of etcd"));
+        } catch (EtcdException e) {
+            throw tooLarge(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static RefusedException tooLarge(String why) {
+        return new RefusedException(Failure.of(ErrorReason.TRANSACTION_TOO_LARGE, why));
+    }
+}
