@@ -179,6 +179,34 @@ final class FollowEtcdTest {
     }
 
     @Test
+    void gap_isNamedByReadsAcrossIt_andByNoOthers() {
+        caughtUp(start()).close();
+        String before = Long.toString(target.revision());
+        assertThat(warnsOfGap("history", "other")).isFalse();
+        source.put("other", "never seen");
+        source.put("other", "result");
+        source.trimTo(source.put("new", "three").revision());
+        caughtUp(start()).close();
+        String after = Long.toString(target.revision());
+        String within = Long.toString(version("other").revision());
+
+        assertThat(warnsOfGap("history", "other")).isTrue();
+        assertThat(warnsOfGap("diff", "other")).isTrue();
+        assertThat(warnsOfGap("get", "other", "--rev", within)).isTrue();
+        assertThat(warnsOfGap("revert", "other", "--rev", before, "--dry-run")).isTrue();
+        assertThat(warnsOfGap("get", "other")).isFalse();
+        assertThat(warnsOfGap("get", "other", "--rev", before)).isFalse();
+        assertThat(warnsOfGap("get", "other", "--rev", after)).isFalse();
+        assertThat(warnsOfGap("history", "other", "--rev", before)).isFalse();
+        assertThat(warnsOfGap("revert", "other", "--rev", after, "--dry-run")).isFalse();
+    }
+
+    private boolean warnsOfGap(String... command) {
+        assertThat(served.lbclient(command)).describedAs(served.err()).isZero();
+        return served.err().contains("has a gap from");
+    }
+
+    @Test
     void deleteBySomebodyElse_whileNoImportRuns_stopsEveryStep_untilItIsReplaced() {
         caughtUp(start()).close();
         assertThat(finish("--dry-run")).describedAs(served.err()).isZero();

@@ -10,11 +10,13 @@ import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
+import dev.longboat.cli.verbs.options.GapNotice;
 import dev.longboat.cli.verbs.options.RevisionViews;
 import dev.longboat.cli.verbs.options.ViewOptions;
 import dev.longboat.client.HistoryQuery;
 import dev.longboat.client.Key;
 import dev.longboat.client.KeyEvent;
+import dev.longboat.client.KeyRange;
 import dev.longboat.client.KeyValue;
 import dev.longboat.client.KeyVersion;
 import dev.longboat.client.Value;
@@ -66,8 +68,10 @@ public final class DiffVerb implements Verb {
         Key asked = call.key(key);
         View then = RevisionViews.at(with);
         Optional<KeyValue> now = call.client().get(asked, then);
-        Optional<KeyValue> before =
-                past.isGiven() ? call.client().get(asked, past.view(call)) : previous(call, asked, now);
+        View first = past.quietView(call);
+        Optional<KeyValue> before = past.isGiven() ? call.client().get(asked, first) : previous(call, asked, now);
+        new GapNotice(call)
+                .across(KeyRange.only(asked), past.isGiven() ? first.revision() : revision(before), then.revision());
         if (now.isEmpty() && before.isEmpty()) {
             return call.notFound(asked);
         }

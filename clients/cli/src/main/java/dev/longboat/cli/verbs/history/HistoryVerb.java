@@ -10,6 +10,7 @@ import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.GlobalOptions;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.options.BackupOptions;
+import dev.longboat.cli.verbs.options.GapNotice;
 import dev.longboat.cli.verbs.options.ViewOptions;
 import dev.longboat.client.HistoryPage;
 import dev.longboat.client.HistoryQuery;
@@ -75,9 +76,11 @@ public final class HistoryVerb implements Verb {
         query = keysOnly ? query.withoutValues() : query;
         HistoryPage page = call.source().history(query);
         if (page.events().isEmpty()) {
+            new GapNotice(call).across(KeyRange.only(asked), 0, view.revision());
             return call.notFound(asked);
         }
         Report.Rows rows = call.report().rows(keysOnly, Detail.AUTHOR);
+        long oldest = 0;
         long left = limit == 0 ? Long.MAX_VALUE : limit;
         while (true) {
             for (KeyEvent event : page.events()) {
@@ -85,6 +88,7 @@ public final class HistoryVerb implements Verb {
                     continue;
                 }
                 left--;
+                oldest = event.revision();
                 switch (event) {
                     case KeyEvent.Put written -> rows.row(written.pair());
                     case KeyEvent.Deleted ended -> rows.ended(ended);
@@ -97,6 +101,7 @@ public final class HistoryVerb implements Verb {
             page = call.source().history(query);
         }
         rows.end();
+        new GapNotice(call).across(KeyRange.only(asked), left == 0 ? oldest - 1 : 0, view.revision());
         if (call.format() == OutputFormat.table && view.equals(View.NEWEST) && !backup.isGiven()) {
             new ConflictTable(call.client().sites().conflictsOf(asked))
                     .showLosers(call, by, limit == 0 ? Long.MAX_VALUE : limit, keysOnly);

@@ -10,6 +10,7 @@ import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.options.BackupOptions;
+import dev.longboat.cli.verbs.options.GapNotice;
 import dev.longboat.cli.verbs.options.KeyChoice;
 import dev.longboat.cli.verbs.options.SweepKeys;
 import dev.longboat.cli.verbs.options.ViewOptions;
@@ -132,9 +133,8 @@ public final class RevertVerb implements Verb {
     }
 
     private ExitCode byClient(Call call) throws IOException {
-        long revision = past.isGiven()
-                ? past.view(call).revision()
-                : call.backup().orElseThrow().revision();
+        long revision =
+                past.isGiven() ? moment(call) : call.backup().orElseThrow().revision();
         ClientRevert revert = new ClientRevert(
                 call,
                 new Revert(keys.keys(call), revision, keepNewer, 0),
@@ -145,8 +145,14 @@ public final class RevertVerb implements Verb {
         return backup.isGiven() ? revert.fromBackup(backup) : revert.fromHistory();
     }
 
+    private long moment(Call call) {
+        long revision = past.quietView(call).revision();
+        new GapNotice(call).across(keys.keys(call), revision, 0);
+        return revision;
+    }
+
     private ExitCode byServer(Call call) throws IOException {
-        Revert revert = new Revert(keys.keys(call), past.view(call).revision(), keepNewer, seen());
+        Revert revert = new Revert(keys.keys(call), moment(call), keepNewer, seen());
         if (dryRun) {
             RevertPreview preview = call.client().foreseeRevert(revert, limit);
             ExitCode code = told(call, revert, preview.counts(), items(preview.items()));

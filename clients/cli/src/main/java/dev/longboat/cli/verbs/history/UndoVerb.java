@@ -7,6 +7,7 @@ import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
+import dev.longboat.cli.verbs.options.GapNotice;
 import dev.longboat.cli.verbs.options.RevisionRanges;
 import dev.longboat.client.KeyRange;
 import dev.longboat.client.LongboatException;
@@ -66,6 +67,11 @@ public final class UndoVerb implements Verb {
         }
         RevisionRanges asked = RevisionRanges.parse("REVISION", revisions);
         Undo undo = new Undo(Revisions.parse(asked.toString()), new KeyRange.Prefix(call.key(prefix)));
+        new GapNotice(call)
+                .across(
+                        new KeyRange.Prefix(call.key(prefix)),
+                        asked.fromNewest(asked.count() - 1) - 1,
+                        asked.fromNewest(0));
         try {
             if (dryRun) {
                 return preview(call, undo);

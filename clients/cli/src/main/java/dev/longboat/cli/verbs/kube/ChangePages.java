@@ -6,6 +6,7 @@ import dev.longboat.cli.output.OutputFormat;
 import dev.longboat.cli.output.Records;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
+import dev.longboat.cli.verbs.etcd.EtcdIntoOptions;
 import dev.longboat.kube.Burst;
 import dev.longboat.kube.Change;
 import dev.longboat.kube.CopyState;
@@ -59,7 +60,10 @@ record ChangePages(Call call, Storage storage, KubeProgress progress) {
         }
         close(reach, bursts.isEmpty(), Phrase.of("no object has changed since then; --since looks further back"));
         if (bursts.stream().anyMatch(Burst::canBeUndone)) {
-            String into = CopyState.isLive(storage) ? " --into etcd://HOST" : "";
+            String into =
+                    CopyState.isLive(storage) && (storage.isBackup() || !EtcdIntoOptions.isWrittenBack(call, storage))
+                            ? " --into etcd://HOST"
+                            : "";
             call.say("to take a burst back, run: %s", Notice.COMMAND + "undo --burst ID" + options + into);
         }
         return ExitCode.OK;

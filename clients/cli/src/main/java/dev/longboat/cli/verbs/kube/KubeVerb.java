@@ -247,7 +247,7 @@ public final class KubeVerb implements Verb {
                 case restore, undo ->
                     into.isGiven()
                             ? into.run(call, storage, (etcd, check) -> takeBack(call, storage, etcd, check, progress))
-                            : takeBack(call, storage, server, () -> requireNoCopy(call, server), progress);
+                            : takeBackAtServer(call, storage, server, progress);
             };
         } catch (CancellationException _) {
             return ExitCode.UNAVAILABLE;
@@ -267,6 +267,14 @@ public final class KubeVerb implements Verb {
                 default -> ExitCode.REFUSED;
             };
         }
+    }
+
+    private ExitCode takeBackAtServer(Call call, Storage source, ClientStorage server, KubeProgress progress)
+            throws IOException {
+        return EtcdIntoOptions.isWrittenBack(call, server)
+                ? EtcdIntoOptions.runThroughServer(
+                        call, source, (etcd, check) -> takeBack(call, source, etcd, check, progress))
+                : takeBack(call, source, server, () -> requireNoCopy(call, server), progress);
     }
 
     /// @param check fails if a plan from the source must not be written to the target

@@ -27,13 +27,26 @@ public final class ViewOptions {
     /// What `asOf` meant when it was first needed, which may be a long download ago.
     private @Nullable Instant time;
 
+    private boolean isChecked;
+
     /// Returns whether one of the options was given.
     public boolean isGiven() {
         return revision != null || asOf != null;
     }
 
     /// Returns the chosen view. If a time was given, asks the source for its revision at that time.
+    /// Warns once if that lies in a gap of a live copy.
     public View view(Call call) {
+        View view = quietView(call);
+        if (isGiven() && !isChecked) {
+            isChecked = true;
+            new GapNotice(call).at(view.revision(), time(call));
+        }
+        return view;
+    }
+
+    /// Like [#view], for a verb that says itself which gaps it reads across.
+    public View quietView(Call call) {
         long named = revision();
         if (asOf != null) {
             call.requireTimes("--as-of");

@@ -1,0 +1,102 @@
+package dev.longboat.cli.verbs.options;
+
+import dev.longboat.cli.run.Call;
+import dev.longboat.client.Grant;
+import dev.longboat.client.Key;
+import dev.longboat.client.KeyRange;
+import dev.longboat.client.KeyValue;
+import dev.longboat.client.KeyVersion;
+import dev.longboat.client.LongboatException;
+import dev.longboat.client.RangeQuery;
+import dev.longboat.kube.CopyGap;
+import dev.longboat.kube.Version;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// Warns when a read of the past meets a gap in the live copy of an etcd. Confined to the main
+/// thread.
+public record GapNotice(Call call) {
+    /// How many gaps are named, the newest first.
+    private static final int NAMED_MAX = 3;
+
+    /// Warns if the state at a moment is not what etcd had then.
+    ///
+    /// @param time by which the revision was found, if by any
+    void at(long revision, Optional<Instant> time) {
+        warn(gap -> (gap.after() <= revision && revision < gap.until())
+                || (revision < gap.until()
+                        && time.filter(it -> it.isAfter(gap.from())).isPresent()));
+    }
+
+    /// Warns if changes of some keys may be missing after one revision and up to another.
+    ///
+    /// @param until 0 for the newest
+    public void across(KeyRange keys, long after, long until) {
+        warn(gap -> gap.concerns(folder(keys)) && gap.overlaps(after, until == 0 ? Long.MAX_VALUE : until));
+    }
+
+    /// Returns a prefix of all keys of a range.
+    private static String folder(KeyRange keys) {
+        return switch (keys) {
+            case KeyRange.Prefix it -> it.prefix().text();
+            case KeyRange.Between it -> it.single().map(Key::text).orElse("");
+        };
+    }
+
+    private void warn(Predicate<CopyGap> isMet) {
+        gaps().stream()
+                .filter(isMet)
+                .sorted(Comparator.comparingLong(CopyGap::after).reversed())
+                .limit(NAMED_MAX)
+                .forEach(gap -> call.say(
+                        "warning: the live copy has a gap from %s to %s: it lacks etcd's changes of that time, and has only their result",
+                        gap.from(), gap.to()));
+    }
+
+    /// A read must not fail for its warning, as when it may be stale and there is no leader.
+    private List<CopyGap> gaps() {
+        try (Stream<KeyValue> all =
+                mayRead() ? call.source().range(RangeQuery.prefix(CopyGap.FOLDER)) : Stream.empty()) {
+            return all.filter(pair -> !pair.valueOmitted())
+                    .map(GapNotice::version)
+                    .flatMap(it -> CopyGap.decode(it).stream())
+                    .toList();
+        } catch (LongboatException _) {
+            return List.of();
+        }
+    }
+
+    /// This asks first, because a refusal would go into the audit trail.
+    private boolean mayRead() {
+        return call.backup().isPresent()
+                || call.client().access().whoAmI().grants().stream()
+                        .map(Grant::keys)
+                        .anyMatch(GapNotice::hasGaps);
+    }
+
+    private static boolean hasGaps(KeyRange keys) {
+        Key folder = Key.of(CopyGap.FOLDER);
+        return switch (keys) {
+            case KeyRange.Prefix it -> folder.startsWith(it.prefix());
+            case KeyRange.Between it ->
+                it.from().compareTo(folder) <= 0
+                        && (it.to().size() == 0
+                                || (it.to().compareTo(folder) > 0 && !it.to().startsWith(folder)));
+        };
+    }
+
+    private static Version version(KeyValue pair) {
+        KeyVersion it = pair.version();
+        return new Version(
+                it.key().text(),
+                it.revision(),
+                it.createRevision(),
+                it.ordinal(),
+                it.stampMs(),
+                pair.value().bytes());
+    }
+}
