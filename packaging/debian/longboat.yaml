@@ -18,6 +18,11 @@ data: /var/lib/longboat
 #cluster: [n1=db1:7001, n2=db2:7001, n3=db3:7001]
 #cluster-secret-file: /etc/longboat/cluster-secret
 
+# Undo for Kubernetes, on a machine of its control plane. It also needs secure, and follow.conf: see kubernetes.md.
+#follow: etcd://127.0.0.1
+#follow-certs: /etc/kubernetes/pki/etcd
+#follow-write: true
+
 # How much of the past is kept. A new store keeps all of it.
 #retention: 30d
 

@@ -49,6 +49,14 @@ etcd:
   # Serves the etcd API on port 2379.
   enabled: false
 
+follow:
+  # Keeps a live copy of this etcd, such as etcd://10.0.0.1,10.0.0.2.
+  url: ""
+  # A Secret with etcd's ca.crt, and a client's tls.crt and tls.key. A change needs no restart.
+  existingSecret: ""
+  # Lets administrators take changes of Kubernetes back in that etcd.
+  write: false
+
 service:
   type: ClusterIP
   annotations: {}

@@ -1,6 +1,11 @@
 {{- $name := include "longboat.fullname" . }}
 {{- $host := include "longboat.host" . }}
 {{- $domain := include "longboat.podDomain" . }}
+{{- /* An upgrade with --reuse-values may lack these. */}}
+{{- $follow := .Values.follow | default dict }}
+{{- if and (or $follow.existingSecret $follow.write) (not $follow.url) }}
+{{- fail "follow.existingSecret and follow.write need follow.url" }}
+{{- end }}
 
 {{- /* The first three pods found the cluster, and later ones join it. So a change of replicas restarts no pod. */}}
 {{- $founders := min 3 .Values.replicas | int }}
@@ -114,6 +119,15 @@ spec:
             {{- if .Values.etcd.enabled }}
             - {name: LB_ETCD_PORT, value: "2379"}
             {{- end }}
+            {{- with $follow.url }}
+            - {name: LB_FOLLOW, value: {{ quote . }}}
+            {{- end }}
+            {{- if $follow.existingSecret }}
+            - {name: LB_FOLLOW_CERTS, value: /follow}
+            {{- end }}
+            {{- if $follow.write }}
+            - {name: LB_FOLLOW_WRITE, value: "true"}
+            {{- end }}
             {{- with include "longboat.settings" . | trim }}
             {{- . | nindent 12 }}
             {{- end }}
@@ -162,6 +176,9 @@ spec:
             {{- if .Values.tls.existingSecret }}
             - {name: tls, mountPath: /tls, readOnly: true}
             {{- end }}
+            {{- if $follow.existingSecret }}
+            - {name: follow, mountPath: /follow, readOnly: true}
+            {{- end }}
             {{- with .Values.extraVolumeMounts }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
@@ -177,6 +194,10 @@ spec:
               - {key: root-password, path: root-password}
         {{- with .Values.tls.existingSecret }}
         - name: tls
+          secret: {secretName: {{ quote . }}, defaultMode: 288}
+        {{- end }}
+        {{- with $follow.existingSecret }}
+        - name: follow
           secret: {secretName: {{ quote . }}, defaultMode: 288}
         {{- end }}
         {{- with .Values.extraVolumes }}

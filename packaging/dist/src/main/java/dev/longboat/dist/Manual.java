@@ -26,6 +26,7 @@ record Manual(Path checkout) {
             Map.entry("examples/javascript", "examples/javascript"),
             Map.entry("examples/python", "examples/python"),
             Map.entry("packaging/monitoring", "monitoring"),
+            Map.entry("packaging/debian/follow.conf", "systemd/follow.conf"),
             Map.entry("packaging/debian/longboat.service", "systemd/longboat.service"),
             Map.entry("packaging/debian/longboat.yaml", "systemd/longboat.yaml"),
             Map.entry("service/proto/src/main/protobuf", "proto"),

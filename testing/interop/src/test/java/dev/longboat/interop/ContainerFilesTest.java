@@ -49,6 +49,7 @@ final class ContainerFilesTest {
     @Test
     void chart_passesLint() throws IOException {
         String everything = "etcd.enabled=true,tls.existingSecret=t,existingSecret=s,antiAffinity=required,"
+                + "follow.url=etcd://db1,follow.existingSecret=e,follow.write=true,"
                 + "podMonitor.enabled=true,podMonitor.secret=m,settings.retention=30d,nodeSelector.disk=ssd";
 
         assertThat(helm().run("lint", "--strict", CHART.toString())).endsWith("0 chart(s) failed");

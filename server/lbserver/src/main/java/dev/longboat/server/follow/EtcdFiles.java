@@ -66,7 +66,7 @@ public record EtcdFiles(FollowConfig config) implements ServerFollower.Connector
             return tls(config.authority(), config.certificate(), config.key());
         }
         Path directory = config.directory().get();
-        
+
         for (Layout layout : LAYOUTS) {
             Path certificate = directory.resolve(layout.client() + ".crt");
             if (Files.isRegularFile(certificate)) {
@@ -77,10 +77,12 @@ public record EtcdFiles(FollowConfig config) implements ServerFollower.Connector
             }
         }
         // A missing directory, or a lack of rights, fails here with its own reason.
-try (var _ = Files.newDirectoryStream(directory)) { throw new IOException(
-                directory + " has none of "
-                        + LAYOUTS.stream().map(it -> it.client() + ".crt").collect(Collectors.joining(", "))
-                        + "; give /etc/kubernetes/pki/etcd, /var/lib/rancher/k3s/server/tls/etcd, or --follow-ca, --follow-cert and --follow-key"); }
+        try (var _ = Files.newDirectoryStream(directory)) {
+            throw new IOException(
+                    directory + " has none of "
+                            + LAYOUTS.stream().map(it -> it.client() + ".crt").collect(Collectors.joining(", "))
+                            + "; give /etc/kubernetes/pki/etcd, /var/lib/rancher/k3s/server/tls/etcd, or --follow-ca, --follow-cert and --follow-key");
+        }
     }
 
     private static EtcdTls tls(Optional<Path> authority, Optional<Path> certificate, Optional<Path> key)
