@@ -1,15 +1,18 @@
 package dev.longboat.transport;
 
 import io.netty.util.concurrent.EventExecutor;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 
-/// Fair queuing for the work that waits for a further turn on one event loop. The [Flow] that has
-/// used the least time comes first, so a modest connection does not wait for all the busy ones.
+/// Fair queuing for the work that waits for a further turn on one event loop. Busy flows are served
+/// round robin. A *sparse* [Flow], whose last turn was short, goes before them, as in FQ-CoDel. So a
+/// modest connection does not wait for all the busy ones.
+///
+/// No flow keeps a debt. The clock also counts the time in which the system ran other threads, and
+/// a flow would sit out many cycles for that.
 ///
 /// In each round of the loop, the queue runs for one turn, so the loop soon looks at its sockets
 /// again. It runs for a quarter of what the rest of the round took, if that is longer. More would
@@ -17,33 +20,28 @@ import java.util.concurrent.TimeUnit;
 ///
 /// Confined to the event loop.
 final class FairQueue {
-    /// How much time a flow can save up while others work.
-    static final long CREDIT_NANOS_MAX = 10 * ReadThrottle.TURN_NANOS;
+    /// The longest turn after which a flow is sparse.
+    static final long SPARSE_NANOS_MAX = ReadThrottle.TURN_NANOS / 4;
 
     private static final ThreadLocal<FairQueue> OF_THREAD = new ThreadLocal<>();
 
     private final EventExecutor loop;
-    private final Queue<Turn> waiting = new PriorityQueue<>(
-            Comparator.comparingLong((Turn turn) -> turn.flow().usedNanos).thenComparingLong(Turn::number));
+    private final Queue<Turn> sparse = new ArrayDeque<>();
+    private final Queue<Turn> busy = new ArrayDeque<>();
 
     /// The turns that were added since the last run began. The flow of one may still be running.
     private final List<Turn> added = new ArrayList<>();
 
-    /// The virtual time: the most that a flow had used when its turn began.
-    private long virtualNanos;
-
-    private long turns;
-
     /// Whether a run of the queue is scheduled or under way.
     private boolean isActive;
 
-    /// The account of one source of work, such as a connection. Confined to the event loop.
+    /// One source of work, such as a connection. Confined to the event loop.
     static final class Flow {
-        private boolean isNew = true;
-        private long usedNanos;
+        /// False at first, so that ever new connections gain nothing.
+        private boolean isSparse;
     }
 
-    private record Turn(long number, Flow flow, Runnable work) {}
+    private record Turn(Flow flow, Runnable work) {}
 
     private FairQueue(EventExecutor loop) {
         this.loop = loop;
@@ -59,13 +57,9 @@ final class FairQueue {
         return queue;
     }
 
-    /// Gives a turn in a later round to a flow that waits for none. A new flow owes a turn, so that
-    /// ever new connections cannot starve the old ones.
+    /// Gives a turn in a later round to a flow that waits for none.
     void add(Flow flow, Runnable work) {
-        long leastNanos = virtualNanos + (flow.isNew ? ReadThrottle.TURN_NANOS : -CREDIT_NANOS_MAX);
-        flow.usedNanos = Math.max(flow.usedNanos, leastNanos);
-        flow.isNew = false;
-        added.add(new Turn(turns++, flow, work));
+        added.add(new Turn(flow, work));
         if (!isActive) {
             schedule();
         }
@@ -73,7 +67,7 @@ final class FairQueue {
 
     /// A task without a delay would run before the loop looks at its sockets again.
     private void schedule() {
-        isActive = !waiting.isEmpty() || !added.isEmpty();
+        isActive = !sparse.isEmpty() || !busy.isEmpty() || !added.isEmpty();
         if (isActive) {
             long sinceNanos = loop.ticker().nanoTime();
             var _ = loop.schedule(() -> run(sinceNanos), 1, TimeUnit.NANOSECONDS);
@@ -81,21 +75,32 @@ final class FairQueue {
     }
 
     private void run(long sinceNanos) {
-        waiting.addAll(added);
+        for (Turn turn : added) {
+            (turn.flow().isSparse ? sparse : busy).add(turn);
+        }
         added.clear();
         long now = loop.ticker().nanoTime();
         long end = now + Math.max(ReadThrottle.TURN_NANOS, (now - sinceNanos) / 4);
         try {
-            while (!waiting.isEmpty() && now - end < 0) {
-                Turn turn = waiting.remove();
-                virtualNanos = Math.max(virtualNanos, turn.flow().usedNanos);
-                long begun = now;
-                turn.work().run();
-                now = loop.ticker().nanoTime();
-                turn.flow().usedNanos += now - begun;
-            }
+            serve(sparse, end);
+            serve(busy, end);
         } finally {
             schedule();
+        }
+    }
+
+    /// Runs turns until the end, but at least one, so that neither kind of flow starves.
+    private void serve(Queue<Turn> turns, long endNanos) {
+        long now = loop.ticker().nanoTime();
+        while (!turns.isEmpty()) {
+            Turn turn = turns.remove();
+            long begun = now;
+            turn.work().run();
+            now = loop.ticker().nanoTime();
+            turn.flow().isSparse = now - begun <= SPARSE_NANOS_MAX;
+            if (now - endNanos >= 0) {
+                return;
+            }
         }
     }
 }

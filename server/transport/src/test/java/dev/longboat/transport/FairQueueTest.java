@@ -33,19 +33,24 @@ final class FairQueueTest {
     }
 
     @Test
-    void modestFlow_comesFirst_untilItHasSpentItsCredit() {
-        FairQueue.Flow modest = new FairQueue.Flow();
-        FairQueue.of(loop.eventLoop()).add(modest, () -> {});
-        for (int round = 0; round < 501; round++) {
-            roundAfter(1);
-        }
+    void sparseFlow_comesFirst_untilItTakesALongTurn() {
+        pause(6, flowAfterATurnOf(FairQueue.SPARSE_NANOS_MAX));
 
-        pause(6, modest);
-
-        for (long nanos = 0; nanos < FairQueue.CREDIT_NANOS_MAX; nanos += ReadThrottle.TURN_NANOS) {
-            assertThat(roundAfter(1)).containsExactly(6);
+        assertThat(roundAfter(1)).startsWith(6).hasSize(2);
+        for (int round = 0; round < 4; round++) {
+            assertThat(roundAfter(1)).hasSize(1).doesNotContain(6);
         }
-        assertThat(roundAfter(1)).containsExactly(2);
+    }
+
+    @Test
+    void flowWhoseTurnWasInterrupted_waitsForOneTurnOfEachOther() {
+        pause(6, flowAfterATurnOf(20 * ReadThrottle.TURN_NANOS));
+
+        List<Integer> all = new ArrayList<>();
+        for (int round = 0; round < 6; round++) {
+            all.addAll(roundAfter(1));
+        }
+        assertThat(all).containsExactlyInAnyOrder(1, 2, 3, 4, 5, 6);
     }
 
     @Test
@@ -57,6 +62,15 @@ final class FairQueueTest {
             all.addAll(roundAfter(1));
         }
         assertThat(all).filteredOn(connection -> connection == 5).hasSizeGreaterThan(3);
+    }
+
+    private FairQueue.Flow flowAfterATurnOf(long nanos) {
+        FairQueue.Flow flow = new FairQueue.Flow();
+        FairQueue.of(loop.eventLoop()).add(flow, () -> loop.advanceTimeBy(nanos, TimeUnit.NANOSECONDS));
+        for (int round = 0; round < 6; round++) {
+            roundAfter(1);
+        }
+        return flow;
     }
 
     private void pause(int connection, FairQueue.Flow flow) {
