@@ -28,7 +28,7 @@ final class ConfinedShopTest {
         Seeds.of(ConfinedShopTest.class).run(80, ConfinedShopTest::live);
     }
 
-    /// Simulates a hub with three shops that often work offline, and that write beyond their grants.
+    /// Simulates a hub with three shops that work offline, and write beyond their grants.
     static void live(long seed) {
         try (Chain chain = new Chain(seed, 3, 60_000).confined()) {
             chain.broker.sieve((envelope, receiver) -> {

@@ -61,8 +61,8 @@ final class NodeHealth {
         return formerMembers;
     }
 
-    /// Notes that a caller has rejected this node's certificate. While a voter is silent, that may be
-    /// the caller, with a wrong clock or an old CA.
+    /// Notes that a caller has rejected this node's certificate. While a voter is silent, that may
+    /// be the caller, with a wrong clock or an old CA.
     void noteRejection(String host) {
         if (silence(book.knownPeers()).isEmpty()) {
             formerMembers.noteDistrust(host);

@@ -3,6 +3,7 @@ package dev.longboat.peers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.engine.Store;
+import dev.longboat.engine.StoreRecovery;
 import dev.longboat.peers.internal.NodeFaults;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,6 +50,10 @@ final class ForkedClusterTest extends MemberFixture {
         assertThat(store(n1).get("lost0")).isEmpty();
 
         n3.close();
+        var _ = StoreRecovery.recover(folder.resolve("n3"), folder.resolve("saved"), _ -> {});
+        try (Store saved = Store.open(folder.resolve("saved"), STORE)) {
+            assertThat(saved.get("lost19")).isPresent();
+        }
         listed("empty", "n3", false);
         awaitVerdict(n1, "Healthy. One more node may fail.");
     }

@@ -8,8 +8,7 @@
 ///   follower's progress and [WriteCapacity]. The [StallDetector] notices a large entry that too
 ///   few of them take. [CommitNotices] lets the news of a commit wait for the next entry.
 /// - *Snapshots.* A node that lags too far runs a [SnapshotFetch] from the leader's
-///   [SnapshotSources], after a [SnapshotBackoff] if its disk is too full. A
-///   [RetransmissionTimer] paces its repeated requests.
+///   [SnapshotSources], paced by a [RetransmissionTimer], and on a full disk a [SnapshotBackoff].
 /// - *ReadIndex.* Linearizable reads wait in the [ReadIndexQueue] for the [ReadQuorum].
 /// - *Forwarding.* [Forwarding] brings writes to the leader, from a [ForwardClient] to the
 ///   [ForwardServer], and through the [LargeReplyGate] if the reply may be large. If the leader
@@ -18,14 +17,11 @@
 ///   [WritePause] lets followers catch up. A [MembershipEntry] begins each term and records each
 ///   change. [GracefulShutdown] steps down before a planned stop. The [EarlyElection] replaces a
 ///   leader whose process has ended, and the [SlowDiskCheck] one whose [SyncTimes] are long.
-/// - *Copied directories.* The [RollbackDetector] notices a member that has lost what it confirmed.
-///   The [DuplicateIdResolver] decides which of two processes with one id is the node.
-///   The [DivergenceCheck] notices a leader that lacks committed entries.
+/// - *Copied directories.* The [RollbackDetector] notices a member that has lost entries, the
+///   [DivergenceCheck] such a leader, and the [DuplicateIdResolver] two processes with one id.
 /// - *Damage.* [Repairs] gets good copies from other nodes, and a [SnapshotCheck] finds bad ones.
-///   The [RepairState] says what a node with faults may do.
 ///
-/// **Files.** `NODE`, and the data directory `store-N` that it names. They are described in
-/// `docs/formats/node.md`, with membership entries and messages.
+/// **Files.** `NODE`, and the data directory `store-N` that it names; see `docs/formats/node.md`.
 ///
 /// **Threads.** A node runs the `store-journal` thread of its store, and does everything there.
 ///
@@ -56,8 +52,7 @@
 /// - RA18. A node reports the damage that it has found until it is gone, also after a restart.
 /// - RA19. A write with a `WriteId` is applied only in the id's term, and never after
 ///   a node has said that it was not applied.
-/// - RA20. A node that has seen a leader lack entries which it has applied keeps its store, and
-///   neither votes, confirms nor serves, also after a restart. No other node is said to be one.
+/// - RA20. A node that has seen a leader lack its applied entries keeps them, and stands aside.
 /// - RA21. A node does only what its [RepairState] allows.
 @NullMarked
 package dev.longboat.raft;

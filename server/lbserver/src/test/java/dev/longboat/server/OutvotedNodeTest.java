@@ -74,7 +74,7 @@ final class OutvotedNodeTest {
         }
     }
 
-    /// Starts three nodes on an address of the loopback that only this process uses. The first leads.
+    /// Starts three nodes on a loopback address that only this process uses. The first leads.
     private static List<RunningNode> found(EtcdServers servers) {
         long process = ProcessHandle.current().pid();
         String host = "127." + (1 + (process >> 16)) + "." + (process >> 8 & 0xff) + "." + (process & 0xff);

@@ -158,7 +158,7 @@ public final class Watch implements AutoCloseable {
     /// @throws dev.longboat.api.StoreFailedException when the store has failed
     /// @throws StoreClosedException when the store or the watch is closed
     /// @throws dev.longboat.api.CorruptionException when rows on disk are damaged
-    /// @throws dev.longboat.api.NotLeadingException when this node's data differs from its cluster's
+    /// @throws dev.longboat.api.NotLeadingException when this node differs from its cluster
     /// @throws IllegalStateException when [#pollPart] has been used
     public WatchBatch poll() {
         if (partBytes > 0) {

@@ -9,7 +9,7 @@ import java.util.Optional;
 /// and a warning, which nodes and clients of earlier releases show too. Each is returned as a
 /// clause that names no key. Immutable; holds no state.
 public final class NodeFaults {
-    /// The difference of a node that has diverged. No comparison outvotes a node without a revision.
+    /// The difference of a diverged node. No comparison outvotes a node without a revision.
     public static final NodeDifference DIVERGENCE = NodeDifference.newBuilder()
             .setOutvoted(true)
             .setDescription(
