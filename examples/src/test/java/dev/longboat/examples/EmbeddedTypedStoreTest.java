@@ -3,97 +3,33 @@ package dev.longboat.examples;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.longboat.api.Condition;
-import dev.longboat.api.Key;
-import dev.longboat.api.KeyRange;
 import dev.longboat.api.Operation;
 import dev.longboat.api.StoreClosedException;
-import dev.longboat.api.Sweep;
 import dev.longboat.api.Transaction;
+import dev.longboat.concurrent.Codec;
 import dev.longboat.concurrent.FencedLock;
-import dev.longboat.concurrent.TypedStore;
+import dev.longboat.concurrent.JobQueue;
+import dev.longboat.engine.SiteStore;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.FutureTask;
-import java.util.function.Consumer;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Maps, locks and queues on the engine.
-final class EmbeddedTypedStoreTest extends TypedStoreContract {
-    private final Store store;
-
+/// Maps, locks and queues in a directory.
+final class EmbeddedTypedStoreTest extends EngineContract {
     EmbeddedTypedStoreTest(@TempDir Path directory) {
-        store = open(directory);
+        super(open(directory));
     }
 
     private static Store open(Path directory) {
         return Store.open(
                 directory,
                 StoreOptions.builder().memoryBytes(32 << 20).ballastBytes(0).build());
-    }
-
-    @AfterAll
-    void close() {
-        store.close();
-    }
-
-    @Override
-    TypedStore store() {
-        return store;
-    }
-
-    @Override
-    Map<String, Consumer<String>> plainWrites() {
-        return Map.of(
-                "increment",
-                key -> store.increment(key, -1),
-                "put",
-                key -> store.put(key, "999"),
-                "putAll",
-                key -> store.putAll(List.of(Operation.put(key, "999"))),
-                "delete",
-                key -> store.delete(key),
-                "sweep",
-                key -> store.sweep(KeyRange.prefix(key), new Sweep.Delete()),
-                "revert",
-                key -> store.revert(KeyRange.prefix(key), 1),
-                "deleteAsync",
-                key -> store.deleteAsync(Key.of(key)).join(),
-                "sequence commit",
-                key -> store.sequence()
-                        .commit(Transaction.of(Operation.delete(key)))
-                        .join());
-    }
-
-    @Override
-    void writeIdly(String prefix) {
-        Transaction unmet =
-                Transaction.when(Condition.on(prefix + "none").exists()).then(Operation.delete(prefix + "stock"));
-        store.putIfAbsent(prefix + "stock", "");
-        store.commit(Transaction.of(
-                new Operation.Nested(unmet), Operation.delete(prefix + "none"), Operation.put("elsewhere", "")));
-        store.sweep(KeyRange.prefix(prefix + "none"), new Sweep.Delete());
-        store.revert(KeyRange.prefix(prefix), store.put("elsewhere", "").revision());
-        store.sequence().commit(unmet).join();
-    }
-
-    @Override
-    void transactAfterPut(String key, Runnable block) {
-        store.transact(tx -> {
-            tx.put(key, "");
-            block.run();
-        });
-    }
-
-    @Override
-    boolean expires(String key) {
-        return store.renew(key).isPresent();
     }
 
     @Test
@@ -106,6 +42,36 @@ final class EmbeddedTypedStoreTest extends TypedStoreContract {
             other.close();
             assertThatThrownBy(taking::get).hasCauseInstanceOf(StoreClosedException.class);
             assertThat(lock.lost().join()).hasMessageContaining("the store is closed");
+        }
+    }
+
+    /// A checkpoint is what a program leaves that dies at that moment.
+    @Test
+    void opening_freesTheLocksAndJobsOfADeadProgram_butNoOtherLease_andNoneAtASite(@TempDir Path directory)
+            throws InterruptedException {
+        try (Store store = open(directory.resolve("closed"))) {
+            assertThat(store.tryLock("lock", HANG, HANG)).isPresent();
+            JobQueue<String> queue = store.queue("q/", Codec.TEXT).withLease(HANG);
+            queue.add("a");
+            assertThat(queue.claim(HANG)).isPresent();
+            store.put("session", "", HANG);
+            store.commit(Transaction.of(new Operation.Grant(Long.MAX_VALUE, HANG.toMillis())));
+            store.checkpoint(directory.resolve("dead"));
+            SiteStore.begin(store, "a");
+            store.checkpoint(directory.resolve("site"));
+        }
+        for (String name : List.of("dead", "closed", "site")) {
+            try (Store store = open(directory.resolve(name))) {
+                assertThat(List.of(
+                                store.tryLock("lock", Duration.ZERO).isEmpty(),
+                                store.queue("q/", Codec.TEXT)
+                                        .claim(Duration.ZERO)
+                                        .isEmpty()))
+                        .as(name)
+                        .containsOnly(name.equals("site"));
+                assertThat(store.get("session")).isPresent();
+                assertThat(store.lease(Long.MAX_VALUE)).isPresent();
+            }
         }
     }
 }

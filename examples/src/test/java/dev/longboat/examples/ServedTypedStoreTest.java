@@ -14,10 +14,16 @@ import dev.longboat.client.RangeCursor;
 import dev.longboat.client.Session;
 import dev.longboat.client.Sweep;
 import dev.longboat.client.Transaction;
+import dev.longboat.concurrent.ClaimedJob;
+import dev.longboat.concurrent.Codec;
+import dev.longboat.concurrent.FencedLock;
+import dev.longboat.concurrent.JobLostException;
+import dev.longboat.concurrent.JobQueue;
 import dev.longboat.concurrent.TypedStore;
 import dev.longboat.rig.Ports;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -102,8 +108,43 @@ final class ServedTypedStoreTest extends TypedStoreContract {
     }
 
     @Override
+    void expireLeases(Duration ttl) {
+        store.leases(0, 1000).leases().stream()
+                .filter(each -> each.lease().ttl().equals(ttl))
+                .forEach(each -> store.revoke(each.lease().id()));
+    }
+
+    @Override
     boolean expires(String key) {
         return store.renew(key).isPresent();
+    }
+
+    @Test
+    void closeOfAClient_reportsItsLocksAsLost_andThenReleasesThemAndItsJobs() throws InterruptedException {
+        LongboatClient other = LongboatClient.connect(server.endpoint());
+        JobQueue<String> queue = store.queue("closing/", Codec.TEXT);
+        queue.add("a");
+        Duration day = Duration.ofDays(1);
+        try (FencedLock lock = other.reading(Freshness.OWN_WRITES)
+                        .tryLock("closing", HANG, day)
+                        .orElseThrow();
+                ClaimedJob<String> job = other.queue("closing/", Codec.TEXT)
+                        .withLease(day)
+                        .claim(HANG)
+                        .orElseThrow()) {
+            other.reading(Freshness.OWN_WRITES).close();
+            lock.requireHeld();
+            var wasReported = elsewhere(() -> {
+                try (FencedLock _ = store.lock("closing")) {
+                    return lock.lost().isDone();
+                }
+            });
+            other.close();
+            assertThat(List.of(lock.isHeld(), job.isHeld())).containsOnly(false);
+            assertThat(wasReported.join()).isTrue();
+            assertThatThrownBy(job::finish).isInstanceOf(JobLostException.class);
+        }
+        queue.claim(HANG).orElseThrow().finish();
     }
 
     @Test

@@ -15,7 +15,9 @@ import dev.longboat.concurrent.Codec;
 import dev.longboat.concurrent.FencedLock;
 import dev.longboat.concurrent.LockLostException;
 import dev.longboat.concurrent.StoreMap;
-import dev.longboat.concurrent.TypedStore;
+import dev.longboat.concurrent.UndecodableEntryException;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -41,20 +43,12 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.TestInstance;
 import tools.jackson.databind.json.JsonMapper;
 
 /// What maps, locks and queues do on the engine and on the client alike. The tests share a store,
 /// and each has prefixes of its own.
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-abstract class TypedStoreContract {
-    static final Duration HANG = Duration.ofMinutes(5);
-
-    private final AtomicInteger prefixes = new AtomicInteger();
-
+abstract class TypedStoreContract extends JobQueueContract {
     record User(String name, List<String> roles) {}
-
-    abstract TypedStore store();
 
     /// Returns the ways to change a key that are no part of a transaction, by their methods.
     abstract Map<String, Consumer<String>> plainWrites();
@@ -66,14 +60,6 @@ abstract class TypedStoreContract {
     abstract void transactAfterPut(String key, Runnable block);
 
     abstract boolean expires(String key);
-
-    private String prefix() {
-        return "p" + prefixes.incrementAndGet() + "/";
-    }
-
-    private StoreMap<String, String> texts(String prefix) {
-        return store().map(prefix, Codec.TEXT, Codec.TEXT);
-    }
 
     static <T> CompletableFuture<T> elsewhere(Callable<T> call) {
         FutureTask<T> task = new FutureTask<>(call);
@@ -222,7 +208,7 @@ abstract class TypedStoreContract {
                     }))
                     .isInstanceOf(IllegalStateException.class)
                     .hasMessageContaining("has called " + method.replaceFirst(".* ", "") + "() at "
-                            + getClass().getName());
+                            + write.getClass().getNestHost().getName());
             assertThat(runs).as(method).hasValue(11);
             assertThat(map).as(method).doesNotContainKey("order");
         });
@@ -343,5 +329,115 @@ abstract class TypedStoreContract {
             assertThat(store().tryLock(name, Duration.ofSeconds(6))).isEmpty();
             assertThat(lock.isHeld()).isTrue();
         }
+    }
+
+    private void strictly(Runnable block) {
+        store().strict(true);
+        try {
+            block.run();
+        } finally {
+            store().strict(false);
+        }
+    }
+
+    private static List<String> warningsOf(Runnable block) {
+        ByteArrayOutputStream log = new ByteArrayOutputStream();
+        PrintStream before = System.err;
+        System.setErr(new PrintStream(log, true, UTF_8));
+        try {
+            block.run();
+        } finally {
+            System.setErr(before);
+        }
+        return log.toString(UTF_8)
+                .lines()
+                .filter(line -> line.contains("strict(true)"))
+                .toList();
+    }
+
+    @Test
+    void writePastTheTransaction_ofAStrictStore_isRefusedBeforeItWrites() {
+        String prefix = prefix();
+        StoreMap<String, String> map = texts(prefix);
+        map.set("k", "1");
+        strictly(() -> plainWrites().forEach((name, write) -> {
+            assertThatThrownBy(() -> store().atomically(() -> {
+                        map.set("other", "");
+                        write.accept(prefix + "k");
+                    }))
+                    .as(name)
+                    .isInstanceOf(IllegalStateException.class)
+                    .hasMessageContainingAll(
+                            name.replaceAll(".* ", "") + "() at ",
+                            "at dev.longboat.examples.",
+                            ".java:",
+                            "Write through a map");
+            assertThat(map).as(name).isEqualTo(Map.of("k", "1"));
+        }));
+    }
+
+    @Test
+    void trap_isLoggedOnceForEachPlace_andKeepsItsResult() throws InterruptedException {
+        String prefix = prefix();
+        StoreMap<String, String> outer = texts(prefix);
+        List<FencedLock> locks = List.of(store().lock(prefix()), store().lock(prefix()));
+        assertThat(warningsOf(() -> {
+                    for (int i = 0; i < 3; i++) {
+                        store().map(prefix + i + "/", Codec.TEXT, Codec.TEXT).set("k", "");
+                    }
+                    store().atomically(() -> locks.forEach(FencedLock::close));
+                }))
+                .satisfiesExactly(
+                        first -> assertThat(first)
+                                .contains(
+                                        "map() at ",
+                                        "TypedStoreContract.java:",
+                                        "the map " + prefix + "0/ overlap the map " + prefix),
+                        second -> assertThat(second)
+                                .contains(
+                                        "close() at ", "TypedStoreContract.java:", "outside the running transaction"));
+        assertThat(outer).hasSize(3);
+        assertThat(outer.startingWith("1/")).containsOnlyKeys("1/k");
+        assertThat(locks).noneMatch(FencedLock::isHeld);
+    }
+
+    @Test
+    void overlap_inAStrictStore_isRefusedInEitherOrder() throws InterruptedException {
+        String root = prefix();
+        try (FencedLock _ = store().lock(root + "held/lock")) {
+            strictly(() -> {
+                Stream.of("user/", "user/", "user-by-mail/", "deep/er/").forEach(name -> texts(root + name));
+                Stream.of("job", "job/").forEach(name -> store().queue(root + name, Codec.TEXT));
+                Map.of(
+                                "user/by-mail/",
+                                "map " + root + "user/,",
+                                "deep/",
+                                "deep/er/",
+                                "job/",
+                                "queue",
+                                "job/done/",
+                                "queue",
+                                "held/",
+                                "held/lock")
+                        .forEach((name, other) -> assertThatThrownBy(() -> texts(root + name))
+                                .isInstanceOf(IllegalArgumentException.class)
+                                .hasMessageContainingAll(root + name, other));
+                assertThatThrownBy(() -> store().queue(root + "user", Codec.TEXT))
+                        .hasMessageContaining("overlap");
+                assertThatThrownBy(() -> store().lock(root + "user/lock")).hasMessageContaining("overlap");
+                assertThat(texts(root + "user/")).isEmpty();
+            });
+        }
+    }
+
+    @Test
+    void undecodableValue_comesWithItsKeyAndBytes() {
+        String prefix = prefix();
+        texts(prefix).set("k", "x");
+        assertThatThrownBy(store().map(prefix, Codec.TEXT, Codec.DECIMAL)::takeFirst)
+                .isInstanceOfSatisfying(UndecodableEntryException.class, e -> {
+                    assertThat(e.key()).asString(UTF_8).isEqualTo(prefix + "k");
+                    assertThat(e.bytes()).containsExactly('x');
+                });
     }
 }

@@ -3,11 +3,14 @@ package dev.longboat.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.longboat.engine.Store;
+import dev.longboat.engine.StoreOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
@@ -61,6 +64,24 @@ final class BackupReadTest {
             it.run(0, line + " --backup BACKUP --context unknown");
             assertThat(it.served.out()).as(line).isNotEmpty().isEqualTo(out);
         });
+        assertThat(files()).isEqualTo(before);
+    }
+
+    @Test
+    void stoppedStore_isReadWithItsPast_andLeftAsItWas() throws IOException {
+        try (Store store = Store.open(it.place, StoreOptions.tiny())) {
+            store.put("a", "first");
+            for (int i = 0; i < 50; i++) {
+                store.put("many/" + i, "long ".repeat(100));
+            }
+            store.put("a", "second", Duration.ofHours(1));
+            assertThat(it.run(10, "get a --backup BACKUP")).contains("is open; stop its program");
+        }
+        Map<Path, FileTime> before = files();
+        assertThat(it.run(0, "get a --backup BACKUP")).contains("second", "stopped store", "revision 53");
+        assertThat(it.run(0, "get a --rev 2 --backup BACKUP")).startsWith("first");
+        assertThat(it.run(0, "get many/0 --backup BACKUP")).startsWith("long ".repeat(100));
+        assertThat(it.run(0, "keys --count --backup BACKUP")).startsWith("51");
         assertThat(files()).isEqualTo(before);
     }
 

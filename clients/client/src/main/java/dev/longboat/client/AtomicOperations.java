@@ -2,6 +2,7 @@ package dev.longboat.client;
 
 import dev.longboat.concurrent.Codec;
 import dev.longboat.concurrent.FencedLock;
+import dev.longboat.concurrent.JobQueue;
 import dev.longboat.concurrent.StoreMap;
 import dev.longboat.concurrent.TypedStore;
 import dev.longboat.optimistic.Structures;
@@ -154,6 +155,17 @@ public sealed interface AtomicOperations extends TypedStore permits LongboatClie
     @Override
     default <K, V> StoreMap<K, V> map(String prefix, Codec<K> keys, Codec<V> values) {
         return structures().map(prefix, keys, values);
+    }
+
+    @Override
+    default <T> JobQueue<T> queue(String name, Codec<T> jobs) {
+        return structures().queue(name, jobs);
+    }
+
+    @Override
+    default LongboatClient strict(boolean refuses) {
+        structures().strict(refuses);
+        return (LongboatClient) this;
     }
 
     @Override

@@ -15,6 +15,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// A connection to one server or to a cluster. Its calls block; [#async] makes the same calls with
 /// futures. A call that fails throws a [LongboatException]. Safe for concurrent use: one client
@@ -41,12 +42,11 @@ public final class LongboatClient implements AtomicOperations, AutoCloseable {
     private final CallDriver calls;
     final Structures<KeyValue> structures;
     private final AsyncLongboatClient async;
+    private final Consumer<Structures<?>> closing;
 
-    /// What [#close] does.
-    private final Runnable closing;
-
-    private LongboatClient(CallDriver calls, Runnable closing) {
-        this.structures = new Structures<>(new ServerPort(this, calls));
+    /// @param owner the client of which this one is a view
+    private LongboatClient(CallDriver calls, @Nullable LongboatClient owner, Consumer<Structures<?>> closing) {
+        this.structures = owner == null ? new Structures<>(new ServerPort(this, calls)) : owner.structures;
         this.calls = calls;
         this.async = new AsyncLongboatClient(calls);
         this.closing = closing;
@@ -69,8 +69,10 @@ public final class LongboatClient implements AtomicOperations, AutoCloseable {
         boolean several = distinct.size() > 1 || options.spreading() == Spreading.ALWAYS;
         ManagedChannel channel = several ? Nodes.of(distinct, channels, options) : channels.apply(distinct.getFirst());
         OpenStreams streams = new OpenStreams();
-        return new LongboatClient(
-                new CallDriver(channel, options, several, streams), () -> Channels.close(channel, streams, threads));
+        return new LongboatClient(new CallDriver(channel, options, several, streams), null, held -> {
+            held.close(!Delivery.isRunning());
+            Channels.close(channel, streams, threads);
+        });
     }
 
     /// Returns a client of one server, such as `localhost:50051`, or of the nodes of a cluster,
@@ -79,14 +81,12 @@ public final class LongboatClient implements AtomicOperations, AutoCloseable {
         return connect(endpoints, ClientOptions.DEFAULTS);
     }
 
-    /// Returns a client with these options for one server, or for the nodes of a cluster with
-    /// commas between them. It connects when the first call is made.
+    /// Like [#connect(String)], with other options.
     public static LongboatClient connect(String endpoints, ClientOptions options) {
         return connect(Endpoint.parseAll(endpoints), options);
     }
 
-    /// Returns a client with these options for one server, or for the nodes of a cluster. It
-    /// connects when the first call is made.
+    /// Like [#connect(String, ClientOptions)], with a list of endpoints.
     public static LongboatClient connect(List<Endpoint> endpoints, ClientOptions options) {
         return open(endpoints, options, Multiplexing.configured(), Optional.empty());
     }
@@ -114,7 +114,7 @@ public final class LongboatClient implements AtomicOperations, AutoCloseable {
     /// client.reading(Freshness.OWN_WRITES).get("cart/7");
     /// ```
     public LongboatClient reading(Freshness freshness) {
-        return new LongboatClient(calls.reading(freshness), () -> {});
+        return new LongboatClient(calls.reading(freshness), this, held -> {});
     }
 
     /// Returns the calls with futures. They use the same connection.
@@ -564,8 +564,7 @@ public final class LongboatClient implements AtomicOperations, AutoCloseable {
         return session(SessionOptions.DEFAULTS);
     }
 
-    /// Opens a session, which keeps many operations in flight on one stream. The caller must close
-    /// it.
+    /// Like [#session()], with other limits.
     public Session session(SessionOptions options) {
         return new Session(calls, options);
     }
@@ -592,9 +591,9 @@ public final class LongboatClient implements AtomicOperations, AutoCloseable {
         return calls.run(UnaryCall.scrub(action, bytesPerSecond));
     }
 
-    /// Closes the connection. Calls in flight fail, and so do ranges and watches that are open.
+    /// Loses and releases its locks and jobs, and disconnects. Open calls and streams fail.
     @Override
     public void close() {
-        closing.run();
+        closing.accept(structures);
     }
 }

@@ -170,7 +170,7 @@ final class ServerBackend implements Backend<KeyValue> {
         return switch (reason) {
             case CONFLICT -> new LongboatException.Conflict(cause(Code.ABORTED, ErrorReason.CONFLICT, message));
             case TOO_LARGE -> invalid(ErrorReason.TRANSACTION_TOO_LARGE, message);
-            case INTERRUPTED -> Failures.local(Code.CANCELLED, message, Effect.WRITE, false);
+            case INTERRUPTED, CLOSED -> Failures.local(Code.CANCELLED, message, Effect.WRITE, false);
         };
     }
 

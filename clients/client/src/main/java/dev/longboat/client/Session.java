@@ -127,9 +127,10 @@ public final class Session implements AutoCloseable {
 
     private <T> CompletableFuture<T> send(
             SessionRequest.Builder request, Effect effect, long bytes, Function<SessionResponse, T> decoder) {
+        Function<SessionResponse, T> noting = WrittenKeys.noted(calls, request, decoder);
         LongboatException refused = admit(bytes, effect);
         return refused == null
-                ? pipeline.send(request, effect, bytes, WrittenKeys.noted(calls, request, decoder))
+                ? pipeline.send(request, effect, bytes, noting)
                 : CompletableFuture.failedFuture(refused);
     }
 

@@ -44,6 +44,7 @@ final class ValueUpload {
     static KeyVersion store(
             CallDriver calls, Key key, Lifetime lifetime, InputStream source, long bytesTotal, Progress progress)
             throws IOException {
+        WrittenKeys.note(calls, key);
         Deadline patience = calls.deadline();
         for (int attempt = 1; ; attempt++) {
             ValueUpload upload = new ValueUpload(calls, progress);
@@ -62,7 +63,6 @@ final class ValueUpload {
     ///
     /// @param bytesTotal the length of the source, or -1 if it is not known
     OperationResult.Put send(Key key, Lifetime lifetime, InputStream source, long bytesTotal) throws IOException {
-        WrittenKeys.note(calls, key);
         boolean answered = false;
         try {
             if (write(head(key, lifetime, bytesTotal))) {

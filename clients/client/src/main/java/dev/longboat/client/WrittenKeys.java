@@ -2,6 +2,7 @@ package dev.longboat.client;
 
 import com.google.protobuf.ByteString;
 import dev.longboat.optimistic.Span;
+import dev.longboat.proto.v1.BringBackRequest;
 import dev.longboat.proto.v1.DeleteRangeRequest;
 import dev.longboat.proto.v1.DeleteRangeResponse;
 import dev.longboat.proto.v1.DeleteRequest;
@@ -10,12 +11,15 @@ import dev.longboat.proto.v1.EraseRequest;
 import dev.longboat.proto.v1.EraseResponse;
 import dev.longboat.proto.v1.RevertRequest;
 import dev.longboat.proto.v1.RevertResponse;
+import dev.longboat.proto.v1.RevokeLeaseRequest;
 import dev.longboat.proto.v1.SessionRequest;
 import dev.longboat.proto.v1.SessionResponse;
 import dev.longboat.proto.v1.SetRequest;
 import dev.longboat.proto.v1.SweepRequest;
 import dev.longboat.proto.v1.SweepResponse;
 import dev.longboat.proto.v1.TransactResponse;
+import dev.longboat.proto.v1.UndoBatchRequest;
+import dev.longboat.proto.v1.UndoRequest;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -41,6 +45,9 @@ final class WrittenKeys {
         if (!calls.transactor().isRunning()) {
             return decoder;
         }
+        if (changesKeys(request)) {
+            calls.transactor().beforeWrite();
+        }
         AtomicReference<@Nullable R> response = new AtomicReference<>();
         calls.transactor().noteWrite(() -> of(request, response.get()));
         return wire -> {
@@ -50,7 +57,17 @@ final class WrittenKeys {
     }
 
     static void note(CallDriver calls, Key streamed) {
+        calls.transactor().beforeWrite();
         calls.transactor().noteWrite(() -> only(streamed.wire()));
+    }
+
+    private static boolean changesKeys(Object request) {
+        return request instanceof UndoRequest
+                || request instanceof UndoBatchRequest
+                || request instanceof BringBackRequest
+                || request instanceof RevokeLeaseRequest
+                || request instanceof SweepRequest
+                || of(request).findAny().isPresent();
     }
 
     /// Leaves out what has changed nothing, so that a rival's write is not blamed on it.

@@ -5,7 +5,7 @@
 /// directories whose names last. A [DataDirectory] is a root that belongs to one store and one
 /// process. [Clock] tells the time, and [Randomness] returns random numbers. A [Packer] makes a
 /// message of fields, and an [Unpacker] reads it. A [SealedText] is a short file with a checksum.
-/// [FileErrors] puts errors of files into words.
+/// [FileErrors] puts errors of files into words. A [MemoryDisk] keeps its files on the heap.
 ///
 /// **Files.** `LOCK`, `IDENTITY` and `BALLAST`, described in `docs/formats/directory.md`. All other
 /// files belong to other modules.

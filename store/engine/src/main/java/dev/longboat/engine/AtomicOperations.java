@@ -10,6 +10,7 @@ import dev.longboat.api.OperationResult;
 import dev.longboat.api.Value;
 import dev.longboat.concurrent.Codec;
 import dev.longboat.concurrent.FencedLock;
+import dev.longboat.concurrent.JobQueue;
 import dev.longboat.concurrent.StoreMap;
 import dev.longboat.concurrent.TypedStore;
 import dev.longboat.optimistic.Structures;
@@ -161,6 +162,17 @@ public sealed interface AtomicOperations extends TypedStore permits Store {
     @Override
     default <K, V> StoreMap<K, V> map(String prefix, Codec<K> keys, Codec<V> values) {
         return structures().map(prefix, keys, values);
+    }
+
+    @Override
+    default <T> JobQueue<T> queue(String name, Codec<T> jobs) {
+        return structures().queue(name, jobs);
+    }
+
+    @Override
+    default Store strict(boolean refuses) {
+        structures().strict(refuses);
+        return (Store) this;
     }
 
     @Override

@@ -122,6 +122,23 @@ final class EnginePort implements StorePort<KeyValue> {
         };
     }
 
+    /// Returns a transaction that is about to be sent, after [Transactor#beforeWrite].
+    Transaction checked(Transaction transaction) {
+        if (transactor.isRunning() && changesKeys(new Operation.Nested(transaction))) {
+            transactor.beforeWrite();
+        }
+        return transaction;
+    }
+
+    private static boolean changesKeys(Operation operation) {
+        return switch (operation) {
+            case Operation.Nested(Transaction inner) ->
+                Stream.concat(inner.then().stream(), inner.otherwise().stream()).anyMatch(EnginePort::changesKeys);
+            case Operation.Get _, Operation.Range _, Operation.Count _, Operation.Grant _ -> false;
+            default -> true;
+        };
+    }
+
     /// Tells the transactions of the calling thread of a commit that has bypassed them.
     Commit noted(Transaction transaction, Commit commit) {
         if (transactor.isRunning()) {

@@ -14,8 +14,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// Runs the thread that renews the lease of a lock. It counts the time to live from before each
-/// request, so the lease ends for its holder before it ends in the store. Safe for concurrent use.
+/// Runs the thread that renews the lease of a lock or a job. It counts the time to live from before
+/// each request, so the lease ends for its holder before it ends in the store. Safe for concurrent
+/// use.
 final class LeaseRenewalDriver implements StorePort.RenewedLease {
     private static final int RENEWALS_PER_TTL = 5;
 
@@ -33,7 +34,7 @@ final class LeaseRenewalDriver implements StorePort.RenewedLease {
 
     static LeaseRenewalDriver grant(Store store, Duration ttl) {
         Countdown life = new Countdown(ttl);
-        LeaseRenewalDriver driver = new LeaseRenewalDriver(store, store.grant(ttl), life);
+        LeaseRenewalDriver driver = new LeaseRenewalDriver(store, EmbeddedLeases.grant(store, ttl), life);
         Thread.ofPlatform().daemon().name("lock-lease").start(driver::keep);
         return driver;
     }

@@ -63,7 +63,7 @@ public final class Sequence {
     /// Commits a transaction after everything else that this sequence was asked for before. The
     /// future completes like that of [Store#commitAsync]. If the commit fails, later steps go on.
     public CompletableFuture<Commit> commit(Transaction transaction) {
-        return port.noted(transaction, commit(intake.prepare(transaction, caller)));
+        return port.noted(transaction, commit(intake.prepare(port.checked(transaction), caller)));
     }
 
     /// Like [#commit(Transaction)], but for a transaction that may become ready later.

@@ -162,7 +162,8 @@ public final class Store implements AtomicOperations, AutoCloseable {
 
     /// Opens the store in a directory. Makes a new store if the directory is empty or does not
     /// exist. If the options ask for other [StoreSettings] than the store has, they are changed
-    /// before this returns.
+    /// before this returns. The locks and jobs that an earlier program held through its `Store` are
+    /// free, unless the store is a site.
     ///
     /// @throws dev.longboat.api.StoreLockedException when the store is already open
     /// @throws dev.longboat.api.StoreFormatException when this build cannot open the directory
@@ -171,7 +172,14 @@ public final class Store implements AtomicOperations, AutoCloseable {
     /// @throws ResourceExhaustedException when the disk is full
     /// @throws StoreFailedException when the directory cannot be read or written
     public static Store open(Path directory, StoreOptions options) {
-        return StoreOpening.open(directory, options);
+        return EmbeddedLeases.revokeAll(StoreOpening.open(directory, options));
+    }
+
+    /// Opens a new, [strict][#strict] store for a unit test. It is the same engine, with its files
+    /// on the heap, so nothing outlives it, and it makes no [#checkpoint]. It needs nothing of the
+    /// operating system but what Java has everywhere.
+    public static Store inMemory() {
+        return open(StorePorts.inMemory(), StoreOptions.inMemory()).strict(true);
     }
 
     /// Opens a store on any disk and with any clock, for tests and simulations.
@@ -188,7 +196,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
 
     /// Commits a transaction and waits until it is durable. Its values may be of any length.
     public Commit commit(Transaction transaction) {
-        return port.noted(transaction, LongLosers.commit(this, intake, transaction));
+        return port.noted(transaction, LongLosers.commit(this, intake, port.checked(transaction)));
     }
 
     /// Commits a transaction without waiting. The future completes when it is durable, or with a
@@ -207,7 +215,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
     /// Like [#commitAsync(Transaction)], on behalf of a caller. Commits of one caller keep their
     /// order, and callers take turns.
     public CompletableFuture<Commit> commitAsync(Transaction transaction, Caller caller) {
-        return port.noted(transaction, intake.commitAsync(transaction, caller));
+        return port.noted(transaction, intake.commitAsync(port.checked(transaction), caller));
     }
 
     @Override
@@ -392,7 +400,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
         return Sweeping.sweep(this, range, sweep, keysMax, batch -> {
             TransactionSize size = TransactionSize.of(batch);
             holding.accept(size.heapBytes() + range.heapBytes());
-            return intake.commitAsync(batch.by(author), size, caller, new Copies(caller));
+            return intake.commitAsync(port.checked(batch).by(author), size, caller, new Copies(caller));
         });
     }
 
@@ -500,6 +508,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
 
     /// Waits for what this thread has asked for before, and returns the name as the store keeps it.
     String afterOwn(String author) {
+        port.transactor().beforeWrite();
         Transaction nothing = Transaction.of().by(author);
         commit(nothing);
         return nothing.author();
@@ -849,9 +858,12 @@ public final class Store implements AtomicOperations, AutoCloseable {
 
     /// Commits everything that was accepted, and releases the directory. Later calls are refused.
     /// Each call waits for this, and then up to a second for code that depends on futures.
+    ///
+    /// Before that, its locks and claimed jobs are reported as lost, and then released.
     @Override
     public void close() {
         parts.writer().checkMayWait();
+        port.structures().close(true);
         if (closed.compareAndSet(false, true)) {
             try {
                 scrub.close();

@@ -10,6 +10,7 @@ import dev.longboat.api.KeyVersion;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.RangeQuery;
+import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.Value;
 import dev.longboat.api.View;
@@ -136,6 +137,7 @@ final class StoreBackend implements Backend<KeyValue> {
             case TOO_LARGE ->
                 new InvalidRequestException(InvalidRequestException.Reason.TRANSACTION_TOO_LARGE, message);
             case INTERRUPTED -> new CancellationException(message);
+            case CLOSED -> new StoreClosedException(message);
         };
     }
 }

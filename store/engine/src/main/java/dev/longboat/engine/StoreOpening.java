@@ -164,7 +164,7 @@ final class StoreOpening implements FrameVisitor {
             upgrade(directory.identity().store(), ports, options, OlderFormat::log);
             manifest = owned(Manifest.open(disk, directory.identity().store()));
             checkKind();
-            valueCache = owned(new SlabCache(budget.valueCacheBytes()));
+            valueCache = owned(new SlabCache(ports.isInMemory() ? 0 : budget.valueCacheBytes()));
             blockCache = owned(new BlockCache(budget.blockCacheBytes()));
             values = new ValueReader(valueCache, SlabCache.ENTRY_BYTES_MAX, compressions);
             released = new ReleasedTables(ports.threads());
@@ -479,7 +479,7 @@ final class StoreOpening implements FrameVisitor {
         Optional<ExecutorService> readers = ports.threads() ? Optional.of(ReaderDriver.start()) : Optional.empty();
         Prefetcher prefetcher =
                 new Prefetcher(state, readers.<Executor>map(each -> each).orElse(_ -> {}));
-        readers.ifPresent(preload::runSoon);
+        readers.filter(_ -> !ports.isInMemory()).ifPresent(preload::runSoon);
         ReadPath reads = new ReadPath(state, values, space, replicator, damaged, new ClockCheck(state, commits));
         return new OpenStore(
                 directory,

@@ -64,6 +64,15 @@ public final class StoreOptions {
                 .build();
     }
 
+    /// Returns the default limits, without the work that only helps a real disk or the next start.
+    static StoreOptions inMemory() {
+        return builder()
+                .ballastBytes(0)
+                .zeroAheadBytes(0)
+                .closingFlushBytesMin(Long.MAX_VALUE)
+                .build();
+    }
+
     /// Returns a builder that begins with the default options.
     public static Builder builder() {
         return new Builder();

@@ -3,6 +3,8 @@ package dev.longboat.concurrent;
 import static java.util.Objects.requireNonNull;
 
 import java.io.IOException;
+import java.time.Instant;
+import java.util.Map;
 
 /// Turns the keys or values of a [StoreMap] into bytes and back. Equal keys must have equal bytes.
 /// Safe for concurrent use.
@@ -26,6 +28,10 @@ public interface Codec<T> {
     /// `UUID.compareTo` differs, because it takes each half for a signed number.
     Codec<java.util.UUID> UUID = ofText(java.util.UUID::toString, Encodings::parseUuid);
 
+    /// Instants in their order, such as `2026-03-01T10:00:00.500000000Z`. One outside the years 0
+    /// to 9999 is `-` or `~`, its second as by [#LONG], a dot, and nine digits.
+    Codec<Instant> INSTANT = ofText(InstantText::print, InstantText::parse);
+
     /// Returns the bytes of a value, in an array that nobody changes afterwards.
     byte[] encode(T value);
 
@@ -46,6 +52,12 @@ public interface Codec<T> {
         return of(
                 value -> Encodings.encodeText(printer.apply(value)),
                 bytes -> parser.apply(Encodings.decodeText(bytes)));
+    }
+
+    /// Returns a codec of pairs, which `Map.entry` makes. They are in the order of their first
+    /// parts, and then of their second ones. A part may itself be a pair.
+    static <A, B> Codec<Map.Entry<A, B>> pair(Codec<A> first, Codec<B> second) {
+        return new PairCodec<>(requireNonNull(first), requireNonNull(second));
     }
 
     /// A function that may throw an `IOException`, as those of many serializers do.

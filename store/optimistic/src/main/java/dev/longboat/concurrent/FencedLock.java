@@ -6,9 +6,10 @@ import java.util.concurrent.CompletableFuture;
 /// A lock that this process has taken: a key with a lease, which is renewed until the lock is
 /// closed. It is not reentrant, and any thread may close it. Safe for concurrent use.
 ///
-/// The lock is lost if the store cannot be reached for its time to live, or if somebody changes its
-/// key. A process can also be paused just after it has seen that the lock is held. So guard changes
-/// of the store by [#requireHeld], and those of other systems by [#token].
+/// The lock is lost if the store cannot be reached for its time to live, if somebody changes its
+/// key, or if its store or client is closed. A process can also be paused just after it has seen
+/// that the lock is held. So guard changes of the store by [#requireHeld], and those of other
+/// systems by [#token].
 public interface FencedLock extends AutoCloseable {
     /// How long a lock outlives a holder who has died, by default.
     Duration TTL_DEFAULT = Duration.ofSeconds(10);

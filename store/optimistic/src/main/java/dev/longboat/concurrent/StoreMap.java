@@ -18,10 +18,10 @@ import java.util.function.Consumer;
 /// - **Iterators read in pages and need no closing.** Each page shows the store as it is then;
 ///   iterate a [#snapshot] to see one moment. `size` counts the keys at each call.
 /// - **Values are copies.** To store a change of one, put it again. Two values are the same if
-///   they are equal or have the same bytes.
+///   they are equal or have the same bytes. A value that was read lately is also the same as the
+///   bytes that it came from, even if its class has since gained a field with a changing default.
 ///
-/// A stored key or value that its codec refuses causes an `IllegalArgumentException` that names
-/// the key.
+/// A stored key or value that its codec refuses causes an [UndecodableEntryException].
 public interface StoreMap<K, V> extends ConcurrentMap<K, V> {
     /// Like `put`, but does not read the old value, so it is faster and has no conflicts.
     void set(K key, V value);
@@ -54,6 +54,12 @@ public interface StoreMap<K, V> extends ConcurrentMap<K, V> {
 
     /// Returns a view of the keys that are less than this one. It refuses to store others.
     StoreMap<K, V> below(K key);
+
+    /// Returns a view of the keys whose bytes begin with those of this one. It refuses to store
+    /// others.
+    default StoreMap<K, V> startingWith(K key) {
+        throw new UnsupportedOperationException(getClass().getName() + " has no such view");
+    }
 
     /// Returns a view in the opposite order.
     StoreMap<K, V> reversed();

@@ -21,6 +21,24 @@ public interface TypedStore {
     /// @throws IllegalArgumentException if the prefix is empty, or ends with a letter or digit
     <K, V> StoreMap<K, V> map(String prefix, Codec<K> keys, Codec<V> values);
 
+    /// Returns a work queue. This reads and writes nothing.
+    ///
+    /// @param name the prefix of its keys, such as `mail/`; a missing last `/` is added
+    default <T> JobQueue<T> queue(String name, Codec<T> jobs) {
+        throw new UnsupportedOperationException(getClass().getName() + " has no queues");
+    }
+
+    /// Sets whether this object refuses two mistakes from now on, for all threads, and returns it.
+    /// Otherwise it logs a warning, once for each place in the program.
+    ///
+    /// - A write that bypasses the transaction which its thread is running throws an
+    ///   `IllegalStateException` before it is sent, also from a method that returns a future.
+    /// - A map, queue or lock whose keys overlap those of another one of this object throws an
+    ///   `IllegalArgumentException`. The same map or queue may be asked for again.
+    default TypedStore strict(boolean refuses) {
+        throw new UnsupportedOperationException(getClass().getName() + " has no strict mode");
+    }
+
     /// Runs a function as one serializable transaction, and returns its result. It is `transact`
     /// for code that uses only maps: all that the calling thread does with the maps of this store
     /// is part of the transaction.
@@ -28,6 +46,7 @@ public interface TypedStore {
     /// After a conflict the function runs again, so it should have no other effects. If it throws,
     /// its writes are dropped. Inside another transaction, it becomes a part of that. A `transact`
     /// or a plain write inside it does not: each commits by itself, and the former cannot use maps.
+    /// See [#strict].
     <T> T atomically(Supplier<T> function);
 
     /// Like [#atomically(Supplier)], for a block that returns nothing.

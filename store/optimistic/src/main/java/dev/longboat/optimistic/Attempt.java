@@ -25,6 +25,8 @@ public final class Attempt<P> {
     private final List<RangeScan<P>> scans = new ArrayList<>();
     private final List<StrayWrite> strayWrites = new ArrayList<>();
 
+    private final List<Runnable> commitActions = new ArrayList<>();
+
     /// Takes back the writes of the [#nested] functions that are running, from its end.
     private final List<Runnable> undoLog = new ArrayList<>();
 
@@ -136,6 +138,29 @@ public final class Attempt<P> {
         }
     }
 
+    /// Runs a quick action if the writes so far are committed.
+    void afterCommit(Runnable action) {
+        commitActions.add(action);
+        if (depth > 0) {
+            undoLog.add(commitActions::removeLast);
+        }
+    }
+
+    void committed() {
+        commitActions.forEach(Runnable::run);
+    }
+
+    /// Whether a key is still as it was put on a lease at a revision. This fences the commit.
+    boolean holds(byte[] key, long revision, long lease) {
+        Optional<P> found = get(key);
+        if (!writes.containsKey(key)) {
+            requireRevision(revision);
+        }
+        return found.map(backend::version)
+                .filter(now -> now.revision() == revision && now.lease() == lease)
+                .isPresent();
+    }
+
     /// A write before the first read is part of the attempt's revision, and so no conflict.
     void note(StrayWrite write) {
         if (hasRead) {
@@ -164,7 +189,7 @@ public final class Attempt<P> {
     }
 
     /// Ends the function, so that it runs again, if it has read before a revision.
-    void requireRevision(long revision) {
+    private void requireRevision(long revision) {
         if (backend.revision() < revision) {
             stale = true;
             throw new IllegalStateException(

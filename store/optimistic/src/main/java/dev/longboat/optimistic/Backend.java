@@ -47,6 +47,7 @@ public interface Backend<P> {
     enum Reason {
         CONFLICT,
         TOO_LARGE,
-        INTERRUPTED
+        INTERRUPTED,
+        CLOSED
     }
 }

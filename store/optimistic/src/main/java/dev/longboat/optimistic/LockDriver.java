@@ -27,6 +27,9 @@ final class LockDriver<P> implements FencedLock {
             Thread.ofPlatform().daemon().name("lock-guard").unstarted(this::watch);
     private final CompletableFuture<LockLostException> lost = new CompletableFuture<>();
 
+    /// Completes when the holder has closed the lock, or its actions on the loss have run.
+    private final CompletableFuture<Void> noticed = new CompletableFuture<>();
+
     /// The sentence that says how the lock has ended; null while it is held.
     private final AtomicReference<@Nullable String> end = new AtomicReference<>();
 
@@ -67,23 +70,13 @@ final class LockDriver<P> implements FencedLock {
 
     @Override
     public void requireHeld() {
-        if (end.get() == null && !port.transact(this::isOurs)) {
+        if (end.get() == null && !port.transact(attempt -> attempt.holds(key, token, lease.id()))) {
             lose(KEY_CHANGED);
         }
         String sentence = end.get();
         if (sentence != null) {
             throw new LockLostException(sentence);
         }
-    }
-
-    private boolean isOurs(Attempt<P> attempt) {
-        Optional<P> found = attempt.get(key);
-        if (!attempt.writes().containsKey(key)) {
-            attempt.requireRevision(token);
-        }
-        return found.map(attempt.backend()::version)
-                .filter(now -> now.revision() == token && now.lease() == lease.id())
-                .isPresent();
     }
 
     @Override
@@ -126,8 +119,15 @@ final class LockDriver<P> implements FencedLock {
     private void lose(String how) {
         if (finish(how)) {
             LockLostException notice = new LockLostException(requireNonNull(end.get()));
-            Thread.ofPlatform().daemon().name("lock-lost").start(() -> lost.complete(notice));
+            Thread.ofPlatform().daemon().name("lock-lost").start(() -> {
+                lost.complete(notice);
+                noticed.complete(null);
+            });
         }
+    }
+
+    CompletableFuture<Void> noticed() {
+        return noticed;
     }
 
     private boolean finish(String how) {
@@ -141,7 +141,11 @@ final class LockDriver<P> implements FencedLock {
 
     @Override
     public void close() {
+        if (end.get() == null) {
+            port.transactor().beforeWrite();
+        }
         finish("is closed");
+        noticed.complete(null);
         port.transactor().lockLeases.remove(lease.id());
         lease.close();
     }

@@ -15,13 +15,21 @@ import java.util.concurrent.ConcurrentHashMap;
 final class Locks<P> {
     private final StorePort<P> port;
     private final Waiters<P> waiters;
+    private final LeaseDriver leases;
+    private final Overlaps overlaps;
 
     /// The locks of this store or client that are neither lost nor closed.
     private final Set<LockDriver<P>> held = ConcurrentHashMap.newKeySet();
 
-    Locks(StorePort<P> port, Waiters<P> waiters) {
+    Locks(StorePort<P> port, Waiters<P> waiters, LeaseDriver leases, Overlaps overlaps) {
+        this.leases = leases;
+        this.overlaps = overlaps;
         this.port = port;
         this.waiters = waiters;
+    }
+
+    List<LockDriver<P>> held() {
+        return List.copyOf(held);
     }
 
     FencedLock lock(String name) throws InterruptedException {
@@ -42,6 +50,7 @@ final class Locks<P> {
             throws InterruptedException {
         String shown = new String(name, UTF_8);
         byte[] key = port.prefix(name).from();
+        overlaps.checkLock(shown);
         Countdown countdown = new Countdown(timeout);
         return waiters.await(Span.only(key), timeout, () -> {
             Waiters.Try<FencedLock> tried = settle(shown, key, ttl, countdown);
@@ -90,7 +99,7 @@ final class Locks<P> {
         if (backend.get(key).isPresent()) {
             return Optional.of(Waiters.Try.missedAt(backend.revision()));
         }
-        StorePort.RenewedLease lease = port.keepLease(ttl);
+        StorePort.RenewedLease lease = leases.grant(ttl);
         return putOrRevoke(backend, key, lease).map(token -> {
             LockDriver<P> lock = new LockDriver<>(port, name, key, lease, token, held::remove);
             held.add(lock);
@@ -99,13 +108,17 @@ final class Locks<P> {
         });
     }
 
+    /// Returns the value of a lock or a claim, which is only for people.
+    static byte[] holder() {
+        return ("pid " + ProcessHandle.current().pid()).getBytes(UTF_8);
+    }
+
     private Optional<Long> putOrRevoke(Backend<P> backend, byte[] key, StorePort.RenewedLease lease) {
-        byte[] holder = ("pid " + ProcessHandle.current().pid()).getBytes(UTF_8);
         ReadSet absent = new ReadSet();
         absent.add(key, 0);
         Optional<Long> token = Optional.empty();
         try {
-            token = backend.commit(absent, List.of(new Write.Put(key, holder, lease.id(), 0)));
+            token = backend.commit(absent, List.of(new Write.Put(key, holder(), lease.id(), 0)));
             return token;
         } finally {
             if (token.isEmpty()) {

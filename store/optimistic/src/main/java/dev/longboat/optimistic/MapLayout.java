@@ -4,8 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import dev.longboat.concurrent.Codec;
+import dev.longboat.concurrent.UndecodableEntryException;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// How the entries of a map are stored: under its prefix, by its codecs. Immutable.
@@ -17,8 +20,10 @@ final class MapLayout<K, V> {
     private final int suffixBytesMax;
     private final Codec<K> keys;
     private final Codec<V> values;
+    private final ValueOrigins origins;
 
-    MapLayout(String prefix, byte[] storedPrefix, Codec<K> keys, Codec<V> values) {
+    MapLayout(String prefix, byte[] storedPrefix, Codec<K> keys, Codec<V> values, ValueOrigins origins) {
+        this.origins = origins;
         this.prefix = prefix;
         this.storedPrefix = storedPrefix;
         this.suffixBytesMax = KEY_BYTES_MAX - prefix.getBytes(UTF_8).length;
@@ -47,12 +52,40 @@ final class MapLayout<K, V> {
     }
 
     V decodeValue(byte[] key, byte[] value) {
+        V decoded = peekValue(key, value);
+        origins.note(decoded, value);
+        return decoded;
+    }
+
+    /// Decodes a value that the program will not see.
+    V peekValue(byte[] key, byte[] value) {
         return decode(values, value, "the value of ", key);
     }
 
     <P> Map.Entry<K, V> entry(Backend<P> backend, P pair) {
         byte[] key = backend.version(pair).key();
         return Map.entry(decodeKey(key), decodeValue(key, backend.value(pair)));
+    }
+
+    /// Returns the test whether a stored value is the same as this one, or is its origin.
+    Predicate<Selection.Row> holding(@Nullable Object given) {
+        OptionalLong origin = origins.of(given);
+        return row -> {
+            V stored = peekValue(row.key(), row.value());
+            return isSame(stored, given)
+                    || (origin.isPresent()
+                            && origin.getAsLong() == ValueOrigins.fingerprint(row.value())
+                            && isOutdated(stored, row.value()));
+        };
+    }
+
+    /// Whether the codec would no longer write a value as it is stored.
+    boolean isOutdated(V stored, byte[] value) {
+        return !Arrays.equals(encodeValue(stored), value);
+    }
+
+    ValueOrigins origins() {
+        return origins;
     }
 
     /// Bytes are compared too, because a copy never equals its original if their class has no
@@ -70,6 +103,11 @@ final class MapLayout<K, V> {
         return prefix + new String(suffix(key), UTF_8);
     }
 
+    /// Returns a key as the store's own methods take it.
+    byte[] whole(byte[] key) {
+        return Arrays.copyOfRange(key, storedPrefix.length - prefix.getBytes(UTF_8).length, key.length);
+    }
+
     private byte[] suffix(byte[] key) {
         return Arrays.copyOfRange(key, storedPrefix.length, key.length);
     }
@@ -78,9 +116,11 @@ final class MapLayout<K, V> {
         try {
             return requireNonNull(codec.decode(bytes), "the codec has returned null");
         } catch (RuntimeException e) {
-            throw new IllegalArgumentException(
+            throw new UndecodableEntryException(
                     what + shown(key) + " does not fit the codec of the map " + prefix
                             + "; set and keySet().remove do not read a value",
+                    whole(key),
+                    bytes,
                     e);
         }
     }

@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.AbstractCollection;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -56,10 +57,36 @@ final class MapViews<K, V> {
         return ByteBuffer.wrap(layout.encodeValue(value));
     }
 
-    abstract class SetView<E> extends AbstractSet<E> {
-        /// Returns an object that is equal for elements with the same bytes.
-        abstract Object encoded(E element);
+    /// Returns the test whether an entry is outdated, and the origin of one of some values.
+    private Predicate<Selection.Row> originOfAny(Collection<?> values) {
+        Set<Long> origins = new HashSet<>();
+        values.forEach(value -> layout.origins().of(value).ifPresent(origins::add));
+        return row ->
+                origins.contains(ValueOrigins.fingerprint(row.value())) && layout.isOutdated(peek(row), row.value());
+    }
 
+    /// Returns the test whether a row could be the origin of one of some values without a way to
+    /// tell. `retainAll` spares those.
+    private Predicate<Selection.Row> inDoubt(Collection<?> values) {
+        boolean areKnown =
+                values.stream().allMatch(value -> layout.origins().of(value).isPresent());
+        return row -> !areKnown && !layout.isSame(peek(row), peek(row));
+    }
+
+    private V peek(Selection.Row row) {
+        return layout.peekValue(row.key(), row.value());
+    }
+
+    private boolean removeRows(Predicate<Selection.Row> filter) {
+        boolean changed = false;
+        for (Iterator<Selection.Row> rows = selection.rows(false, Long.MAX_VALUE); rows.hasNext(); ) {
+            Selection.Row row = rows.next();
+            changed |= filter.test(row) && map.removeRow(row);
+        }
+        return changed;
+    }
+
+    abstract class SetView<E> extends AbstractSet<E> {
         @Override
         public int size() {
             return map.size();
@@ -85,11 +112,6 @@ final class MapViews<K, V> {
         }
 
         @Override
-        public boolean retainAll(Collection<?> wanted) {
-            return removeIf(Predicate.not(among(wanted, this::encoded)));
-        }
-
-        @Override
         public Spliterator<E> spliterator() {
             return Spliterators.spliteratorUnknownSize(iterator(), TRAITS | Spliterator.DISTINCT);
         }
@@ -97,8 +119,8 @@ final class MapViews<K, V> {
 
     final class Keys extends SetView<K> {
         @Override
-        Object encoded(K key) {
-            return keyBytes(key);
+        public boolean retainAll(Collection<?> wanted) {
+            return removeIf(Predicate.not(among(wanted, MapViews.this::keyBytes)));
         }
 
         @Override
@@ -119,8 +141,23 @@ final class MapViews<K, V> {
 
     final class Entries extends SetView<Map.Entry<K, V>> {
         @Override
-        Object encoded(Map.Entry<K, V> entry) {
-            return List.of(keyBytes(entry.getKey()), valueBytes(entry.getValue()));
+        public boolean retainAll(Collection<?> wanted) {
+            Predicate<Map.Entry<K, V>> isEqual =
+                    among(wanted, entry -> List.of(keyBytes(entry.getKey()), valueBytes(entry.getValue())));
+            Set<Object> keys = new HashSet<>();
+            List<Object> values = new ArrayList<>();
+            for (Object each : wanted) {
+                if (each instanceof Map.Entry<?, ?> entry) {
+                    keys.add(entry.getKey());
+                    values.add(entry.getValue());
+                }
+            }
+            Predicate<K> hasKey = among(keys, MapViews.this::keyBytes);
+            Predicate<Selection.Row> mayHaveValue = originOfAny(values).or(inDoubt(values));
+            return removeRows(row -> {
+                K key = layout.decodeKey(row.key());
+                return !isEqual.test(Map.entry(key, peek(row))) && !(hasKey.test(key) && mayHaveValue.test(row));
+            });
         }
 
         @Override
@@ -131,8 +168,9 @@ final class MapViews<K, V> {
         @Override
         public boolean contains(Object other) {
             if (other instanceof Map.Entry<?, ?> entry && entry.getKey() != null) {
-                V stored = map.get(entry.getKey());
-                return stored != null && layout.isSame(stored, entry.getValue());
+                byte[] key = layout.encodeKey(entry.getKey());
+                byte[] stored = selection.get(key);
+                return stored != null && layout.holding(entry.getValue()).test(new Selection.Row(key, stored));
             }
             return false;
         }
@@ -148,8 +186,9 @@ final class MapViews<K, V> {
         public boolean removeIf(Predicate<? super Map.Entry<K, V>> filter) {
             requireNonNull(filter);
             boolean changed = false;
-            for (Map.Entry<K, V> entry : this) {
-                changed |= filter.test(entry) && remove(entry);
+            for (Iterator<WritableEntry> all = new Walk<>(false, WritableEntry::new); all.hasNext(); ) {
+                WritableEntry entry = all.next();
+                changed |= filter.test(entry) && map.removeRow(entry.row);
             }
             return changed;
         }
@@ -185,8 +224,7 @@ final class MapViews<K, V> {
 
         @Override
         public boolean remove(Object value) {
-            return entries.stream()
-                    .anyMatch(entry -> layout.isSame(entry.getValue(), value) && map.remove(entry.getKey(), value));
+            return selection.stream().filter(layout.holding(value)).anyMatch(map::removeRow);
         }
 
         @Override
@@ -197,12 +235,17 @@ final class MapViews<K, V> {
 
         @Override
         public boolean removeAll(Collection<?> unwanted) {
-            return removeIf(among(unwanted, MapViews.this::valueBytes));
+            return removeRows(holdingAny(unwanted));
         }
 
         @Override
         public boolean retainAll(Collection<?> wanted) {
-            return removeIf(Predicate.not(among(wanted, MapViews.this::valueBytes)));
+            return removeRows(holdingAny(wanted).or(inDoubt(wanted)).negate());
+        }
+
+        private Predicate<Selection.Row> holdingAny(Collection<?> values) {
+            Predicate<V> isEqual = among(values, MapViews.this::valueBytes);
+            return originOfAny(values).or(row -> isEqual.test(peek(row)));
         }
 
         @Override
@@ -213,13 +256,17 @@ final class MapViews<K, V> {
 
     @SuppressWarnings("serial") // Like its map, it cannot be serialized.
     private final class WritableEntry extends AbstractMap.SimpleEntry<K, V> {
+        private Selection.Row row;
+
         WritableEntry(Selection.Row row) {
             super(layout.decodeKey(row.key()), layout.decodeValue(row.key(), row.value()));
+            this.row = row;
         }
 
         @Override
         public V setValue(V value) {
             map.replace(getKey(), value);
+            row = new Selection.Row(row.key(), layout.encodeValue(value));
             return super.setValue(value);
         }
     }

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.AbstractMap;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// A [Selection] of keys as a map. Every change but `clear` is a transaction. Immutable.
@@ -49,7 +51,7 @@ final class PrefixMap<P, K, V> extends AbstractMap<K, V> implements StoreMap<K, 
 
     @Override
     public boolean containsValue(Object value) {
-        return values().stream().anyMatch(stored -> layout.isSame(stored, value));
+        return selection.stream().anyMatch(layout.holding(value));
     }
 
     @Override
@@ -167,6 +169,14 @@ final class PrefixMap<P, K, V> extends AbstractMap<K, V> implements StoreMap<K, 
                 .orElse(null);
     }
 
+    /// Removes a key if it still has the bytes of a row, and returns whether it has done so.
+    boolean removeRow(Selection.Row seen) {
+        return selection.change(attempt -> {
+            Slot slot = new Slot(attempt, seen.key());
+            return slot.setIf(slot.matches(now -> Arrays.equals(now.value(), seen.value())), null);
+        });
+    }
+
     /// Removes a key without decoding its value, and returns whether it existed.
     boolean removeKey(Object key) {
         return edit(key, slot -> slot.setIf(slot.exists(), null));
@@ -249,7 +259,13 @@ final class PrefixMap<P, K, V> extends AbstractMap<K, V> implements StoreMap<K, 
         }
 
         boolean holds(Object expected) {
-            return value().filter(stored -> layout.isSame(stored, expected)).isPresent();
+            return matches(layout.holding(expected));
+        }
+
+        boolean matches(Predicate<Selection.Row> test) {
+            return old.map(pair -> Selection.Row.of(attempt.backend(), pair, false))
+                    .filter(test)
+                    .isPresent();
         }
 
         boolean setIf(boolean condition, @Nullable V value) {
@@ -298,6 +314,12 @@ final class PrefixMap<P, K, V> extends AbstractMap<K, V> implements StoreMap<K, 
     @Override
     public StoreMap<K, V> below(K key) {
         return showing(selection.within(selection.span().endingBefore(layout.encodeKey(key))));
+    }
+
+    @Override
+    public StoreMap<K, V> startingWith(K key) {
+        Span part = selection.port().prefix(layout.whole(layout.encodeKey(key)));
+        return showing(selection.within(selection.span().startingAt(part.from()).endingBefore(part.to())));
     }
 
     @Override

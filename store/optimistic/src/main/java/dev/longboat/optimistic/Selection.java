@@ -5,6 +5,8 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /// The stored keys that a map shows. A selection of the present is read through the transaction of
@@ -83,6 +85,11 @@ record Selection<P>(StorePort<P> port, Span span, boolean reverse, long revision
         static <P> Row of(Backend<P> backend, P pair, boolean keysOnly) {
             return new Row(backend.version(pair).key(), keysOnly ? new byte[0] : backend.value(pair));
         }
+    }
+
+    Stream<Row> stream() {
+        Iterable<Row> all = () -> rows(false, Long.MAX_VALUE);
+        return StreamSupport.stream(all.spliterator(), false);
     }
 
     /// @param wanted the most rows that the caller will take

@@ -2,10 +2,15 @@ package dev.longboat.optimistic;
 
 import dev.longboat.concurrent.Codec;
 import dev.longboat.concurrent.FencedLock;
+import dev.longboat.concurrent.JobQueue;
 import dev.longboat.concurrent.StoreMap;
 import dev.longboat.concurrent.TypedStore;
 import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /// The maps, locks and queues of one store or client, which hands its calls on to this class. Safe
@@ -13,14 +18,25 @@ import java.util.function.Supplier;
 ///
 /// @param <P> as in [Backend]
 public final class Structures<P> implements TypedStore {
+    private static final Duration NOTICE_WAIT = Duration.ofSeconds(1);
+    private static final Duration RELEASE_WAIT = Duration.ofSeconds(3);
+
     private final StorePort<P> port;
     private final Waiters<P> waiters;
     private final Locks<P> locks;
+    private final LeaseDriver leases;
+    private final Overlaps overlaps;
+    private final JobClaims<P> claims;
+    private final ValueOrigins origins = new ValueOrigins();
 
     public Structures(StorePort<P> port) {
         this.port = port;
         this.waiters = new Waiters<>(port);
-        this.locks = new Locks<>(port, waiters);
+        this.leases = new LeaseDriver(port);
+        this.overlaps = new Overlaps(
+                port.transactor().misuse, port.transactor().lockLeases.values());
+        this.locks = new Locks<>(port, waiters, leases, overlaps);
+        this.claims = new JobClaims<>(port, waiters, leases);
     }
 
     @Override
@@ -31,8 +47,24 @@ public final class Structures<P> implements TypedStore {
                     + " would also have, and clear, all longer names that begin so: end it with a separator, as in "
                     + prefix + "/");
         }
-        MapLayout<K, V> layout = new MapLayout<>(prefix, span.from(), keys, values);
+        MapLayout<K, V> layout = new MapLayout<>(prefix, span.from(), keys, values, origins);
+        overlaps.add("map", prefix);
         return new PrefixMap<>(waiters, layout, new Selection<>(port, span, false, 0));
+    }
+
+    @Override
+    public <T> JobQueue<T> queue(String name, Codec<T> jobs) {
+        Objects.requireNonNull(jobs, "the codec of the jobs is null");
+        String prefix = name.isEmpty() || name.endsWith("/") ? name : name + "/";
+        QueueLayout layout = new QueueLayout(prefix, span(prefix).from());
+        overlaps.add("queue", prefix);
+        return new PrefixQueue<>(port, claims, layout, jobs, JobQueue.TRIES_DEFAULT, FencedLock.TTL_DEFAULT);
+    }
+
+    @Override
+    public TypedStore strict(boolean refuses) {
+        port.transactor().misuse.strict(refuses);
+        return this;
     }
 
     /// Deletes the first key of a prefix as soon as there is one, and returns it.
@@ -60,5 +92,24 @@ public final class Structures<P> implements TypedStore {
     @Override
     public Optional<FencedLock> tryLock(byte[] name, Duration timeout, Duration ttl) throws InterruptedException {
         return locks.tryLock(name, timeout, ttl);
+    }
+
+    /// Reports all locks and claims as lost, and then releases them. What is not released in time
+    /// ends with its lease.
+    ///
+    /// @param mayWait whether the calling thread may wait for the holders and the store
+    public void close(boolean mayWait) {
+        List<LockDriver<P>> held = locks.held();
+        leases.loseAll();
+        await(held.stream().map(LockDriver::noticed).toList(), mayWait ? NOTICE_WAIT : Duration.ZERO);
+        await(leases.revokeAll(), mayWait ? RELEASE_WAIT : Duration.ZERO);
+    }
+
+    /// Waits in spite of an interrupt, which is a holder's usual answer to a loss.
+    private static void await(List<CompletableFuture<Void>> steps, Duration most) {
+        CompletableFuture.allOf(steps.toArray(CompletableFuture<?>[]::new))
+                .thenApply(done -> true)
+                .completeOnTimeout(false, most.toNanos(), TimeUnit.NANOSECONDS)
+                .join();
     }
 }

@@ -31,6 +31,8 @@ public final class Transactor<P> {
     private final Pacing pacing;
     private final ClaimQueue queue = new ClaimQueue();
 
+    final Misuse misuse = new Misuse();
+
     /// The names of the locks that this store or client holds, by their leases.
     final Map<Long, String> lockLeases = new ConcurrentHashMap<>();
 
@@ -73,6 +75,19 @@ public final class Transactor<P> {
     /// Whether the calling thread is running the function of a transaction.
     public boolean isRunning() {
         return running.get() != null;
+    }
+
+    /// Must be called before the calling thread sends a change of keys to the store.
+    ///
+    /// @throws IllegalStateException if that would bypass its transaction, and the store is strict
+    public void beforeWrite() {
+        if (isRunning()) {
+            misuse.report(
+                    "writes outside the running transaction: such a write is repeated if the function runs again,"
+                            + " and stays if it throws. Write through a map, a queue or the tx of transact, or move the"
+                            + " call out of the function",
+                    IllegalStateException::new);
+        }
     }
 
     /// Is told of each write that the calling thread sends to the store (OC4).
@@ -133,6 +148,7 @@ public final class Transactor<P> {
                             backend.commit(attempt.reads(), attempt.writes().values());
                     if (revision.isPresent()) {
                         queue.noteCommit();
+                        attempt.committed();
                         return Optional.of(new Result<>(result.get().value(), revision.get()));
                     }
                 }

@@ -60,10 +60,7 @@ final class Waiters<P> {
 
     /// Tries at least once, and again whenever the span has changed, until the timeout.
     <T> Optional<T> await(Span span, Duration timeout, Supplier<Try<T>> trying) throws InterruptedException {
-        if (port.transactor().isRunning()) {
-            throw new IllegalStateException("a transaction sees one revision and may run again, so it cannot wait:"
-                    + " take a lock before it, and use takeFirst without a timeout in it");
-        }
+        refuseInTransaction();
         Countdown countdown = new Countdown(timeout);
         List<ByteBuffer> name = List.of(ByteBuffer.wrap(span.from()), ByteBuffer.wrap(span.to()));
         Semaphore head = join(name);
@@ -76,6 +73,24 @@ final class Waiters<P> {
                 head.release();
             }
             lines.computeIfPresent(name, (same, line) -> line.length() == 1 ? null : new Line(head, line.length() - 1));
+        }
+    }
+
+    /// Like [#await], for things of which many threads can each get one at the same time. So the
+    /// first try does not stand in the line.
+    <T> Optional<T> awaitOneOfMany(Span span, Countdown countdown, Supplier<Try<T>> trying)
+            throws InterruptedException {
+        refuseInTransaction();
+        Optional<T> first = repeat(span, countdown, () -> Try.got(trying.get())).flatMap(Try::result);
+        return first.isPresent() || countdown.isOver()
+                ? first
+                : await(span, Duration.ofNanos(countdown.leftNanos()), trying);
+    }
+
+    private void refuseInTransaction() {
+        if (port.transactor().isRunning()) {
+            throw new IllegalStateException("a transaction sees one revision and may run again, so it cannot wait:"
+                    + " take a lock or claim a job before it, and use takeFirst without a timeout in it");
         }
     }
 

@@ -9,12 +9,14 @@
 ///
 /// [Structures] builds on these through a [StorePort]. A [PrefixMap] shows a [Selection] of keys by
 /// a [MapLayout]. [Locks] takes locks, and [Waiters] wait for those and for the heads of queues.
+/// A [PrefixQueue] stores jobs by a [QueueLayout], and [JobClaims] makes each a [LeasedJob]. The
+/// [LeaseDriver] has the leases of locks and jobs. [Misuse] reports stray writes and [Overlaps].
 ///
 /// **Files.** None.
 ///
 /// **Threads.** A transaction runs on the caller's thread. It holds no lock, but may wait in the
 /// [ClaimQueue] for transactions whose [Footprint] overlaps its own. `lock-guard` watches the key
-/// of a held lock, and `lock-lost` tells of its loss.
+/// of a held lock, `lock-lost` tells of its loss, and `lock-release` frees it at the store's close.
 ///
 /// **Invariants.**
 /// - OC1. An attempt sees one revision, overlaid with its own writes.
@@ -23,6 +25,7 @@
 /// - OC4. It fails early if its own thread keeps changing what it has read ([OwnConflicts]).
 /// - OC5. A waiter misses no change, and asks the store nothing while there is none.
 /// - OC6. A lock has one holder at a time, and each has a higher token than the last.
+/// - OC7. A job has one claim at a time, and only a commit under that claim finishes it.
 @NullMarked
 package dev.longboat.optimistic;
 

@@ -4,11 +4,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,5 +70,35 @@ final class CodecTest {
     void malformedText_isRefused_andNotReplaced() {
         assertThatThrownBy(() -> Codec.TEXT.encode("a\ud800")).hasMessageContaining("surrogate");
         assertThatThrownBy(() -> Codec.TEXT.decode(new byte[] {-1})).hasMessageContaining("UTF-8");
+    }
+
+    @Test
+    void instantsAndPairs_keepTheirOrder_andHaveOneForm() {
+        keepsOrder(
+                Codec.INSTANT,
+                Stream.concat(
+                        Stream.of(Instant.MIN, Instant.MAX),
+                        random.longs(2000)
+                                .mapToObj(n -> Instant.ofEpochSecond(
+                                        n >> random.nextInt(10, 64), random.nextInt(3) * 250_000_000L))),
+                Instant::compareTo);
+        Supplier<String> text = () -> random.ints(random.nextInt(4), 0, 7)
+                .mapToObj(i -> "\0 !#/aé".substring(i, i + 1))
+                .collect(Collectors.joining());
+        Codec<Map.Entry<String, String>> texts = Codec.pair(Codec.TEXT, Codec.TEXT);
+        Comparator<Map.Entry<String, String>> inner =
+                Map.Entry.<String, String>comparingByKey().thenComparing(Map.Entry::getValue);
+        keepsOrder(
+                Codec.pair(texts, Codec.LONG),
+                random.longs(2000).mapToObj(n -> Map.entry(Map.entry(text.get(), text.get()), n)),
+                Map.Entry.<Map.Entry<String, String>, Long>comparingByKey(inner).thenComparing(Map.Entry::getValue));
+        assertThat(Codec.pair(Codec.TEXT, Codec.INSTANT).encode(Map.entry("a b", Instant.EPOCH)))
+                .asString(UTF_8)
+                .isEqualTo("a!`b 1970-01-01T00:00:00.000000000Z");
+        for (String wrong : List.of("", "a!", "a!z b", "\t b", "1970-01-01T00:00:00Z")) {
+            assertThatThrownBy(() -> texts.decode(wrong.getBytes(UTF_8))).isInstanceOf(IllegalArgumentException.class);
+            assertThatThrownBy(() -> Codec.INSTANT.decode(wrong.getBytes(UTF_8)))
+                    .isInstanceOf(IllegalArgumentException.class);
+        }
     }
 }

@@ -204,4 +204,29 @@ final class TransactorTest {
                 .isFalse();
         assertThat(map.get("a")).isEqualTo("renewed");
     }
+
+    @Test
+    void valueWithANewFieldThatVaries_isStillTheStoredOne() {
+        record Item(String name, int drawn) {}
+        AtomicInteger draws = new AtomicInteger();
+        StoreMap<String, Item> items = store.map(
+                "m/",
+                Codec.TEXT,
+                Codec.ofText(item -> item.name() + item.drawn(), name -> new Item(name, draws.incrementAndGet())));
+        Stream.of("a", "b", "c", "d", "e", "f", "g").forEach(name -> map.set(name, name));
+        List<Item> read = List.copyOf(items.values());
+
+        assertThat(items.values().retainAll(read)).isFalse();
+        assertThat(items.entrySet().retainAll(List.copyOf(items.entrySet()))).isFalse();
+        assertThat(items.values().retainAll(read.subList(0, 6))).isTrue();
+        assertThat(items.replace("a", read.get(0), new Item("z", 0))).isTrue();
+        assertThat(items.remove("a", read.get(0))).isFalse();
+        assertThat(items.remove("b", read.get(1))).isTrue();
+        assertThat(items.values().remove(read.get(2))).isTrue();
+        assertThat(items.values().removeAll(read.subList(3, 4))).isTrue();
+        assertThat(items.containsValue(read.get(4))).isTrue();
+        assertThat(map).isEqualTo(Map.of("a", "z0", "e", "e", "f", "f"));
+        assertThat(items.values().removeIf(_ -> true)).isTrue();
+        assertThat(map).isEmpty();
+    }
 }

@@ -3,8 +3,11 @@ package dev.longboat.optimistic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longboat.concurrent.ClaimedJob;
 import dev.longboat.concurrent.Codec;
 import dev.longboat.concurrent.FencedLock;
+import dev.longboat.concurrent.JobLostException;
+import dev.longboat.concurrent.JobQueue;
 import dev.longboat.concurrent.StoreMap;
 import dev.longboat.concurrent.TypedStore;
 import java.time.Duration;
@@ -121,5 +124,32 @@ final class WaitersTest {
             assertThat(lock.isHeld()).isFalse();
             assertThat(lock.lost().join()).hasMessage("the lock l is lost: no leader");
         }
+    }
+
+    @Test
+    void claimWhoseAnswerIsLost_isMadeAnew_andALostFinishIsNotRepeated() throws InterruptedException {
+        JobQueue<String> queue = store.queue("q/", Codec.TEXT);
+        queue.add("a");
+        port.losesNextResponse.set(true);
+        try (ClaimedJob<String> job = queue.claim(Duration.ofMinutes(5)).orElseThrow()) {
+            port.losesNextResponse.set(true);
+            assertThatThrownBy(job::finish).hasMessage("no response");
+            assertThatThrownBy(job::finish).isInstanceOf(JobLostException.class);
+        }
+        assertThat(port.count(port.prefix(new byte[] {'q'}), 0)).isZero();
+    }
+
+    @Test
+    void workerWithoutAFreeJob_watchesOnce_untilOneIsGivenBack() throws Exception {
+        JobQueue<String> queue = store.queue("q/", Codec.TEXT);
+        queue.add("a");
+        ClaimedJob<String> first = queue.claim(Duration.ZERO).orElseThrow();
+        var second = new FutureTask<>(
+                () -> queue.claim(Duration.ofMinutes(5)).orElseThrow().tries());
+        Thread.startVirtualThread(second);
+        port.watches.acquire();
+        first.close();
+        assertThat(second.get()).isEqualTo(2);
+        assertThat(port.watches.availablePermits()).isZero();
     }
 }

@@ -20,6 +20,7 @@ import dev.longboat.bench.etcd.EtcdApiExperiment;
 import dev.longboat.bench.etcd.FirstCallsExperiment;
 import dev.longboat.bench.etcd.QuietExperiment;
 import dev.longboat.bench.growth.GrowthExperiment;
+import dev.longboat.bench.growth.JobsExperiment;
 import dev.longboat.bench.growth.MemoryExperiment;
 import dev.longboat.bench.kubernetes.KubernetesExperiment;
 import dev.longboat.bench.load.Fill;
@@ -48,6 +49,7 @@ import picocli.CommandLine.Spec;
             EngineExperiment.class,
             ClusterExperiment.class,
             GrowthExperiment.class,
+            JobsExperiment.class,
             SyncExperiment.class,
             MemoryExperiment.class,
             BurstExperiment.class,

@@ -21,6 +21,7 @@ import dev.longboat.client.RangeQuery;
 import dev.longboat.client.View;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.DamagedFileException;
+import dev.longboat.disk.Disk;
 import dev.longboat.disk.Randomness;
 import dev.longboat.engine.Snapshot;
 import dev.longboat.engine.Store;
@@ -58,9 +59,9 @@ public final class StoreBackup implements Backup {
     private final Store store;
     private final Instant taken;
 
-    private record StoppedClock(long wallMillis, long monotonicNanos) implements Clock {}
+    record StoppedClock(long wallMillis, long monotonicNanos) implements Clock {}
 
-    private StoreBackup(ScratchDisk disk, Store store, Instant taken) {
+    StoreBackup(ScratchDisk disk, Store store, Instant taken) {
         this.disk = disk;
         this.store = store;
         this.taken = taken;
@@ -78,15 +79,12 @@ public final class StoreBackup implements Backup {
             }
         });
         try {
-            if (!Files.isDirectory(directory) || !Files.isWritable(directory)) {
-                throw new BackupException("no temporary copy of the backup can be made in " + directory
-                        + "; set TMPDIR to another directory");
-            }
+            requireDirectory(directory);
             requireSpace(disk, bytes + (StoreVerifier.isOlderFormat(backup) ? Upgrade.bytesNeeded(bytes) : 0));
             StagedDirectory staged = StagedDirectory.begin(disk, "backup");
             backup.copyTo(staged);
             Clock clock = new StoppedClock(catalogue.takenMillis(), 0);
-            Store store = Store.open(new StorePorts(staged.disk(), clock, Randomness.system(), false), OPTIONS);
+            Store store = openCopy(staged.disk(), clock);
             long revision = store.revision();
             if (revision != catalogue.revision()) {
                 store.close();
@@ -102,6 +100,17 @@ public final class StoreBackup implements Backup {
         } catch (RuntimeException e) {
             disk.close();
             throw e;
+        }
+    }
+
+    static Store openCopy(Disk copy, Clock stopped) {
+        return Store.open(new StorePorts(copy, stopped, Randomness.system(), false), OPTIONS);
+    }
+
+    static void requireDirectory(Path directory) {
+        if (!Files.isDirectory(directory) || !Files.isWritable(directory)) {
+            throw new BackupException("no temporary copy of the backup can be made in " + directory
+                    + "; set TMPDIR to another directory");
         }
     }
 

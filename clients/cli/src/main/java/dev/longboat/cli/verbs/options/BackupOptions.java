@@ -16,6 +16,7 @@ import dev.longboat.cli.run.GlobalOptions;
 import dev.longboat.cli.source.Backup;
 import dev.longboat.cli.source.ScratchDisk;
 import dev.longboat.cli.source.StoreBackup;
+import dev.longboat.cli.source.StoreDirectory;
 import dev.longboat.cli.source.etcd.EtcdSnapshot;
 import dev.longboat.client.KeyRange;
 import dev.longboat.client.View;
@@ -50,7 +51,7 @@ public final class BackupOptions {
             names = "--backup",
             paramLabel = "PLACE",
             description =
-                    "Read from a backup: a directory, s3://BUCKET/PREFIX, or a snapshot file. Of several, the newest is taken, or the one for --as-of or --rev. It needs space for a copy in TMPDIR.")
+                    "Read from a backup or a stopped store: a directory, s3://BUCKET/PREFIX, or a snapshot file. Of several, the newest is taken, or the one for --as-of or --rev. It needs space for a copy in TMPDIR.")
     private @Nullable String place;
 
     @Option(
@@ -183,6 +184,19 @@ public final class BackupOptions {
         if (!location.isEncrypted() && EtcdSnapshot.isAt(path)) {
             return SnapshotOpening.open(call, path);
         }
+        if (!location.isEncrypted() && StoreDirectory.isAt(path)) {
+            StoreBackup copy =
+                    StoreDirectory.open(path, ScratchDisk.directory(call.here().env()));
+            if (StoreDirectory.isOfANode(path)) {
+                call.say(
+                        "reading the stopped node in %s, whose log may lack the last writes of its cluster, or end with some that were never acknowledged",
+                        location.toString());
+            } else {
+                call.say(
+                        "reading the stopped store in %s, which has revision %d", location.toString(), copy.revision());
+            }
+            return checked(copy, moment);
+        }
         return copy(call, BucketOptions.plain(location), location.toString(), moment);
     }
 
@@ -206,6 +220,10 @@ public final class BackupOptions {
                 }
             });
         }
+        return checked(copy, moment);
+    }
+
+    private static StoreBackup checked(StoreBackup copy, Moment moment) {
         try {
             moment.requireIn(copy);
             return copy;

@@ -1,0 +1,191 @@
+package dev.longboat.examples;
+
+import static java.time.Duration.ZERO;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.longboat.concurrent.ClaimedJob;
+import dev.longboat.concurrent.Codec;
+import dev.longboat.concurrent.FailedJob;
+import dev.longboat.concurrent.JobLostException;
+import dev.longboat.concurrent.JobQueue;
+import dev.longboat.concurrent.StoreMap;
+import dev.longboat.concurrent.TypedStore;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+
+/// What a queue does on every kind of store (OC7).
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class JobQueueContract {
+    static final Duration HANG = Duration.ofMinutes(5);
+
+    private final AtomicInteger prefixes = new AtomicInteger();
+
+    abstract TypedStore store();
+
+    /// Ends every lease of this time to live, as the store does when their holders are silent.
+    abstract void expireLeases(Duration ttl);
+
+    final String prefix() {
+        return "p" + prefixes.incrementAndGet() + "/";
+    }
+
+    final StoreMap<String, String> texts(String prefix) {
+        return store().map(prefix, Codec.TEXT, Codec.TEXT);
+    }
+
+    private JobQueue<String> queue() {
+        return store().queue(prefix(), Codec.TEXT);
+    }
+
+    private void rolledBack(Runnable block) {
+        assertThatThrownBy(() -> store().atomically((Runnable) () -> {
+                    block.run();
+                    throw new ArithmeticException();
+                }))
+                .isInstanceOf(ArithmeticException.class);
+    }
+
+    @Test
+    void job_isAddedAndFinishedOnlyWithItsTransaction() throws InterruptedException {
+        JobQueue<String> queue = queue();
+        StoreMap<String, String> results = texts(prefix());
+        rolledBack(() -> queue.add("never"));
+        String id = store().atomically(() -> queue.add("a"));
+        try (ClaimedJob<String> job = queue.claim(ZERO).orElseThrow()) {
+            rolledBack(job::finish);
+            store().atomically(() -> {
+                results.set("outer", "");
+                rolledBack(() -> job.finish(() -> results.set("inner", "")));
+            });
+            assertThat(job.isHeld()).isTrue();
+            assertThat(queue.claim(ZERO)).isEmpty();
+            job.finish(() -> results.set(job.id(), job.value()));
+            assertThatThrownBy(job::finish).isInstanceOf(JobLostException.class);
+        }
+        assertThat(results).isEqualTo(Map.of(id, "a", "outer", ""));
+        assertThat(queue.size()).isZero();
+    }
+
+    @Test
+    void jobs_comeInTheirOrder_howeverManyAreClaimed() throws InterruptedException {
+        JobQueue<String> queue = queue();
+        List<String> values = IntStream.range(0, 40).mapToObj(Integer::toString).toList();
+        store().atomically(() -> values.forEach(queue::add));
+        List<ClaimedJob<String>> claimed = new ArrayList<>();
+        while (claimed.size() < values.size()) {
+            claimed.add(queue.claim(ZERO).orElseThrow());
+        }
+        assertThat(claimed).map(ClaimedJob::value).isEqualTo(values);
+        store().atomically(() -> claimed.forEach(ClaimedJob::finish));
+        assertThat(queue.size()).isZero();
+    }
+
+    @Test
+    void jobOfALostWorker_goesToAnother_andTheFirstCannotFinishIt() throws InterruptedException {
+        Duration ttl = Duration.ofMinutes(7);
+        JobQueue<String> queue = queue().withLease(ttl).withTries(2);
+        StoreMap<String, String> results = texts(prefix());
+        String id = queue.add("a");
+        ClaimedJob<String> first = queue.claim(ZERO).orElseThrow();
+        assertThatThrownBy(() -> first.finish(() -> {
+                    results.set("a", "first");
+                    CompletableFuture.runAsync(() -> expireLeases(ttl), Thread::startVirtualThread)
+                            .join();
+                }))
+                .isInstanceOf(JobLostException.class);
+        try (ClaimedJob<String> second = queue.claim(ZERO).orElseThrow()) {
+            assertThat(second.tries()).isEqualTo(2);
+            assertThatThrownBy(first::finish).isInstanceOf(JobLostException.class);
+            first.close();
+            assertThat(queue.claim(ZERO)).isEmpty();
+            assertThat(queue.failed()).isEmpty();
+            expireLeases(ttl);
+            assertThat(queue.claim(ZERO)).isEmpty();
+        }
+        assertThat(results).isEmpty();
+        assertThat(queue.failed().map(FailedJob::reason))
+                .singleElement()
+                .asString()
+                .contains("has died");
+
+        assertThat(queue.retry(id)).isTrue();
+        queue.claim(ZERO).orElseThrow().close();
+        expireLeases(ttl); // The one that is kept for the next claim.
+        queue.runNext(ZERO, job -> job.finish(() -> results.set("a", "last")));
+        assertThat(results).isEqualTo(Map.of("a", "last"));
+    }
+
+    @Test
+    void jobThatFailsOrCannotBeDecoded_isSetAside_andStopsNoOther() throws InterruptedException {
+        String name = prefix();
+        JobQueue<String> producer = store().queue(name, Codec.TEXT);
+        List<String> ids = Stream.of("x", "0", "4").map(producer::add).toList();
+        JobQueue<Long> queue = store().queue(name, Codec.DECIMAL).withTries(2);
+        List<Long> quotients = new ArrayList<>();
+        int runs = 0;
+        while (queue.runNext(ZERO, job -> quotients.add(12 / job.value()))) {
+            runs++;
+        }
+        assertThat(runs).isEqualTo(3);
+        assertThat(quotients).containsExactly(3L);
+        assertThat(queue.size()).isZero();
+        assertThat(queue.failed().map(job -> Codec.TEXT.decode(job.bytes()) + " " + job.tries() + " " + job.reason()))
+                .satisfiesExactly(
+                        first -> assertThat(first).startsWith("x 0 it cannot be decoded"),
+                        second -> assertThat(second).startsWith("0 2 java.lang.ArithmeticException"));
+
+        assertThat(List.of(
+                        queue.retry(ids.get(0)),
+                        queue.discard(ids.get(0)),
+                        queue.discard(ids.get(1)),
+                        queue.retry(ids.get(2))))
+                .containsExactly(true, false, true, false);
+        producer.claim(ZERO).orElseThrow().finish();
+        assertThat(texts(name)).as("keys of the queue").isEmpty();
+    }
+
+    @Test
+    void jobOfAnInterruptedWorker_isGivenBackOrFinished() throws InterruptedException {
+        JobQueue<String> queue = queue();
+        queue.add("a");
+        assertThatThrownBy(() -> queue.runNext(ZERO, _ -> {
+                    throw new InterruptedException();
+                }))
+                .isInstanceOf(InterruptedException.class);
+        assertThat(queue.runNext(ZERO, _ -> Thread.currentThread().interrupt())).isTrue();
+        assertThatThrownBy(() -> queue.claim(HANG)).isInstanceOf(InterruptedException.class);
+        assertThat(queue.size()).isZero();
+    }
+
+    @Test
+    void jobs_runOnceEach_onEightWorkersAtATime() throws Exception {
+        JobQueue<String> queue = queue();
+        CyclicBarrier together = new CyclicBarrier(8);
+        List<String> runs = new CopyOnWriteArrayList<>();
+        List<String> ids;
+        try (var workers = Executors.newFixedThreadPool(8)) {
+            for (int i = 0; i < 48; i++) {
+                var _ = workers.submit(() -> queue.runNext(HANG, job -> {
+                    runs.add(job.id());
+                    together.await(HANG.toSeconds(), TimeUnit.SECONDS);
+                }));
+            }
+            ids = Stream.generate(() -> queue.add("")).limit(48).toList();
+        }
+        assertThat(runs).containsExactlyInAnyOrderElementsOf(ids);
+        assertThat(queue.size()).isZero();
+    }
+}

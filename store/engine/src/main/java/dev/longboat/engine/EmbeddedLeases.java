@@ -1,0 +1,55 @@
+package dev.longboat.engine;
+
+import dev.longboat.api.Commit;
+import dev.longboat.api.Lease;
+import dev.longboat.api.LeaseStatus;
+import dev.longboat.api.Operation;
+import dev.longboat.api.OperationResult;
+import dev.longboat.api.StoreException;
+import dev.longboat.api.Transaction;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
+/// Marks the leases whose holder lives in the store's own process, so that the next opening can end
+/// them. Immutable; holds no state.
+///
+/// The mark is a range of ids, which finds them among millions, and an author, which tells them
+/// from a lease that has such an id by chance. To earlier releases they are ordinary leases.
+final class EmbeddedLeases {
+    private static final String AUTHOR = "embedded holder";
+    private static final long FIRST_ID = 0x7fff_ff00_0000_0000L;
+
+    private EmbeddedLeases() {}
+
+    /// Grants a lease, with the mark unless other stores will have it too.
+    static Lease grant(Store store, Duration ttl) {
+        if (isShared(store)) {
+            return store.grant(ttl);
+        }
+        long id;
+        do {
+            id = FIRST_ID | store.drawLease();
+        } while (store.lease(id).isPresent());
+        Commit commit = store.commit(Transaction.of(new Operation.Grant(id, TimeUnit.MILLISECONDS.convert(ttl)))
+                .by(AUTHOR));
+        return ((OperationResult.Grant) commit.results().getFirst()).lease();
+    }
+
+    /// Ends the marked leases of a store that has just been opened, and returns the store.
+    static Store revokeAll(Store store) {
+        for (LeaseStatus each : store.leases(FIRST_ID - 1, Integer.MAX_VALUE)) {
+            try {
+                if (each.lease().author().equals(AUTHOR) && !isShared(store)) {
+                    store.revoke(each.lease().id());
+                }
+            } catch (StoreException _) {
+                // A full or damaged store must open all the same. The lease ends when it is due.
+            }
+        }
+        return store;
+    }
+
+    private static boolean isShared(Store store) {
+        return store.isReplica() || SiteStore.knownNameOf(store).isPresent();
+    }
+}

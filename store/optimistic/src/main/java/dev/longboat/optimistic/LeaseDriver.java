@@ -1,0 +1,125 @@
+package dev.longboat.optimistic;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
+
+/// The leases under which one store or client holds its locks and jobs. Each serves one of them at
+/// a time, so giving it up frees just that one, even if the store cannot be told. Safe for
+/// concurrent use.
+final class LeaseDriver {
+    private static final String CLOSED = "the store is closed";
+
+    private final StorePort<?> port;
+    private final Set<Held> open = ConcurrentHashMap.newKeySet();
+
+    /// Leases whose jobs have ended. To use them again saves two of a job's four commits.
+    private final Set<Held> spares = ConcurrentHashMap.newKeySet();
+
+    private volatile boolean isClosed;
+
+    LeaseDriver(StorePort<?> port) {
+        this.port = port;
+    }
+
+    Held grant(Duration ttl) {
+        Held lease = new Held(port.keepLease(ttl), ttl);
+        open.add(lease);
+        var unused = lease.kept.lost().thenAccept(reason -> {
+            lease.lost.complete(reason);
+            lease.forget();
+        });
+        if (isClosed) {
+            lease.abandon();
+            throw port.backend(0).failure(Backend.Reason.CLOSED, CLOSED);
+        }
+        return lease;
+    }
+
+    Optional<Held> takeSpare(Duration ttl) {
+        return List.copyOf(spares).stream()
+                .filter(spare -> spare.ttl.equals(ttl) && spare.isHeld() && spares.remove(spare))
+                .findAny();
+    }
+
+    /// Reports all leases as lost, and refuses new ones.
+    void loseAll() {
+        isClosed = true;
+        open.forEach(lease -> lease.lost.complete(CLOSED));
+    }
+
+    /// Revokes all leases at once, on threads of their own, because the store may not answer.
+    List<CompletableFuture<Void>> revokeAll() {
+        return open.stream()
+                .map(lease -> CompletableFuture.runAsync(
+                        lease::abandon, Thread.ofVirtual().name("lock-release")::start))
+                .toList();
+    }
+
+    /// One of the leases. Safe for concurrent use.
+    final class Held implements StorePort.RenewedLease {
+        private final StorePort.RenewedLease kept;
+        private final Duration ttl;
+        private final CompletableFuture<String> lost = new CompletableFuture<>();
+
+        /// Lets the store's close wait for a revocation that the holder has begun.
+        private final ReentrantLock closing = new ReentrantLock();
+
+        private Held(StorePort.RenewedLease kept, Duration ttl) {
+            this.kept = kept;
+            this.ttl = ttl;
+        }
+
+        @Override
+        public long id() {
+            return kept.id();
+        }
+
+        @Override
+        public boolean isHeld() {
+            return !lost.isDone() && kept.isHeld();
+        }
+
+        @Override
+        public CompletableFuture<String> lost() {
+            return lost;
+        }
+
+        /// Offers a lease that certainly has no key to the next claim.
+        void recycle() {
+            spares.add(this);
+            if (lost.isDone()) {
+                spares.remove(this);
+            }
+        }
+
+        /// Like [#close], for a caller who can do nothing about a failure.
+        void abandon() {
+            try {
+                close();
+            } catch (RuntimeException e) {
+                // It is no longer renewed, and so ends by itself.
+            }
+        }
+
+        @Override
+        public void close() {
+            closing.lock();
+            try {
+                kept.close();
+            } finally {
+                forget();
+                closing.unlock();
+            }
+        }
+
+        private void forget() {
+            open.remove(this);
+            spares.remove(this);
+        }
+    }
+}

@@ -1,0 +1,139 @@
+package dev.longboat.optimistic;
+
+import static dev.longboat.optimistic.QueueLayout.JOB;
+import static dev.longboat.optimistic.QueueLayout.OPEN;
+
+import dev.longboat.concurrent.ClaimedJob;
+import dev.longboat.concurrent.JobLostException;
+import dev.longboat.optimistic.QueueLayout.State;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+
+/// A job with its claim. Each way to end it is a transaction that checks and deletes the claim's
+/// key (OC7). Safe for concurrent use.
+final class LeasedJob<P, T> implements ClaimedJob<T> {
+    private final PrefixQueue<P, T> queue;
+    private final QueueLayout layout;
+    private final String id;
+    private final T value;
+    private final int tries;
+    private final LeaseDriver.Held lease;
+    private final long token;
+
+    /// Whoever sets this disposes of the lease.
+    private final AtomicBoolean ended = new AtomicBoolean();
+
+    /// @param token the revision of the claim
+    LeasedJob(PrefixQueue<P, T> queue, String id, T value, int tries, LeaseDriver.Held lease, long token) {
+        this.queue = queue;
+        this.layout = queue.layout();
+        this.id = id;
+        this.value = value;
+        this.tries = tries;
+        this.lease = lease;
+        this.token = token;
+    }
+
+    @Override
+    public String id() {
+        return id;
+    }
+
+    @Override
+    public T value() {
+        return value;
+    }
+
+    @Override
+    public int tries() {
+        return tries;
+    }
+
+    @Override
+    public boolean isHeld() {
+        return !ended.get() && lease.isHeld();
+    }
+
+    boolean hasEnded() {
+        return ended.get();
+    }
+
+    @Override
+    public void finish(Runnable results) {
+        end(attempt -> {
+            attempt.write(layout.delete(OPEN, id));
+            attempt.write(layout.delete(JOB, id));
+            results.run();
+        });
+    }
+
+    @Override
+    public void fail(String reason) {
+        State state = new State(tries, Objects.requireNonNullElse(reason, "no reason was given"));
+        end(attempt -> {
+            if (tries < queue.triesMax()) {
+                attempt.write(layout.put(OPEN, id, state.encode()));
+            } else {
+                layout.setAside(id, state).forEach(attempt::write);
+                attempt.afterCommit(() -> queue.logSetAside(id));
+            }
+        });
+    }
+
+    /// An earlier interrupt is put off, so that a worker who is told to stop keeps its result.
+    private void end(Consumer<Attempt<P>> writing) {
+        boolean wasInterrupted = Thread.interrupted();
+        try {
+            queue.port().transact(attempt -> {
+                requireHeld(attempt);
+                attempt.write(new Write.Delete(layout.claimKey(id)));
+                attempt.afterCommit(() -> dispose(lease::recycle));
+                writing.accept(attempt);
+                return true;
+            });
+        } finally {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    private void requireHeld(Attempt<P> attempt) {
+        if (ended.get() || attempt.writes().containsKey(layout.claimKey(id))) {
+            throw new JobLostException(this + " was finished, failed or closed before");
+        } else if (lease.lost().isDone() || !attempt.holds(layout.claimKey(id), token, lease.id())) {
+            throw new JobLostException(this + " is lost, and another worker may have it: "
+                    + lease.lost().getNow("its claim has expired, or was deleted"));
+        }
+    }
+
+    private void dispose(Runnable ofLease) {
+        if (ended.compareAndSet(false, true)) {
+            ofLease.run();
+        }
+    }
+
+    @Override
+    public void close() {
+        close("its worker has closed it without finishing it");
+    }
+
+    void close(String reason) {
+        if (ended.get()) {
+            return;
+        } else if (queue.port().transactor().isRunning()) {
+            throw new IllegalStateException("a transaction may run again, so close " + this + " after it");
+        }
+        try {
+            fail(reason);
+        } catch (RuntimeException e) { // The end of the lease gives the job back too.
+            dispose(lease::abandon);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return queue.shown(id);
+    }
+}
