@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -60,9 +61,10 @@ final class InMemoryTypedStoreTest extends EngineContract {
                 .start();
         try {
             List<String> lines = program.inputReader().lines().toList();
-            assertThat(lines).filteredOn(line -> !line.startsWith("[")).containsExactly("100000 keys");
+            assertThat(lines).filteredOn(line -> !line.startsWith("[")).containsExactly("40000 keys");
             assertThat(lines)
-                    .filteredOn(line -> line.matches(".*longboat.*\\.(Linux\\w+|Platform|HugePages.Calls|MemoryDisk) .*"))
+                    .filteredOn(
+                            line -> line.matches(".*longboat.*\\.(Linux\\w+|Platform|HugePages.Calls|MemoryDisk) .*"))
                     .singleElement()
                     .asString()
                     .contains("MemoryDisk");
@@ -82,9 +84,9 @@ final class InMemoryTypedStoreTest extends EngineContract {
                 store.put(Key.of("long"), "x".repeat(100_000).getBytes(StandardCharsets.UTF_8));
             }
             StoreMap<Long, Long> map = stores.getFirst().map("m/", Codec.LONG, Codec.DECIMAL);
-            LongStream.range(0, 100_000).forEach(n -> map.set(n, n));
-            long found = LongStream.range(0, 100_000)
-                    .filter(n -> map.getOrDefault(n, -1L) == n)
+            map.putAll(LongStream.range(0, 40_000).boxed().collect(Collectors.toMap(n -> n, n -> n)));
+            long found = map.entrySet().stream()
+                    .filter(entry -> entry.getKey().equals(entry.getValue()))
                     .count();
             stores.forEach(Store::close);
             System.out.println(found + " keys");

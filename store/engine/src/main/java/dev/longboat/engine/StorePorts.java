@@ -18,8 +18,8 @@ public record StorePorts(Disk disk, Clock clock, Randomness randomness, boolean 
     }
 
     /// Files on the heap need no value cache, and no preload, which links native calls.
- boolean isInMemory() {
-return disk instanceof MemoryDisk;
+    boolean isInMemory() {
+        return disk instanceof MemoryDisk;
     }
 
     /// Returns the identity of the same store on a new node. Every copy of a store gets one, so

@@ -40,13 +40,13 @@ public final class JobsExperiment implements Callable<Integer> {
     private static final Duration WORK = Duration.ofMillis(50);
     private static final int JOBS_PER_WORKER = 40;
     private static final int BATCH = 1000;
-    private static final int OPENINGS = 200;
+    private static final int OPENINGS = 100;
 
     @Option(
             names = "--finished",
             paramLabel = "N",
             description = "Jobs that make the history of the old queue (default ${DEFAULT-VALUE}).")
-    private int finished = 30_000;
+    private int finished = 10_000;
 
     @Override
     public Integer call() throws IOException, InterruptedException, ExecutionException {
@@ -59,11 +59,9 @@ public final class JobsExperiment implements Callable<Integer> {
                 "in memory: open, put and close take %.1f ms (median), at most %.1f ms%n",
                 nanos[OPENINGS * 3 / 2] / 1e6,
                 nanos[nanos.length - 1] / 1e6);
-        try (Scratch scratch = new Scratch()) {
-            try (Store store = Store.open(scratch.directory().resolve("embedded"), StoreOptions.defaults())) {
-                measureHistory(store);
-                measureWorkers("embedded", Collections.nCopies(WORKERS, store));
-            }
+        try (Scratch scratch = new Scratch();
+                Store store = Store.open(scratch.directory().resolve("embedded"), StoreOptions.defaults())) {
+            measureWorkers("embedded", Collections.nCopies(WORKERS, store));
             try (ServerProcess server =
                     ServerProcess.start(ServerSettings.below(scratch.directory()), Key.of("none"))) {
                 List<LongboatClient> clients = Stream.generate(() -> LongboatClient.connect(server.endpoint()))
@@ -76,6 +74,7 @@ public final class JobsExperiment implements Callable<Integer> {
                     clients.forEach(LongboatClient::close);
                 }
             }
+            measureHistory(store);
         }
         return 0;
     }
@@ -91,7 +90,7 @@ public final class JobsExperiment implements Callable<Integer> {
     /// The two queues take turns, so that both meet the same JIT and disk.
     private void measureHistory(Store store) throws InterruptedException, ExecutionException {
         for (int done = 0; done < finished; done += BATCH) {
-            rate(Collections.nCopies(2 * WORKERS, store), "old", Math.min(BATCH, finished - done), Duration.ZERO);
+            rate(Collections.nCopies(WORKERS / 2, store), "old", Math.min(BATCH, finished - done), Duration.ZERO);
         }
         double[] fresh = new double[5];
         double[] old = new double[fresh.length];
