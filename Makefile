@@ -20,6 +20,11 @@ sources := $(shell find pom.xml .mvn */*/pom.xml */*/src/main examples/pom.xml e
 .PHONY: build run test test-ci lint test-long release-check test-etcd console-test bench report jmh sim mutants museum fuzz demo demo-cluster demo-sites demo-kubernetes bench-etcd check lab races stress golden fmt dist test-packages test-containers install uninstall artifacts install-maven compat clean help
 .DEFAULT_GOAL := build
 
+##@ Start
+
+run: target/built-server ## build lbserver and lbclient if needed, and start lbserver with durable data under ./data
+	@scripts/setup build && exec bin/lbserver $(ARGS)
+
 build: target/built ## compile everything and make bin/ runnable (the default)
 
 target/built: $(sources)
@@ -28,32 +33,22 @@ target/built: $(sources)
 target/built-server: $(sources)
 	@scripts/build server
 
-run: target/built-server ## build lbserver and lbclient if needed, and start lbserver with durable data under ./data
-	@scripts/setup build && exec bin/lbserver $(ARGS)
-
 test: ## compile every module and run the quick tests, which need only Java
 	@scripts/test $(ARGS)
 
-test-ci: ## run the tests that are slower or need other programs; .ci/run is test, test-ci and lint
-	@scripts/test --ci $(ARGS)
+install: build ## install lbserver and lbclient with their own Java runtime; PREFIX=/usr/local, DESTDIR
+	@scripts/install
 
-lint: ## check the format, compile with Error Prone and NullAway, lint scripts and JavaScript
-	@scripts/lint $(ARGS)
+uninstall: ## remove what make install has put below PREFIX, and no data
+	@scripts/install --remove
 
-test-long: ## run the tests of test and test-ci with all seeds, and those that take long
-	@scripts/test --long $(ARGS)
+clean: ## remove everything that was built, and no data
+	@rm -rf target */target */*/target */*/*/target
 
-release-check: ## run every suite that .ci/run does not, for hours, and print one table; it resumes; ROWS='soak etcd' runs these, ARGS=--fresh all
-	@scripts/release-check $(ARGS) $(ROWS)
+help: ## list these targets
+	@echo "Example: make run ARGS='--port 50052'"; awk -F':[^#]*## ' '/^##@ / { printf "\n%s:\n", substr($$0, 5) } /^[a-z-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' Makefile
 
-test-etcd: build ## test the etcd API with Kubernetes and other real programs, which it installs; SUITE=Kubernetes runs one, AGAINST=etcd
-	@SUITE='$(SUITE)' AGAINST='$(AGAINST)' scripts/test-etcd $(ARGS)
-
-console-test: ## test the console in Debian's Chromium, minutes; PICTURES=target/pictures keeps pictures to copy into docs/pictures, TEST=ScreensTest runs one
-	@PICTURES='$(PICTURES)' TEST='$(TEST)' scripts/console-test
-
-golden: ## rewrite what the golden scripts expect, for you to read as a diff
-	@scripts/mvn -Dorg.slf4j.simpleLogger.defaultLogLevel=warn -Dlongboat.unchecked -Dlongboat.long -Dlongboat.golden=rewrite test $(ARGS)
+##@ See it work
 
 demo: build ## start a server and ten clients, check every answer, print the totals
 	@bin/lbbench demo $(ARGS)
@@ -70,18 +65,7 @@ demo-kubernetes: target/built-server ## run Kubernetes on lbserver, delete a nam
 check: build ## many clients at once on every API, with every reply checked; make check ARGS='--door text --operations 5000'
 	@bin/lbbench check $(ARGS)
 
-lab: build ## a fault test: make lab KIND=crash ROUNDS=100 SEED=...; power-cut, tiny-disk, bad-disk, interrupt, low-memory, hostile, secure-line, history, cluster, damage, sites, soak
-	@$(if $(filter history,$(KIND)),$(history),$(if $(filter soak,$(KIND)),MINUTES='$(MINUTES)' scripts/soak,bin/lbbench $(or $(KIND),hostile) $(rounds))) $(ARGS)
-
-# Deprecated names of make lab KIND=..., which the help leaves out.
-crash-lab power-cut-lab tiny-disk-lab bad-disk-lab interrupt-lab low-memory-lab history-lab:
-	@$(MAKE) --no-print-directory lab KIND=$(@:-lab=)
-
-stress: ## let threads race for what they share, under jcstress; MODE=quick or tough, STRUCTURE=PinCount for one
-	@MODE='$(MODE)' STRUCTURE='$(STRUCTURE)' scripts/stress
-
-races: ## let Lincheck interleave the threads of what they share, minutes; COUNT scenarios of each (5)
-	@COUNT='$(or $(COUNT),5)' scripts/races
+##@ Measure
 
 bench: build ## the three experiments beside the peers, briefly: minutes; figures, plots and a page in OUT=target/bench
 	@$(peers) bin/lbbench all --out $(OUT) $(ARGS)
@@ -95,8 +79,46 @@ report: build ## measure the marked figures of the docs and fill them in, about 
 jmh: build ## the microbenchmarks; make jmh ARGS=TableBench
 	@scripts/jmh $(ARGS)
 
+##@ Change the code
+
+fmt: ## format all sources
+	@scripts/mvn -q -Praces spotless:apply
+
+lint: ## check the format, compile with Error Prone and NullAway, lint scripts and JavaScript
+	@scripts/lint $(ARGS)
+
+test-ci: ## run the tests that are slower or need other programs; .ci/run is test, test-ci and lint
+	@scripts/test --ci $(ARGS)
+
+golden: ## rewrite what the golden scripts expect, for you to read as a diff
+	@scripts/mvn -Dorg.slf4j.simpleLogger.defaultLogLevel=warn -Dlongboat.unchecked -Dlongboat.long -Dlongboat.golden=rewrite test $(ARGS)
+
+##@ Search for bugs
+
+lab: build ## a fault test: make lab KIND=crash ROUNDS=100 SEED=...; power-cut, tiny-disk, bad-disk, interrupt, low-memory, hostile, secure-line, history, cluster, damage, sites, soak
+	@$(if $(filter history,$(KIND)),$(history),$(if $(filter soak,$(KIND)),MINUTES='$(MINUTES)' scripts/soak,bin/lbbench $(or $(KIND),hostile) $(rounds))) $(ARGS)
+
+# Deprecated names of make lab KIND=..., which the help leaves out.
+crash-lab power-cut-lab tiny-disk-lab bad-disk-lab interrupt-lab low-memory-lab history-lab:
+	@$(MAKE) --no-print-directory lab KIND=$(@:-lab=)
+
 sim: ## run the engine's simulations with many seeds; make sim COUNT=1000, make sim SEED=42, make sim TEST=cluster
 	@SEED='$(SEED)' COUNT='$(COUNT)' BASE='$(BASE)' THREADS='$(THREADS)' TEST='$(TEST)' scripts/sim
+
+test-long: ## run the tests of test and test-ci with all seeds, and those that take long
+	@scripts/test --long $(ARGS)
+
+test-etcd: build ## test the etcd API with Kubernetes and other real programs, which it installs; SUITE=Kubernetes runs one, AGAINST=etcd
+	@SUITE='$(SUITE)' AGAINST='$(AGAINST)' scripts/test-etcd $(ARGS)
+
+console-test: ## test the console in Debian's Chromium, minutes; PICTURES=target/pictures keeps pictures to copy into docs/pictures, TEST=ScreensTest runs one
+	@PICTURES='$(PICTURES)' TEST='$(TEST)' scripts/console-test
+
+races: ## let Lincheck interleave the threads of what they share, minutes; COUNT scenarios of each (5)
+	@COUNT='$(or $(COUNT),5)' scripts/races
+
+stress: ## let threads race for what they share, under jcstress; MODE=quick or tough, STRUCTURE=PinCount for one
+	@MODE='$(MODE)' STRUCTURE='$(STRUCTURE)' scripts/stress
 
 mutants: ## plant bugs in the engine, its disk and the access checks, and print which test finds each, and how fast
 	@ROOM=access TEST=MutantsTest,AccessMutantsTest scripts/sim
@@ -107,11 +129,19 @@ museum: ## plant the published bugs of other systems, and print which simulation
 fuzz: ## coverage-guided fuzzing of the decoders, SECONDS=60 each; make fuzz TARGET=engine/ENTRY
 	@SECONDS_EACH='$(or $(SECONDS),60)' TARGET='$(TARGET)' scripts/fuzz
 
-fmt: ## format all sources
-	@scripts/mvn -q -Praces spotless:apply
+##@ Package and release
 
 dist: build ## make the packages in target/: archives with and without a Java runtime, a Debian package, an SBOM, SHA256SUMS
 	@scripts/dist
+
+install-maven: ## put the Java libraries, with sources and Javadoc, into your local Maven repository
+	@scripts/artifacts install $(ARGS)
+
+artifacts: ## stage the Java libraries, with sources and Javadoc, in target/maven and as a bundle for Maven Central
+	@scripts/artifacts stage $(ARGS)
+
+compat: ## put the Java API of the first release, with its libraries, into target/lib-compat
+	@scripts/compat
 
 test-packages: dist ## try each package outside the checkout, without Java on the path; ARGS=clone also tries make install from a clone
 	@scripts/test-packages $(ARGS)
@@ -119,23 +149,5 @@ test-packages: dist ## try each package outside the checkout, without Java on th
 test-containers: dist ## run the Dockerfile's commands, the Compose file and the Helm chart in namespaces, without Docker
 	@scripts/test-containers $(ARGS)
 
-install: build ## install lbserver and lbclient with their own Java runtime; PREFIX=/usr/local, DESTDIR
-	@scripts/install
-
-uninstall: ## remove what make install has put below PREFIX, and no data
-	@scripts/install --remove
-
-artifacts: ## stage the Java libraries, with sources and Javadoc, in target/maven and as a bundle for Maven Central
-	@scripts/artifacts stage $(ARGS)
-
-install-maven: ## put the Java libraries, with sources and Javadoc, into your local Maven repository
-	@scripts/artifacts install $(ARGS)
-
-compat: ## put the Java API of the first release, with its libraries, into target/lib-compat
-	@scripts/compat
-
-clean: ## remove everything that was built, and no data
-	@rm -rf target */target */*/target */*/*/target
-
-help: ## list these targets
-	@sed -n 's/^\([a-z-]*\):[^#]*## \(.*\)/make \1|\2/p' Makefile | awk -F'|' '{ printf "%-18s %s\n", $$1, $$2 }'
+release-check: ## run every suite that .ci/run does not, for hours, and print one table; it resumes; ROWS='soak etcd' runs these, ARGS=--fresh all
+	@scripts/release-check $(ARGS) $(ROWS)
