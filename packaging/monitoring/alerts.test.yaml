@@ -14,6 +14,24 @@ tests:
         eval_time: 10m
         exp_samples: [{labels: '{alertname="LongboatDown", instance="bad"}', value: 1}]
 
+  - name: conditions that last, each with one alert, and daily backups that are in time
+    interval: 1m
+    input_series:
+      - {series: 'longboat_condition{job="longboat", instance="bad", condition="space_low", severity="warning"}', values: 1x40}
+      - {series: 'longboat_condition{job="longboat", instance="bad", condition="of_a_later_release", severity="critical"}', values: 1x40}
+      - {series: 'longboat_condition{job="longboat", instance="full", condition="store_full", severity="critical"}', values: 1x40}
+      - {series: 'longboat_store_full{job="longboat", instance="full"}', values: 1x40}
+      - {series: 'longboat_condition{job="longboat", instance="good", condition="backup_failing", severity="warning"}', values: 0x37 1x2}
+      - {series: 'longboat_condition{job="longboat", instance="good", condition="backup_old", severity="warning"}', values: 0x40}
+      - {series: 'longboat_backup_age_seconds{job="longboat", instance="good"}', values: 80000x40}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 40m
+        exp_samples:
+          - {labels: '{alertname="LongboatWarningCondition", instance="bad"}', value: 1}
+          - {labels: '{alertname="LongboatCriticalCondition", instance="bad"}', value: 1}
+          - {labels: '{alertname="LongboatStoreFull", instance="full"}', value: 1}
+
   - name: a full store, and damage
     interval: 1m
     input_series:

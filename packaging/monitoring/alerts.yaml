@@ -1,6 +1,28 @@
 # Alert rules for Prometheus. They expect a job for each cluster or single server, with "longboat" in its name.
 # docs/metrics.md says how to scrape. `promtool test rules alerts.test.yaml` tests them.
+#
+# The server decides what needs a person, and says so in longboat_condition. Where a rule adds another metric by `or`,
+# that also covers servers before 1.3.0. The remaining rules need a history, which only Prometheus has.
 groups:
+  # These two cover every condition that has no rule of its own below, also those of later releases.
+  - name: longboat-conditions
+    rules:
+      - alert: LongboatCriticalCondition
+        expr: longboat_condition{severity="critical", condition!~"damage|no_leader|replica_differs|store_full"} == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} reports {{ $labels.condition }}."
+          description: "`lbclient health` says what is wrong, and what to do."
+
+      - alert: LongboatWarningCondition
+        expr: longboat_condition{severity="warning", condition!~"backup_old|broker_unreachable|node_silent|node_unready|site_silent"} == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} reports {{ $labels.condition }}."
+          description: "`lbclient health` says what is wrong, and what to do."
+
   - name: longboat-server
     rules:
       - alert: LongboatDown
@@ -12,7 +34,7 @@ groups:
           description: Ask its /health/ready and read its log. If it is ready, check the token and the CA of the scrape.
 
       - alert: LongboatStoreFull
-        expr: longboat_store_full == 1
+        expr: longboat_condition{condition="store_full"} == 1 or on (job, instance) longboat_store_full == 1
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -30,7 +52,7 @@ groups:
           description: Add space, or keep less history with --retention.
 
       - alert: LongboatDamagedFiles
-        expr: longboat_damaged_files > 0
+        expr: longboat_condition{condition="damage"} == 1 or on (job, instance) longboat_damaged_files > 0
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} has damaged files."
@@ -70,19 +92,20 @@ groups:
           summary: "{{ $labels.instance }} pauses for garbage collection more than a fifth of the time."
           description: Raise LB_HEAP or the memory limit, or lower --memory.
 
-      # Two hours suit the default of --backup-every.
       - alert: LongboatBackupOld
-        expr: min by (job) (longboat_backup_age_seconds) > 2 * 3600
+        expr: >-
+          min by (job, condition) (longboat_condition{condition="backup_old"} and on (job, instance) longboat_backup_age_seconds) == 1
+          or (min by (job) (longboat_backup_age_seconds) > 2 * 3600 unless on (job) longboat_condition)
         for: 30m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.job }} has no backup from the last two hours."
-          description: The log of the server, or of the leader, says why backups fail.
+          summary: "{{ $labels.job }} has no recent backup."
+          description: "`lbclient health` says why."
 
   - name: longboat-cluster
     rules:
       - alert: LongboatUnavailable
-        expr: max by (job) (longboat_node_ready) == 0
+        expr: min by (job, condition) (longboat_condition{condition="no_leader"}) == 1 or on (job) max by (job) (longboat_node_ready) == 0
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -90,7 +113,9 @@ groups:
           description: "`lbclient cluster status` says which nodes are missing. Bring a majority back."
 
       - alert: LongboatNodeMissing
-        expr: max by (job) (longboat_cluster_nodes - longboat_cluster_nodes_ready) > 0
+        expr: >-
+          max by (job) (longboat_condition{condition=~"node_silent|node_unready"}) == 1
+          or max by (job) (longboat_cluster_nodes - longboat_cluster_nodes_ready) > 0
         for: 5m
         labels: {severity: warning}
         annotations:
@@ -113,7 +138,7 @@ groups:
           description: Check its disk. Its log names the files.
 
       - alert: LongboatReplicaDiffers
-        expr: longboat_node_differs > 0
+        expr: longboat_condition{condition="replica_differs"} == 1 or on (job, instance) longboat_node_differs > 0
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} has other data than other nodes."
@@ -139,7 +164,9 @@ groups:
   - name: longboat-site
     rules:
       - alert: LongboatBrokerUnreachable
-        expr: longboat_site_broker_connected == 0 and on (job, instance) longboat_node_role{role=~"alone|leader"} == 1
+        expr: >-
+          longboat_condition{condition="broker_unreachable"} == 1
+          or on (job, instance) (longboat_site_broker_connected == 0 and on (job, instance) longboat_node_role{role=~"alone|leader"} == 1)
         for: 10m
         labels: {severity: warning}
         annotations:
@@ -147,7 +174,9 @@ groups:
           description: "`lbclient site status` says why. The site goes on taking writes, and sends them later."
 
       - alert: LongboatSiteUnreachable
-        expr: longboat_site_reached == 0 and on (job, instance) longboat_site_broker_connected == 1
+        expr: >-
+          (longboat_site_reached == 0 and on (job, instance) longboat_site_broker_connected == 1)
+          or on (job, instance) longboat_condition{condition="site_silent"} == 1
         for: 30m
         labels: {severity: warning}
         annotations:

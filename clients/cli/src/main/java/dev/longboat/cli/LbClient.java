@@ -48,6 +48,7 @@ import dev.longboat.cli.verbs.admin.BackupVerb;
 import dev.longboat.cli.verbs.admin.BackupsVerb;
 import dev.longboat.cli.verbs.admin.ClockVerb;
 import dev.longboat.cli.verbs.admin.ClusterVerb;
+import dev.longboat.cli.verbs.admin.HealthVerb;
 import dev.longboat.cli.verbs.admin.PingVerb;
 import dev.longboat.cli.verbs.admin.RestoreVerb;
 import dev.longboat.cli.verbs.admin.ScrubVerb;
@@ -177,6 +178,7 @@ public final class LbClient {
             TokenVerb.class,
             AuditVerb.class,
             PingVerb.class,
+            HealthVerb.class,
             StatVerb.class,
             ClusterVerb.class,
             SiteVerb.class,

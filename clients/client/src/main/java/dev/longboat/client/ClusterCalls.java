@@ -5,6 +5,7 @@ import dev.longboat.proto.v1.ClusterGrpc;
 import dev.longboat.proto.v1.ClusterStatusRequest;
 import dev.longboat.proto.v1.CompareReplicasRequest;
 import dev.longboat.proto.v1.DescribeNodeRequest;
+import dev.longboat.proto.v1.ListConditionsRequest;
 import dev.longboat.proto.v1.NodeHash;
 import dev.longboat.proto.v1.RotateCaRequest;
 import dev.longboat.proto.v1.VacuumRequest;
@@ -65,6 +66,19 @@ public final class ClusterCalls {
                 wire.getTerm(),
                 wire.getNodesList().stream().map(ClusterCalls::node).toList(),
                 wire.getAnsweredBy());
+    }
+
+    /// Returns what needs a person at any node that answers, the critical conditions first; nothing
+    /// if all is well. It needs the right to read all keys and a server from 1.3.0, but no leader.
+    public List<HealthCondition> health() {
+        return calls.run(new UnaryCall<>(
+                ClusterGrpc.getListConditionsMethod(),
+                Effect.READ,
+                ListConditionsRequest.getDefaultInstance(),
+                wire -> wire.getConditionsList().stream()
+                        .map(it -> new HealthCondition(
+                                it.getName(), it.getCritical(), it.getNode(), it.getMessage(), it.getNextStep()))
+                        .toList()));
     }
 
     /// A node of the second release has no features, and does not know that others wait for it.

@@ -85,6 +85,7 @@ final class RoutedCall<Q, R> extends ClientCall<Q, R> {
     /// Returns whether a node that is not ready answers this call too.
     boolean needsNoLeader() {
         return method.equals(ClusterGrpc.getStatusMethod())
+                || method.equals(ClusterGrpc.getListConditionsMethod())
                 || method.equals(ClusterGrpc.getDescribeMethod())
                 || method.equals(LongboatGrpc.getStatMethod());
     }

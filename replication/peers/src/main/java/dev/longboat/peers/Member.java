@@ -10,6 +10,7 @@ import dev.longboat.disk.Randomness;
 import dev.longboat.grpc.Membership;
 import dev.longboat.grpc.RefusedException;
 import dev.longboat.peers.internal.CaSource;
+import dev.longboat.peers.internal.HealthExchange;
 import dev.longboat.proto.v1.ClusterChange;
 import dev.longboat.proto.v1.ClusterChanged;
 import dev.longboat.proto.v1.ClusterStatus;
@@ -397,6 +398,11 @@ public final class Member implements Membership, Closeable {
     /// Returns the CA for the ports of `lbserver`; empty without TLS. It is internal.
     public Optional<CaSource> caSource() {
         return book.knownPeers().isSecure() ? Optional.of(caKeeper) : Optional.empty();
+    }
+
+    /// Returns what the health checks of `lbserver` need. It is internal.
+    public HealthExchange healthExchange() {
+        return nodeHealth;
     }
 
     /// A removal also withdraws the tickets that this node has issued for the name, even if it

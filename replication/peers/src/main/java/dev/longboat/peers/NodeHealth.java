@@ -2,21 +2,26 @@ package dev.longboat.peers;
 
 import dev.longboat.disk.Disk;
 import dev.longboat.engine.Features;
+import dev.longboat.peers.internal.HealthExchange;
 import dev.longboat.peers.internal.NodeFaults;
 import dev.longboat.proto.v1.NodeDamage;
 import dev.longboat.proto.v1.NodeState;
+import dev.longboat.proto.v1.ReportedCondition;
 import dev.longboat.raft.Node;
 import dev.longboat.raft.NodeId;
 import dev.longboat.raft.NodeStatus;
 import dev.longboat.raft.internal.DamageReport;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /// The health of this node, and why it is not ready. Safe for concurrent use; nothing here waits.
-final class NodeHealth {
+final class NodeHealth implements HealthExchange {
     /// By how many entries a node may lag and still be ready.
     private static final int LAG_MAX = 256;
 
@@ -35,6 +40,7 @@ final class NodeHealth {
     private volatile boolean isStopping;
     private volatile BooleanSupplier isAdmitting = () -> true;
     private volatile Supplier<List<String>> caWarnings = List::of;
+    private volatile List<ReportedCondition> conditions = List.of();
 
     NodeHealth(
             AddressBook book,
@@ -88,6 +94,20 @@ final class NodeHealth {
         caWarnings = warnings;
     }
 
+    @Override
+    public void announce(List<ReportedCondition> found) {
+        conditions = found;
+    }
+
+    @Override
+    public Map<String, Duration> clockOffsets() {
+        Map<String, Duration> offsets = new TreeMap<>();
+        for (ConnectedPeers.ConnectedPeer peer : connectedPeers.all()) {
+            peer.aheadMillis().ifPresent(ahead -> offsets.put(peer.peerHello().name(), Duration.ofMillis(ahead)));
+        }
+        return offsets;
+    }
+
     void serves(Address address) {
         clientAddress = address.toString();
     }
@@ -134,6 +154,7 @@ final class NodeHealth {
         NodeState.Builder state = known(knownPeers.self().id(), knownPeers)
                 .setClientAddress(clientAddress)
                 .setEtcdUrl(etcdUrl)
+                .addAllConditions(conditions)
                 .setFreeBytes(freeBytes)
                 .setServerVersion(version)
                 .setFeatures(Features.SUPPORTED.bits())

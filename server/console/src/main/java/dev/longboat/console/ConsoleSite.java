@@ -3,6 +3,7 @@ package dev.longboat.console;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.access.Right;
 import dev.longboat.calls.CallResources;
+import dev.longboat.calls.Measurement;
 import dev.longboat.web.Answer;
 import dev.longboat.web.Refusal;
 import dev.longboat.web.Request;
@@ -48,7 +49,8 @@ final class ConsoleSite implements Site {
             "POST /import");
 
     /// The calls with which the page shows how the nodes are, even if this one cannot serve.
-    private static final Set<String> ABOUT_NODES = Set.of("GET /session", "GET /cluster", "GET /openapi.yaml");
+    private static final Set<String> ABOUT_NODES =
+            Set.of("GET /session", "GET /cluster", "GET /health", "GET /openapi.yaml");
 
     private final Map<String, Call> calls;
     private final CallCounts counts;
@@ -62,7 +64,7 @@ final class ConsoleSite implements Site {
             Executor threads,
             Optional<FollowedEtcd> etcd) {
         CommitTimes times = new CommitTimes(resources.statistics());
-        Measurement measurement = new Measurement(whole, times, threads);
+        Measurement measurement = new Measurement(whole::files, times::nowMillis, threads);
         MomentCalls moments = new MomentCalls(times, whole);
         RevertCalls reverts = new RevertCalls(times);
         KubeCalls kube = new KubeCalls(times, etcd);
@@ -112,6 +114,7 @@ final class ConsoleSite implements Site {
                 route("DELETE /session", sessions::logout),
                 route("GET /status", Call.live(server::status)),
                 route("GET /pulse", pulse::pulse),
+                route("GET /health", Call.live(server::health)),
                 route("GET /cluster", Call.live(cluster::cluster)),
                 route("POST /cluster/leader", sessions.changing(cluster::handOver)),
                 route("GET /conflicts", Call.stored(start, SiteCalls::conflicts)),

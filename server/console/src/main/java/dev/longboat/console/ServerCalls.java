@@ -9,14 +9,17 @@ import dev.longboat.api.StoreStatistics;
 import dev.longboat.api.Tally;
 import dev.longboat.calls.BackupStatus;
 import dev.longboat.calls.CallResources;
+import dev.longboat.calls.ConditionReport;
+import dev.longboat.calls.Measurement;
 import dev.longboat.calls.SlowCalls;
+import dev.longboat.proto.v1.ReportedCondition;
 import dev.longboat.survey.Survey;
 import dev.longboat.survey.Timeline;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Answers the calls for the server's status, slow calls and settings. The records here
+/// Answers the calls for the server's status, health, slow calls and settings. The records here
 /// become JSON, so their components must match `openapi.yaml`. Safe for concurrent use.
 ///
 /// @param whole the store, with the right to read everything. It is used only for what every caller
@@ -133,6 +136,31 @@ record ServerCalls(
                 measured.map(Measurement.Measured::liveBytes),
                 measured.map(Measurement.Measured::historyBytes),
                 measured.map(Measurement.Measured::garbageBytes));
+    }
+
+    /// What needs a person.
+    ///
+    /// @param partial true if the caller may learn only some names
+    private record Conditions(List<ShownCondition> conditions, Optional<Boolean> partial) {}
+
+    private record ShownCondition(
+            String name, String severity, Optional<String> node, Optional<String> message, Optional<String> nextStep) {
+        static ShownCondition of(ReportedCondition it) {
+            return new ShownCondition(
+                    it.getName(),
+                    it.getCritical() ? "critical" : "warning",
+                    Json.ifText(it.getNode()),
+                    Json.ifText(it.getMessage()),
+                    Json.ifText(it.getNextStep()));
+        }
+    }
+
+    Object health(Question question) {
+        question.store().requireAnyRight();
+        boolean seesAll = question.store().principal().seesAll();
+        ConditionReport report = resources.statistics().conditions().join();
+        List<ReportedCondition> shown = seesAll ? report.conditions() : report.unrestricted();
+        return new Conditions(shown.stream().map(ShownCondition::of).toList(), Json.ifTrue(!seesAll));
     }
 
     /// The calls that took long, newest first.

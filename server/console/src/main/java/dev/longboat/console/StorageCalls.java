@@ -3,6 +3,7 @@ package dev.longboat.console;
 import dev.longboat.api.FileUse;
 import dev.longboat.api.SpaceStatistics;
 import dev.longboat.api.StoreStatistics;
+import dev.longboat.calls.Measurement;
 import java.util.List;
 import java.util.Optional;
 

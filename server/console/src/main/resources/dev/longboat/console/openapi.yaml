@@ -681,6 +681,16 @@ paths:
             text/event-stream: {schema: {$ref: '#/components/schemas/Sample'}}
         default: {$ref: '#/components/responses/Refusal'}
 
+  /health:
+    get:
+      summary: Lists what needs a person, at this server and at all nodes that answer it.
+      description: This takes up to three seconds. It is answered even without a leader.
+      responses:
+        '200':
+          description: the conditions, the critical ones first; none if all is well
+          content: {application/json: {schema: {$ref: '#/components/schemas/Conditions'}}}
+        default: {$ref: '#/components/responses/Refusal'}
+
   /cluster:
     get:
       summary: Tells how the nodes are that hold the store. A single server is the only one.
@@ -1484,6 +1494,22 @@ components:
         write_p50_ms: {type: number}
         write_p99_ms: {type: number}
 
+    Conditions:
+      type: object
+      required: [conditions]
+      properties:
+        partial: {type: boolean, description: 'The caller may not read everything, and learns only some names.'}
+        conditions:
+          type: array
+          items:
+            type: object
+            required: [name, severity]
+            properties:
+              name: {type: string, description: A stable name such as `space_low`. Later releases add more.}
+              severity: {type: string, enum: [warning, critical]}
+              node: {type: string, description: The node that it is about.}
+              message: {type: string, description: What is wrong. Only for those who may read everything.}
+              next_step: {type: string, description: What to do. Only for those who may read everything.}
     Cluster:
       type: object
       required: [health, term, failures_tolerated, nodes]

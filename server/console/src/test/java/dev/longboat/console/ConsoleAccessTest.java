@@ -144,7 +144,8 @@ final class ConsoleAccessTest {
     void stranger_isToldNothingAboutTheStore() {
         console.root();
         console.store.put("secret", "1");
-        for (String path : List.of("/moment", "/tree", "/entries", "/status", "/cluster", "/storage", "/watch")) {
+        for (String path :
+                List.of("/moment", "/tree", "/entries", "/status", "/cluster", "/health", "/storage", "/watch")) {
             assertThatThrownBy(() -> console.anybody().get(path))
                     .as(path)
                     .isInstanceOfSatisfying(

@@ -20,11 +20,13 @@ import dev.longboat.api.Rank;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.Update;
 import dev.longboat.calls.BackupStatus;
+import dev.longboat.calls.ConditionReport;
 import dev.longboat.calls.SlowCalls;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.SiteStore;
 import dev.longboat.engine.Snapshot;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.proto.v1.ReportedCondition;
 import dev.longboat.proto.v1.SiteStatus;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -33,6 +35,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -189,6 +193,21 @@ final class OpenApiTest {
     }
 
     /// Reads and restores an encrypted Secret, but only by the plan that was shown.
+    private void health(Caller root) {
+        ReportedCondition damage = ReportedCondition.newBuilder()
+                .setName("damage")
+                .setNode("n1")
+                .setMessage("Wrong.")
+                .setNextStep("Act.")
+                .build();
+        console.resources
+                .statistics()
+                .reportConditionsBy(
+                        () -> CompletableFuture.completedFuture(new ConditionReport(List.of(damage), Set.of())));
+        get(root, "/health");
+        get(console.user(root.principal(), "bob", "dev"), "/health");
+    }
+
     private void kubernetes(Caller root) {
         String key = "/registry/secrets/shop/login";
         put("/registry/namespaces/shop", "k8s:enc:aesgcm:v1:one:a");
@@ -311,6 +330,7 @@ final class OpenApiTest {
         get(root, "/revert", "prefix", "", "at", then);
         get(root, "/session");
         get(root, "/cluster");
+        health(root);
         get(root, "/conflicts");
         get(root, "/storage"); // Nothing is measured yet.
         console.measure();

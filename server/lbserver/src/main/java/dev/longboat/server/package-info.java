@@ -25,6 +25,7 @@
 /// - `lb-priority` lowers the priority of the optimizing compiler, and ends.
 /// - `lb-heap` gives unused heap back to the system.
 /// - `lb-timer` looks for stalled callers, and checks whether a node is ready. It never waits.
+/// - `lb-health` finds what needs a person, and `lb-measure` the share of history for it.
 /// - `lb-certs` follows the certificates, and renews the server's own.
 /// - Of `lb-backup-N`, one takes backups, one reports stalls and gives a backup up if the store
 ///   needs its space, one prunes and reads back, and one repairs files. At a start, `lb-repair`

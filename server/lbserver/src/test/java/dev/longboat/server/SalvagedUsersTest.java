@@ -2,6 +2,7 @@ package dev.longboat.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.longboat.client.Grant;
 import dev.longboat.client.KeyRange;
@@ -55,7 +56,7 @@ final class SalvagedUsersTest {
 
         String password;
         try (ServerChild server = ServerChild.start(data, passwordFile)) {
-            assertThat(server.log()).contains(VERB, "--root-password-file is ignored");
+            await().untilAsserted(() -> assertThat(server.log()).contains(VERB, "--root-password-file is ignored"));
             password = server.screen().stream()
                     .filter(line -> line.startsWith(SHOWN))
                     .findFirst()

@@ -32,6 +32,7 @@ import dev.longboat.server.config.Machine;
 import dev.longboat.server.config.ServerConfig;
 import dev.longboat.server.config.Setting;
 import dev.longboat.server.config.Settings;
+import dev.longboat.server.health.CertificateCheck;
 import dev.longboat.server.listen.CallThreads;
 import dev.longboat.server.listen.FreePorts;
 import dev.longboat.server.listen.GrpcServer;
@@ -109,7 +110,17 @@ final class ServedNode implements Clock, Membership {
                             resources,
                             store(),
                             Optional.empty(),
-                            new ServerMetrics(resources, store(), new CallTimer(this)),
+                            new ServerMetrics(
+                                    resources,
+                                    store(),
+                                    new CallTimer(this),
+                                    new CertificateCheck(
+                                            config,
+                                            Optional.empty(),
+                                            Optional.empty(),
+                                            Optional.empty(),
+                                            resources.access(),
+                                            this)),
                             Optional.empty())
                     .start(new WebPort(config, listening), prepared)
                     .orElseThrow();

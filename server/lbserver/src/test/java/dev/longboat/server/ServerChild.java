@@ -112,7 +112,8 @@ final class ServerChild implements AutoCloseable {
                 .ready();
     }
 
-    private static ServerChild launch(Machine machine, Map<String, String> variables, Path directory, String... options)
+    /// Starts a server with more environment variables, and does not wait.
+    static ServerChild launch(Machine machine, Map<String, String> variables, Path directory, String... options)
             throws IOException {
         Path log = Files.createTempFile("lbserver", ".log");
         List<String> command = new ArrayList<>(List.of(

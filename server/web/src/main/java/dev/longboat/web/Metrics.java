@@ -6,6 +6,8 @@ import dev.longboat.api.StoreStatistics;
 import dev.longboat.calls.ByteBudget;
 import dev.longboat.calls.CallResources;
 import dev.longboat.calls.CallStatistics;
+import dev.longboat.calls.ConditionReport;
+import dev.longboat.calls.ConditionType;
 import dev.longboat.disk.Clock;
 import io.grpc.Status;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -23,6 +25,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
@@ -42,6 +45,7 @@ public final class Metrics implements AutoCloseable {
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final JvmGcMetrics collections = new JvmGcMetrics();
     private final Supplier<StoreStatistics> figures;
+    private final CallStatistics statistics;
     private final NodeMetrics node;
     private final Optional<SiteMetrics> site;
     private final ConcurrentHashMap<Kind, Timer> timers = new ConcurrentHashMap<>();
@@ -49,6 +53,8 @@ public final class Metrics implements AutoCloseable {
     /// The statistics of the store for the current scrape. All metrics of a scrape read the same
     /// ones, so that they are consistent.
     private volatile StoreStatistics store;
+
+    private volatile ConditionReport conditions = ConditionReport.EMPTY;
 
     private record Kind(String method, Status.Code code) {}
 
@@ -60,10 +66,12 @@ public final class Metrics implements AutoCloseable {
     public Metrics(
             CallResources resources, Supplier<StoreStatistics> figures, LongSupplier freeBytes, CallTimer calls) {
         this.figures = figures;
+        this.statistics = resources.statistics();
         this.store = figures.get();
         this.node = new NodeMetrics(resources, registry);
         this.site = SiteMetrics.of(resources.sites(), registry);
         operations(resources.statistics());
+        registerConditions();
         journal();
         storage();
         compaction();
@@ -126,9 +134,30 @@ public final class Metrics implements AutoCloseable {
                         .orElse(0L));
     }
 
+    /// Adds the metric that says when the certificates of a role end.
+    public void measureCertificate(String role, Supplier<Number> secondsLeft) {
+        Gauge.builder("longboat.certificate.expiry", secondsLeft)
+                .description("until the first certificate of a role ends")
+                .baseUnit("seconds")
+                .tag("certificate", role)
+                .register(registry);
+    }
+
+    private void registerConditions() {
+        for (ConditionType type : ConditionType.values()) {
+            Gauge.builder("longboat.condition", () -> conditions.own().contains(type) ? 1 : 0)
+                    .description("1 while this server finds something that needs a person")
+                    .tag("condition", type.id())
+                    .tag("severity", type.severity())
+                    .register(registry);
+        }
+    }
+
     /// Returns all metrics with their current values.
     public String text() {
+        CompletableFuture<ConditionReport> report = statistics.conditions();
         node.refresh();
+        conditions = report.join();
         site.ifPresent(SiteMetrics::refresh);
         store = figures.get();
         return registry.scrape();

@@ -43,10 +43,13 @@ public record CallResources(
         this(access, statistics, readers, budget, timer, draining, memoryBytes, serverVersion, membership, Sites.NONE);
     }
 
-    /// Tells how this node is. It is not ready while it admits nobody. The description of its
-    /// damage is left out, because that names keys. Never blocks.
+    /// Tells how this node is. It is not ready while it admits nobody. Its conditions and the
+    /// description of its damage are left out, because they need more rights. Never blocks.
     public NodeState node() {
-        NodeState whole = membership.here();
+        NodeState here = membership.here();
+        NodeState whole = here.getConditionsCount() == 0
+                ? here
+                : here.toBuilder().clearConditions().build();
         NodeState node = whole.getDamage().getDescription().isEmpty()
                 ? whole
                 : whole.toBuilder()

@@ -3,9 +3,11 @@ package dev.longboat.calls;
 import dev.longboat.disk.Clock;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
 
 /// Counts what all APIs together have done since the server started. Safe for concurrent use.
 public final class CallStatistics {
@@ -31,6 +33,8 @@ public final class CallStatistics {
     private final SlowCalls slowCalls;
     private volatile CountedCall.Times times = (_, _, _) -> {};
     private volatile Optional<BackupStatus> backups = Optional.empty();
+    private volatile Supplier<CompletableFuture<ConditionReport>> conditions =
+            () -> CompletableFuture.completedFuture(ConditionReport.EMPTY);
 
     /// Statistics that start now.
     public CallStatistics(Clock clock) {
@@ -54,6 +58,15 @@ public final class CallStatistics {
     /// The milliseconds since the server started, by a clock that never jumps.
     public long uptimeMillis() {
         return (clock.monotonicNanos() - startNanos) / 1_000_000;
+    }
+
+    /// Finds out what needs a person. The future completes within seconds, and never fails.
+    public CompletableFuture<ConditionReport> conditions() {
+        return conditions.get();
+    }
+
+    public void reportConditionsBy(Supplier<CompletableFuture<ConditionReport>> monitor) {
+        conditions = monitor;
     }
 
     /// How the backups go that the server takes by itself; empty if it takes none.

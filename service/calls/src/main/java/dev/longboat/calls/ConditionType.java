@@ -20,7 +20,7 @@ public enum ConditionType {
     DAMAGE(Trait.CRITICAL, Trait.UNRESTRICTED),
     ETCD_COPY_STALLED(Trait.PASSING),
     FORMER_CLUSTER(Trait.CRITICAL),
-    LEADER_LACKS_COMMITS(Trait.CRITICAL),
+    LEADER_LACKS_COMMITS(Trait.CRITICAL, Trait.OBSERVED),
     NO_LEADER(Trait.CRITICAL, Trait.PASSING, Trait.UNRESTRICTED, Trait.OBSERVED),
     NODE_SILENT(Trait.PASSING, Trait.UNRESTRICTED, Trait.OBSERVED),
     NODE_UNREADY(Trait.PASSING, Trait.UNRESTRICTED, Trait.OBSERVED),
@@ -40,7 +40,7 @@ public enum ConditionType {
         PASSING,
         /// Whoever has any right may learn its name. All else needs the right to read all keys.
         UNRESTRICTED,
-        /// Each node of a cluster sees it for itself, so none passes it on.
+        /// Each node of a cluster sees it for itself, so none passes it on. Its subject is a node.
         OBSERVED
     }
 

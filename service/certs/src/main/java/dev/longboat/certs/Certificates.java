@@ -22,6 +22,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -29,6 +30,7 @@ import java.util.Optional;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.style.BCStyle;
 import org.bouncycastle.asn1.x500.style.IETFUtils;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
 
 /// Reads certificates and says in plain words what they are. Immutable.
 public final class Certificates {
@@ -131,6 +133,24 @@ public final class Certificates {
         }
     }
 
+    /// Returns the first certificate of a file and its issuers, without any that merely come along.
+    public static List<X509Certificate> path(List<X509Certificate> file) {
+        List<X509Certificate> path = new ArrayList<>();
+        Optional<X509Certificate> next = file.stream().findFirst();
+        while (next.isPresent() && !path.contains(next.get())) {
+            path.add(next.get());
+            next = issuer(next.get(), file);
+        }
+        return path;
+    }
+
+    /// Returns the certificate with the name of the issuer; of several, the last to end.
+    public static Optional<X509Certificate> issuer(X509Certificate certificate, List<X509Certificate> among) {
+        return among.stream()
+                .filter(it -> it.getSubjectX500Principal().equals(certificate.getIssuerX500Principal()))
+                .max(Comparator.comparing(X509Certificate::getNotAfter));
+    }
+
     /// Returns the user that a certificate names by its URI `longboat:user/NAME`; empty if it names
     /// none, or anything else of ours as well.
     public static Optional<String> user(X509Certificate certificate) {
@@ -209,6 +229,22 @@ public final class Certificates {
                     + (hosts(certificate).isEmpty() ? "no server" : String.join(", ", hosts(certificate))));
         }
         return Optional.empty();
+    }
+
+    /// Says why clients refuse a certificate from a server, whatever its names and dates; empty if
+    /// it has no extended key usage, or one that allows it (RFC 5280, section 4.2.1.12).
+    public static Optional<String> unfitForServer(X509Certificate certificate) {
+        String whose = "the certificate of " + owner(certificate);
+        try {
+            List<String> purposes = certificate.getExtendedKeyUsage();
+            return purposes == null
+                            || purposes.contains(KeyPurposeId.id_kp_serverAuth.getId())
+                            || purposes.contains(KeyPurposeId.anyExtendedKeyUsage.getId())
+                    ? Optional.empty()
+                    : Optional.of(whose + " is not for a server: its extended key usage lacks serverAuth");
+        } catch (CertificateParsingException _) {
+            return Optional.of(whose + " has an extended key usage that cannot be read");
+        }
     }
 
     /// Explains a certificate in a few lines: whose it is, for what, until when, and signed by

@@ -24,6 +24,8 @@ import dev.longboat.proto.v1.ClusterStatusRequest;
 import dev.longboat.proto.v1.CompareReplicasRequest;
 import dev.longboat.proto.v1.DescribeNodeRequest;
 import dev.longboat.proto.v1.ErrorReason;
+import dev.longboat.proto.v1.ListConditionsRequest;
+import dev.longboat.proto.v1.ListConditionsResponse;
 import dev.longboat.proto.v1.NodeState;
 import dev.longboat.proto.v1.RotateCaRequest;
 import dev.longboat.proto.v1.VacuumRequest;
@@ -53,6 +55,10 @@ public final class ClusterService implements BindableService {
                         ClusterGrpc.getStatusMethod(),
                         received(ClusterStatusRequest.parser()),
                         UnaryMethod.forObservers(resources, (_, responder) -> status(responder)))
+                .method(
+                        ClusterGrpc.getListConditionsMethod(),
+                        received(ListConditionsRequest.parser()),
+                        UnaryMethod.forObservers(resources, (_, responder) -> listConditions(responder)))
                 .method(
                         ClusterGrpc.getChangeMethod(),
                         received(ClusterChange.parser()),
@@ -125,6 +131,16 @@ public final class ClusterService implements BindableService {
     private void status(Responder responder) {
         responder.store().requireReadingAll();
         Reading.when(resources.membership().status(), responder, status -> responder.answer(Reply.of(status)));
+    }
+
+    private void listConditions(Responder responder) {
+        responder.store().requireReadingAll();
+        Reading.when(
+                resources.statistics().conditions(),
+                responder,
+                report -> responder.answer(Reply.of(ListConditionsResponse.newBuilder()
+                        .addAllConditions(report.conditions())
+                        .build())));
     }
 
     private static <M extends Message> ReceivedMarshaller<M> received(Parser<M> parser) {

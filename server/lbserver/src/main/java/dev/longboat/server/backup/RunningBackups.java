@@ -14,6 +14,7 @@ import dev.longboat.s3.schedule.BackupRepair;
 import dev.longboat.s3.schedule.BackupSchedule;
 import dev.longboat.server.config.BackupConfig;
 import dev.longboat.server.config.ServerConfig;
+import dev.longboat.server.health.BackupCheck;
 import dev.longboat.server.listen.Backing;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
@@ -111,6 +112,15 @@ public final class RunningBackups implements AutoCloseable {
                         backups.policy(),
                         Clock.system(),
                         statistics::noteBackups)));
+    }
+
+    /// Returns the check of the schedule, if there is one.
+    public Optional<BackupCheck> healthCheck(CallStatistics statistics) {
+        return running.map(schedule -> new BackupCheck(
+                schedule,
+                statistics,
+                config.policy().every(),
+                config.to().orElseThrow().toString()));
     }
 
     /// Nothing else shows that a volume is missing if it is mounted by hand.

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.longboat.calls.CallResources;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.Store;
+import dev.longboat.server.health.CertificateCheck;
 import dev.longboat.web.CallTimer;
 import dev.longboat.web.Metrics;
 import org.jspecify.annotations.Nullable;
@@ -14,15 +15,17 @@ public final class ServerMetrics implements AutoCloseable {
     private final CallResources resources;
     private final Store store;
     private final CallTimer calls;
+    private final CertificateCheck certificates;
 
     @GuardedBy("this")
     private @Nullable Metrics metrics;
 
     /// @param calls measures the calls of the services once somebody asks for metrics
-    public ServerMetrics(CallResources resources, Store store, CallTimer calls) {
+    public ServerMetrics(CallResources resources, Store store, CallTimer calls, CertificateCheck certificates) {
         this.resources = resources;
         this.store = store;
         this.calls = calls;
+        this.certificates = certificates;
     }
 
     public synchronized Metrics get() {
@@ -33,6 +36,9 @@ public final class ServerMetrics implements AutoCloseable {
                     () -> Math.max(0, store.statistics().space().freeBytes()),
                     calls);
             metrics.measureHistory(store.space()::historySince, Clock.system());
+            for (String role : certificates.roles()) {
+                metrics.measureCertificate(role, () -> certificates.secondsLeft(role));
+            }
         }
         return metrics;
     }

@@ -9,6 +9,7 @@ import dev.longboat.server.config.ConfigException;
 import dev.longboat.server.config.ServerConfig;
 import dev.longboat.server.config.Setting;
 import dev.longboat.server.config.TlsFiles;
+import dev.longboat.server.health.CertificateCheck;
 import dev.longboat.server.listen.Backing;
 import dev.longboat.server.listen.Listening;
 import dev.longboat.server.tls.NodeTls;
@@ -28,7 +29,6 @@ import java.util.stream.Stream;
 public final class Protection implements AutoCloseable {
     private static final System.Logger LOGGER = System.getLogger("dev.longboat.server.Protection");
     private static final int LOOK_SECONDS = 2;
-    private static final int RENEW_HOURS = 12;
 
     private final Access access;
     private final Optional<Tls> tls;
@@ -95,12 +95,6 @@ public final class Protection implements AutoCloseable {
             Protection protection = open(config, listening, access, backing, rootUser, former);
             if (backing.member().isEmpty()) {
                 protection.noteSettings(config);
-            }
-            if (access.quarantine().isActive()) {
-                LOGGER.log(
-                        System.Logger.Level.WARNING,
-                        "this store was recovered from damage: only root can log in, with its new password, until it has"
-                                + " checked the users and roles and run `lbclient user confirm`");
             }
             if (access.isSuspended()) {
                 LOGGER.log(
@@ -205,7 +199,8 @@ public final class Protection implements AutoCloseable {
                 Thread.ofPlatform().daemon().name("lb-certs").factory());
         var _ = looking.scheduleWithFixedDelay(tls::look, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
         own.ifPresent(certificates -> {
-            var _ = looking.scheduleWithFixedDelay(() -> renew(certificates), RENEW_HOURS, RENEW_HOURS, TimeUnit.HOURS);
+            var _ = looking.scheduleWithFixedDelay(
+                    () -> certificates.renewIfDue(tls), LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
         });
         nodeTls.ifPresent(it -> {
             var _ = looking.scheduleWithFixedDelay(it::saveIfDue, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
@@ -213,15 +208,9 @@ public final class Protection implements AutoCloseable {
         return looking;
     }
 
-    private static void renew(OwnCertificates certificates) {
-        try {
-            certificates.renew();
-        } catch (IOException | RuntimeException e) {
-            LOGGER.log(
-                    System.Logger.Level.WARNING,
-                    "the server's certificate cannot be renewed: {0}",
-                    FileErrors.describe(e));
-        }
+    CertificateCheck certificateCheck(ServerConfig config, Backing backing) {
+        return new CertificateCheck(
+                config, tls, own, backing.member().flatMap(Member::caSource), access, Clock.system());
     }
 
     public Access access() {

@@ -22,6 +22,7 @@ import dev.longboat.server.follow.CopyHealth;
 import dev.longboat.server.follow.RunningCopy;
 import dev.longboat.server.follow.WriteBack;
 import dev.longboat.server.follow.WriteBackService;
+import dev.longboat.server.health.CertificateCheck;
 import dev.longboat.server.health.HealthMonitor;
 import dev.longboat.server.listen.Backing;
 import dev.longboat.server.listen.CallThreads;
@@ -183,7 +184,6 @@ public final class RunningServer implements Running {
             throws ConfigException, IOException {
         Store store = backing.store();
         store.leftOut().ifPresent(sentence -> LOGGER.log(System.Logger.Level.WARNING, sentence));
-        ClockWarning.of(store).ifPresent(sentence -> LOGGER.log(System.Logger.Level.WARNING, sentence));
         WatchWarning.of(store, config.etcd().isPresent())
                 .ifPresent(sentence -> LOGGER.log(System.Logger.Level.WARNING, sentence));
         store.scrub().bytesPerSecond(config.scrubBytesPerSecond());
@@ -213,9 +213,10 @@ public final class RunningServer implements Running {
         watchPatience(config, resources);
         Listeners listeners = new Listeners();
         RunningBackups backups = RunningBackups.start(config, backing, resources.statistics());
-        HealthMonitor health = new HealthMonitor(Clock.system());
+        CertificateCheck certificates = protection.certificateCheck(config, backing);
+        HealthMonitor health = HealthSetup.monitor(config, backing, resources, site, backups, certificates);
         CallTimer calls = new CallTimer(Clock.system());
-        ServerMetrics metrics = new ServerMetrics(resources, store, calls);
+        ServerMetrics metrics = new ServerMetrics(resources, store, calls, certificates);
         try {
             Optional<Tls> tls = protection.tls();
             List<ServerInterceptor> around = interceptors(config, backing, calls);
@@ -339,6 +340,10 @@ public final class RunningServer implements Running {
 
     public Store store() {
         return backing.store();
+    }
+
+    public HealthMonitor health() {
+        return calls.health();
     }
 
     public Protection protection() {

@@ -31,6 +31,8 @@ import dev.longboat.proto.v1.Stranger;
 import dev.longboat.rows.RangeSet;
 import dev.longboat.server.config.ConfigException;
 import dev.longboat.server.config.SiteConfig;
+import dev.longboat.server.health.ClockCheck;
+import dev.longboat.server.health.SiteCheck;
 import dev.longboat.server.listen.Backing;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -175,6 +177,10 @@ public final class RunningSite implements Sites, AutoCloseable {
         }
     }
 
+    SiteCheck healthCheck() {
+        return new SiteCheck(driver);
+    }
+
     /// Returns the lines about the site that a start prints.
     public List<String> describe() {
         SiteOptions options = driver.options();
@@ -221,7 +227,7 @@ public final class RunningSite implements Sites, AutoCloseable {
     private SiteStatus.Health health(dev.longboat.mesh.SiteStatus status) {
         SiteStatus.Health health = SiteStatus.Health.valueOf(status.health().name());
         return health == SiteStatus.Health.HEALTHY
-                        && (ClockWarning.of(store).isPresent()
+                        && (ClockCheck.commitsAhead(store).isPresent()
                                 || driver.quarantine().isPresent())
                 ? SiteStatus.Health.DEGRADED
                 : health;
@@ -237,7 +243,9 @@ public final class RunningSite implements Sites, AutoCloseable {
                 + (SiteStore.mayTrack(store)
                         ? ""
                         : " Unseen writes are kept, and removals of unshared keys stay local, once all nodes of this cluster are upgraded.")
-                + ClockWarning.of(store).map(" "::concat).orElse("");
+                + ClockCheck.commitsAhead(store)
+                        .map(it -> " " + it.message() + " " + it.nextStep())
+                        .orElse("");
     }
 
     private static List<Grant> messages(SiteGrants grants) {

@@ -6,11 +6,16 @@ import dev.longboat.certs.Certificates;
 import dev.longboat.proto.v1.ShownCertificate;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -23,6 +28,7 @@ public final class ClientCertificates {
     private static final int REMEMBERED_MAX = 1000;
 
     private final boolean commonNameCounts;
+    private final AtomicLong turns = new AtomicLong();
 
     /// By their chains, the last seen last.
     @GuardedBy("this")
@@ -42,6 +48,12 @@ public final class ClientCertificates {
         private final CertifiedUser user;
         private final AtomicInteger connections = new AtomicInteger();
         private volatile long seenMillis;
+
+        /// When it was last shown, and when it was first shown, in the order of all showings.
+        private volatile long lastTurn;
+
+        private final long firstTurn = turns.get();
+
         private volatile Verdict verdict = new Verdict(List.of(), false);
 
         private Use(List<X509Certificate> chain, String name) {
@@ -56,6 +68,19 @@ public final class ClientCertificates {
 
         public CertifiedUser user() {
             return user;
+        }
+
+        public List<X509Certificate> chain() {
+            return chain;
+        }
+
+        public Instant lastSeen(Instant now) {
+            return connections.get() > 0 ? now : Instant.ofEpochMilli(seenMillis);
+        }
+
+        /// Several clients may be one user, so a certificate that is shown again is not replaced.
+        private boolean isReplacedBy(Use newest) {
+            return lastTurn < newest.firstTurn && connections.get() == 0;
         }
 
         public void noteConnected() {
@@ -105,6 +130,7 @@ public final class ClientCertificates {
             additions++;
         }
         use.seenMillis = nowMillis;
+        use.lastTurn = turns.getAndIncrement();
         uses.putLast(chain, use);
         if (uses.size() > REMEMBERED_MAX) {
             uses.pollFirstEntry();
@@ -133,6 +159,19 @@ public final class ClientCertificates {
         return all().reversed().stream()
                 .filter(use -> isValid.test(use.user) && restsOn(use.chain, List.of(issuer)))
                 .map(Use::shown)
+                .toList();
+    }
+
+    /// Returns the certificates that have not given way to a later one of the same user.
+    public List<Use> unreplaced() {
+        List<Use> trusted = all().stream().filter(use -> !use.isIssuerDropped()).toList();
+        Map<String, Use> newest = trusted.stream()
+                .collect(Collectors.toMap(
+                        use -> use.user.name(),
+                        use -> use,
+                        BinaryOperator.maxBy(Comparator.comparingLong(use -> use.user.endMillis()))));
+        return trusted.stream()
+                .filter(use -> !use.isReplacedBy(newest.getOrDefault(use.user.name(), use)))
                 .toList();
     }
 

@@ -5,6 +5,7 @@ import dev.longboat.certs.CertificateFileException;
 import dev.longboat.certs.Certificates;
 import dev.longboat.certs.KeyedCertificate;
 import dev.longboat.disk.DataDirectory;
+import dev.longboat.disk.FileErrors;
 import dev.longboat.peers.Address;
 import dev.longboat.server.config.NodeConfig;
 import dev.longboat.server.config.ServerConfig;
@@ -39,6 +40,7 @@ public final class OwnCertificates {
     private final Path directory;
     private final List<String> hosts;
     private volatile Authority authority;
+    private volatile Optional<String> failure = Optional.empty();
 
     private OwnCertificates(Path directory, List<String> hosts, Authority authority) {
         this.directory = directory;
@@ -86,6 +88,41 @@ public final class OwnCertificates {
         }
     }
 
+    /// Renews the certificate that a server shows, if that is due. This goes by the wall clock,
+    /// which also counts the time for which a machine was suspended.
+    public void renewIfDue(Tls tls) {
+        Instant now = Instant.now();
+        try {
+            if (!isTimely(tls.certificate(), now)
+                    && Certificates.fault(authority.own().certificate(), "", now)
+                            .isEmpty()) {
+                renew();
+                tls.reload();
+            }
+            failure = Optional.empty();
+        } catch (IOException | RuntimeException e) {
+            failure = Optional.of(FileErrors.describe(e));
+        }
+    }
+
+    /// Says why the last renewal has failed, while it is still due.
+    public Optional<String> failure() {
+        return failure;
+    }
+
+    public Authority authority() {
+        return authority;
+    }
+
+    /// No certificate outlasts its CA, so one that ends with it is as good as a new one.
+    private boolean isTimely(X509Certificate certificate, Instant now) {
+        Instant end = certificate.getNotAfter().toInstant();
+        return !certificate.getNotBefore().toInstant().isAfter(now)
+                && (end.isAfter(now.plus(AHEAD))
+                        || end.equals(
+                                authority.own().certificate().getNotAfter().toInstant()));
+    }
+
     /// Gives the server a certificate of this CA, unless it is the present one.
     synchronized void issueFrom(Authority issuer) throws IOException {
         if (!issuer.fingerprint().equals(fingerprint())) {
@@ -99,9 +136,7 @@ public final class OwnCertificates {
             X509Certificate found =
                     KeyedCertificate.read(files().certificate(), files().key()).certificate();
             found.verify(authority.own().certificate().getPublicKey());
-            return found.getNotAfter().toInstant().isAfter(now.plus(AHEAD))
-                    && !found.getNotBefore().toInstant().isAfter(now)
-                    && hosts.stream().allMatch(host -> Certificates.isFor(found, host));
+            return isTimely(found, now) && hosts.stream().allMatch(host -> Certificates.isFor(found, host));
         } catch (CertificateFileException | GeneralSecurityException _) {
             return false;
         }

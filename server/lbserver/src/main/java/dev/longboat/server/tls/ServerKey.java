@@ -5,6 +5,7 @@ import java.net.Socket;
 import java.security.Principal;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,10 @@ final class ServerKey extends X509ExtendedKeyManager {
     void replace(KeyedCertificate next) {
         Known last = known;
         known = new Known(last.number() + 1, next, last.newest());
+    }
+
+    List<X509Certificate> chain() {
+        return known.newest().chain();
     }
 
     X509Certificate certificate() {

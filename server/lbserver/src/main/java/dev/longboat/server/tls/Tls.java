@@ -44,16 +44,15 @@ public final class Tls {
     /// What the files contained when they were last looked at.
     private List<String> seen;
 
-    /// What the files contained when the certificate was last read from them.
-    private List<String> taken;
-
-    /// What they contained when that last succeeded.
+    /// What they contained when the certificate was last taken from them.
     private List<String> inUse;
+
+    private volatile Optional<String> refusal = Optional.empty();
 
     private Tls(TlsFiles files, List<String> contents) throws CertificateFileException {
         this.files = files;
         this.seen = contents;
-        this.taken = contents;
+
         this.inUse = contents;
         this.key = new ServerKey(own(files));
         this.clients = new ClientCertificates(files.commonNameCounts());
@@ -68,7 +67,7 @@ public final class Tls {
     }
 
     /// Reads the certificate of the server. One that has expired is refused. One that has not begun
-    /// is taken with a warning, because it may be the clock that is behind.
+    /// is read, because it may be the clock that is behind.
     private static KeyedCertificate own(TlsFiles files) throws CertificateFileException {
         KeyedCertificate own = KeyedCertificate.read(files.certificate(), files.key());
         Instant now = Instant.now();
@@ -77,7 +76,7 @@ public final class Tls {
         if (now.isAfter(own.certificate().getNotAfter().toInstant())) {
             throw new CertificateFileException(fault.orElseThrow());
         }
-        fault.ifPresent(why -> LOGGER.log(System.Logger.Level.WARNING, why));
+
         return own;
     }
 
@@ -103,23 +102,25 @@ public final class Tls {
 
     /// Looks whether the files have changed, and takes what is new for connections that begin from
     /// now on. It waits until two looks have seen the same, because files are replaced one after
-    /// the other. What cannot be used is not taken.
+    /// the other. What cannot be used is not taken, but tried again at each look.
     public synchronized void look() {
         List<String> now = contents(files);
         boolean isSettled = now.equals(seen);
         seen = now;
-        if (!isSettled || now.equals(taken)) {
-            return;
+        if (now.equals(inUse)) {
+            refusal = Optional.empty();
+        } else if (isSettled) {
+            try {
+                take();
+            } catch (CertificateFileException | RuntimeException e) {
+                refusal = Optional.of(FileErrors.describe(e));
+            }
         }
-        taken = now;
-        try {
-            take();
-        } catch (CertificateFileException | RuntimeException e) {
-            LOGGER.log(
-                    System.Logger.Level.WARNING,
-                    "the files for TLS have changed and cannot be used, so the server keeps what it had: {0}",
-                    FileErrors.describe(e));
-        }
+    }
+
+    /// Says why the files, as they are now, have not been taken.
+    public Optional<String> refusal() {
+        return refusal;
     }
 
     /// Takes at once what this process has written into the files.
@@ -128,23 +129,48 @@ public final class Tls {
         if (!now.equals(inUse)) {
             seen = now;
             take();
-            taken = now;
         }
     }
 
     private void take() throws CertificateFileException {
         KeyedCertificate next = own(files);
+        Optional<String> fault = fault(next.chain());
+        if (fault.isPresent() && fault(chain()).isEmpty()) {
+            throw new CertificateFileException(files.certificate() + ": " + fault.get());
+        }
         List<X509Certificate> authorities = authorities(files);
         key.replace(next);
         trust.replace(authorities);
         inUse = seen;
+        refusal = Optional.empty();
         LOGGER.log(
                 System.Logger.Level.INFO,
-                "new connections get the new certificate {0}",
-                Certificates.fingerprint(certificate()));
+                "new connections get the new certificate {0}, which is valid until {1}",
+                Certificates.fingerprint(certificate()),
+                certificate().getNotAfter().toInstant());
     }
 
-    ClientCertificates clients() {
+    /// Says why clients would refuse a chain now. Above its issuer they may know another path.
+    private static Optional<String> fault(List<X509Certificate> chain) {
+        Instant now = Instant.now();
+        return Certificates.unfitForServer(chain.getFirst())
+                .or(() -> Certificates.path(chain).stream()
+                        .limit(2)
+                        .flatMap(link -> Certificates.fault(link, "", now).stream())
+                        .findFirst());
+    }
+
+    /// Returns the server's certificate, followed by the others of its file.
+    public List<X509Certificate> chain() {
+        return key.chain();
+    }
+
+    /// Returns the CAs whose certificates clients may show.
+    public List<X509Certificate> clientAuthorities() {
+        return List.of(trust.getAcceptedIssuers());
+    }
+
+    public ClientCertificates clients() {
         return clients;
     }
 

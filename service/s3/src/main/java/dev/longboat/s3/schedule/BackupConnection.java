@@ -6,6 +6,7 @@ import dev.longboat.disk.Clock;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -73,11 +74,22 @@ public final class BackupConnection implements ObjectStore {
         if (request != null) {
             long seconds = TimeUnit.NANOSECONDS.toSeconds(clock.monotonicNanos() - request.sinceNanos());
             if (request.reports().getAndSet(seconds / STALL_SECONDS) < seconds / STALL_SECONDS) {
-                log.failure(
-                        Level.WARNING,
-                        "backups are stalled: the request to " + request.what() + " has lasted " + seconds + " s");
+                stall().ifPresent(message -> log.failure(Level.WARNING, message));
             }
         }
+    }
+
+    /// Describes the request that is under way, if it has lasted too long. Any thread may call this.
+    Optional<String> stall() {
+        Pending request = pending;
+        if (request == null) {
+            return Optional.empty();
+        }
+        long seconds = TimeUnit.NANOSECONDS.toSeconds(clock.monotonicNanos() - request.sinceNanos());
+        return seconds < STALL_SECONDS
+                ? Optional.empty()
+                : Optional.of(
+                        "backups are stalled: the request to " + request.what() + " has lasted " + seconds + " s");
     }
 
     /// Refuses all further requests.

@@ -31,7 +31,7 @@ import java.util.function.Predicate;
 /// Takes the backups of `--backup-to` when they are due and the store has changed. The repository
 /// alone says when the last one was taken, so that a restart or another sender keeps the rhythm,
 /// and every node knows the age. Confined to one thread, but for [#upkeep], [#guard], [#coverage],
-/// [#beginStop] and [#stop].
+/// [#failure], [#beginStop] and [#stop].
 public final class BackupSchedule {
     /// How long a server at most goes without a look at its store, and how old a listing may be
     /// while a backup is due.
@@ -85,6 +85,7 @@ public final class BackupSchedule {
 
     private volatile BackupCoverage coverage = BackupCoverage.UNKNOWN;
     private volatile boolean isStopping;
+    private volatile Optional<String> lastFailure = Optional.empty();
 
     /// The barrier that a step waits for.
     private volatile CompletableFuture<?> barrier = new CompletableFuture<>();
@@ -154,6 +155,7 @@ public final class BackupSchedule {
             long pauseMillis = look(beganMillis);
             ledMillis = nowMillis();
             retryMillis = RETRY_MILLIS_MIN;
+            lastFailure = Optional.empty();
             log.works();
             return Math.min(pauseMillis, LOOK_MILLIS);
         } catch (OvertakenException e) {
@@ -180,6 +182,7 @@ public final class BackupSchedule {
     }
 
     private long failed(Level level, String message) {
+        lastFailure = Optional.of(message);
         log.failure(level, message);
         place.close();
         choice.forgetWait();
@@ -356,6 +359,11 @@ public final class BackupSchedule {
                             + index.catalogue().damaged());
         }
         reportAge();
+    }
+
+    /// Says why backups cannot be taken, pruned or checked now, or that a rival writes them too.
+    public Optional<String> failure() {
+        return place.stall().or(() -> lastFailure).or(upkeep::failure).or(lineage::rival);
     }
 
     public BackupCoverage coverage() {

@@ -15,9 +15,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Prunes the line that this node sends, and has its pieces checked. Confined to one thread for
@@ -46,7 +48,8 @@ public final class BackupUpkeep {
     private final Set<Long> reportedIndexes = new HashSet<>();
     private volatile @Nullable Tended tended;
     private long nextSweepNanos;
-    private boolean hasFailed;
+    private volatile Optional<String> failure = Optional.empty();
+    private volatile Optional<String> spoilt = Optional.empty();
     private long damagedSinceMillis = Long.MIN_VALUE;
 
     private record Tended(List<IndexHeader> line, BackupIndex newest) {}
@@ -71,6 +74,16 @@ public final class BackupUpkeep {
         tended = null;
     }
 
+    /// Says why the last step has failed, while this node looks after the line.
+    Optional<String> failure() {
+        return failure.filter(_ -> tended != null);
+    }
+
+    /// Names the newest backup that was found damaged and could not be mended.
+    public Optional<String> damage() {
+        return spoilt.filter(_ -> tended != null);
+    }
+
     /// Whether a piece is damaged or missing, and could not be mended.
     boolean isLost(Piece piece) {
         return scrub.isLost(piece);
@@ -80,7 +93,7 @@ public final class BackupUpkeep {
     public void step() {
         Tended now = tended;
         boolean isSweepDue = clock.monotonicNanos() - nextSweepNanos >= 0;
-        if (now == null || (hasFailed && !isSweepDue)) {
+        if (now == null || (failure.isPresent() && !isSweepDue)) {
             return;
         }
         try {
@@ -90,11 +103,11 @@ public final class BackupUpkeep {
                 sweep(now.newest());
             }
             prune(now.line(), now.newest().header());
-            hasFailed = false;
+            failure = Optional.empty();
         } catch (IOException | RuntimeException e) {
-            hasFailed = true;
+            failure = Optional.of("backups cannot be pruned or checked for now: " + FileErrors.describe(e));
             nextSweepNanos = clock.monotonicNanos() + SWEEP_NANOS;
-            log.failure(Level.WARNING, "backups cannot be pruned or checked for now: " + FileErrors.describe(e));
+            log.failure(Level.WARNING, failure.orElseThrow());
         }
     }
 
@@ -146,7 +159,17 @@ public final class BackupUpkeep {
                                 + BackupIndex.placeOf(number) + ": " + damage.getMessage());
             }
         });
-        scrub.checkPieces(sweep.piecesOf(newest.header().series()), found.present(), newest);
+        Map<Piece, Long> pieces = sweep.piecesOf(newest.header().series());
+        scrub.checkPieces(pieces, found.present(), newest);
+        spoilt = Stream.concat(
+                        found.damaged().keySet().stream(),
+                        pieces.entrySet().stream()
+                                .filter(it -> isLost(it.getKey()))
+                                .map(Map.Entry::getValue))
+                .max(Long::compare)
+                .map(number ->
+                        "backup " + number + " cannot be restored, and earlier ones may share its damage. Its index is "
+                                + place + "/" + BackupIndex.placeOf(number));
         garbageNanos
                 .keySet()
                 .retainAll(found.present().keySet().stream()

@@ -41,6 +41,8 @@ final class Lineage {
     /// Whether this run has seen its line before anything replaced it.
     private boolean wasCurrent;
 
+    private volatile Optional<String> rival = Optional.empty();
+
     Lineage(BackupOrigin origin, StoreImages images, ObjectStore place, BackupLog log) {
         this.origin = origin;
         this.images = images;
@@ -144,12 +146,20 @@ final class Lineage {
     ///     shows the copy that its original lives
     boolean reportRival(Lines lines, IndexHeader own) {
         IndexHeader newest = lines.ends().getLast();
-        if (lines.first(newest) > lines.first(own) && reportedRivals.add(newest.series())) {
-            log.failure(Level.ERROR, conflict(newest, "is of a copy or a successor of this store"));
+        rival = lines.first(newest) > lines.first(own)
+                ? Optional.of(conflict(newest, "is of a copy or a successor of this store"))
+                : Optional.empty();
+        if (rival.isPresent() && reportedRivals.add(newest.series())) {
+            log.failure(Level.ERROR, rival.get());
         }
         boolean isReplaced = own.number() <= lines.replacedUpTo();
         wasCurrent |= !isReplaced;
         return isReplaced && wasCurrent;
+    }
+
+    /// Describes the rival that was found last. Any thread may call this.
+    Optional<String> rival() {
+        return rival;
     }
 
     /// Whether the line was replaced before this run, and the store has no new revision. So a lost

@@ -25,6 +25,9 @@ record ClusterPage(ClusterStatus status) {
             call.stdout().line(ShownText.of(status.verdict()));
             call.stdout().flush();
             adviseAllNodes(call);
+            if (status.health() == ClusterStatus.Health.HEALTHY) {
+                HealthVerb.mention(call);
+            }
         } else {
             call.report().records(summary(), whole());
         }

@@ -1,6 +1,7 @@
 package dev.longboat.engine.internal.space;
 
 import dev.longboat.api.ResourceExhaustedException;
+import dev.longboat.api.Retention;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.internal.lsm.AppliedState;
 import java.util.concurrent.TimeUnit;
@@ -98,17 +99,18 @@ public final class Shortage {
         return isStalling && clock.monotonicNanos() - stallNanos < STALL_NANOS_MAX;
     }
 
-    /// Adds to a refusal that compacted history is kept for ever, if the store has such history.
+    /// Adds to a refusal that history is kept for ever, if that is so.
     public ResourceExhaustedException explain(ResourceExhaustedException refusal) {
         long compacted = state.trimState().compacted();
-        if (mayTrim() || compacted <= state.reach().horizon()) {
+        boolean hasCompacted = compacted > state.reach().horizon();
+        if (mayTrim() || !(hasCompacted || state.settings().retention() instanceof Retention.All)) {
             return refusal;
         }
+        String advice = hasCompacted
+                ? "--etcd-history all keeps what clients have compacted: give it a time, or run lbclient horizon "
+                        + compacted
+                : "all history is kept: lbclient health tells its share, and --retention bounds it";
         return new ResourceExhaustedException(
-                refusal.reason(),
-                refusal.getMessage() + "; --etcd-history all keeps what clients have compacted: give it a time, or run"
-                        + " lbclient horizon " + compacted,
-                refusal.actual(),
-                refusal.limit());
+                refusal.reason(), refusal.getMessage() + "; " + advice, refusal.actual(), refusal.limit());
     }
 }

@@ -30,7 +30,7 @@ const isAlone = ({ nodes }) => nodes.some(({ role }) => role === 'alone');
 const headline = (cluster) => (cluster.site && isAlone(cluster) && cluster.health === 'healthy' ? siteVerdict(cluster.site) : verdict(cluster));
 
 /** How the cluster is, in one sentence. */
-export function verdict(cluster) {
+function verdict(cluster) {
   const damaged = cluster.nodes.filter((node) => node.damaged).map(({ name }) => name);
   if (damaged.length > 0 && cluster.health !== 'down') return text.cluster.verdicts.damaged(damaged.join(', '));
   const unready = cluster.nodes.filter(({ ready }) => !ready).map(({ name }) => name);

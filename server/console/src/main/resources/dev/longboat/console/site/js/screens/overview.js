@@ -9,7 +9,7 @@ import { Chart } from '../parts/chart.js';
 import { Command, commandLine } from '../parts/command.js';
 import { WriteButtons } from '../parts/form.js';
 import { justBefore } from '../parts/track.js';
-import { Dot, standing, verdict } from './cluster.js';
+import { Dot, standing } from './cluster.js';
 import { KubernetesNews } from './kubernetes.js';
 
 const seconds = 900; // that the charts show
@@ -20,10 +20,17 @@ export function Overview({ address, moment }) {
   const status = useAnswer('/status', question, { every: 2000 });
   const exact = useExact('/status', question, status, ({ estimated }) => address.at && estimated);
   const cluster = useAnswer(!address.at && '/cluster', {}, { every: 2000, restAfter: steadyRest });
-  if (!address.at && cluster.data?.health === 'down') return html`<${Down} cluster=${cluster} />`;
-  return html`<${Answered} of=${status} isScreen>${(store) => {
-    if (store.verdict === 'empty' && !isAiling(cluster)) return html`<${FirstKey} />`;
-    return html`<${address.at ? Past : Present} store=${exact ?? store} moment=${moment} cluster=${cluster} />`;
+  const health = useAnswer(!address.at && '/health', {}, { every: 2000, restAfter: steadyRest });
+  if (address.at) {
+    return html`<${Answered} of=${status} isScreen>${(store) => html`<${Past} store=${exact ?? store} moment=${moment} />`}</>`;
+  }
+  return html`<${Answered} of=${health} isScreen>${(report) => {
+    const isWell = report.conditions.length === 0;
+    const isUnreadable = status.error || !status.data || cluster.data?.health === 'down';
+    if (!isWell && isUnreadable) return html`<${Unreadable} report=${report} cluster=${cluster} />`;
+    return html`<${Answered} of=${status} isScreen>${(store) => (store.verdict === 'empty' && isWell
+      ? html`<${FirstKey} />`
+      : html`<${Present} store=${store} report=${report} moment=${moment} cluster=${cluster} />`)}</>`;
   }}</>`;
 }
 
@@ -34,18 +41,42 @@ const FirstKey = () => html`
     <${Command} line=${commandLine('set', 'greeting', 'hello, sea')} />
   </>`;
 
-const isAiling = ({ data }) => data?.health === 'degraded';
-
-/** Without a leader nothing can be read of the store. */
-const Down = ({ cluster }) => html`
-  <div class="verdict"><h1>${verdict(cluster.data)}</h1></div>
+/**
+ * The conditions are known even where the store cannot be read, as without a leader.
+ * @param {{report: Report, cluster: object}} props
+ */
+const Unreadable = ({ report, cluster }) => html`
+  <div class="verdict"><h1>${headline(report)}</h1></div>
+  <${Conditions} report=${report} />
   <div class="columns"><${Nodes} cluster=${cluster} /></div>`;
 
-/** The worst news comes first: that of this node's store, then that of the other nodes. */
-function news(store, cluster) {
-  const told = store.verdict === 'empty' ? 'well' : store.verdict;
-  return told === 'well' && isAiling(cluster) ? verdict(cluster.data) : text.overview.verdicts[told](store);
+/**
+ * @typedef {{name: string, severity: 'warning' | 'critical', node?: string, message?: string, next_step?: string}} Condition
+ * @typedef {{conditions: Condition[], partial?: boolean}} Report
+ */
+
+/** @param {Report} report */
+function headline({ conditions, partial }) {
+  if (conditions.length > 0) return text.overview.attention(conditions.length);
+  return partial ? text.overview.wellInPart : text.overview.well;
 }
+
+/**
+ * The server puts commands between backticks.
+ * @param {string} sentence
+ */
+const withCommands = (sentence) => sentence.split('`').map((part, index) => (index % 2 ? html`<code>${part}</code>` : part));
+
+/** @param {{report: Report}} props */
+const Conditions = ({ report: { conditions } }) => conditions.length > 0 && html`
+  <ul class="conditions">${conditions.map(({ name, severity, node, message, next_step: step }) => html`
+    <li class=${severity}>
+      <p><b>${text.overview.severities[severity]}</b>${' · '}<code>${name}</code>${node && ` · ${node}`}</p>
+      ${message && step
+        ? html`<p lang="en">${withCommands(message)}</p><p lang="en">${withCommands(step)}</p>`
+        : html`<p>${text.overview.askOperator}</p>`}
+    </li>`)}
+  </ul>`;
 
 /** Rates and disk are those of the node that serves the page, so a node says which one it is. */
 function nodeName(cluster) {
@@ -54,13 +85,12 @@ function nodeName(cluster) {
 }
 
 /**
- * The age of the last good backup, and whether the next one is failing.
- * @param {{taken_ms?: number, failing: boolean}} backup
+ * The age of the last good backup.
+ * @param {{taken_ms?: number}} backup
  * @returns {string}
  */
-function backupNews({ taken_ms: taken, failing }) {
-  const age = taken === undefined ? text.overview.noBackup : text.overview.backup(format.since(taken));
-  return failing ? `${age} ${text.overview.backupFails}` : age;
+function backupNews({ taken_ms: taken }) {
+  return taken === undefined ? text.overview.noBackup : text.overview.backup(format.since(taken));
 }
 
 /**
@@ -73,13 +103,14 @@ function UndoReach({ moment }) {
   return oldest > 1 && html`<p class="quiet">${text.overview.undoReach(oldest, format.since(stamp ?? Date.now()))}</p>`;
 }
 
-const Present = ({ store, moment, cluster }) => html`
+const Present = ({ store, report, moment, cluster }) => html`
   <div class="verdict">
-    <h1>${news(store, cluster)}</h1>
+    <h1>${headline(report)}</h1>
     <p class="quiet">${nodeName(cluster.data)}${text.overview.running(store.version, format.since(store.started_ms))}</p>
     ${store.backup && html`<p class="quiet">${backupNews(store.backup)}</p>`}
     <${UndoReach} moment=${moment} />
   </div>
+  <${Conditions} report=${report} />
   <${KubernetesNews} />
   <${Pulse} />
   <div class="figures">

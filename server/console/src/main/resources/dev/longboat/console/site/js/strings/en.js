@@ -226,12 +226,11 @@ export default {
     ],
   },
   overview: {
-    verdicts: {
-      well: () => 'All is well.',
-      full: () => 'The disk is full. New values are refused.',
-      over_quota: () => 'The quota is reached. New values are refused.',
-      damaged: ({ damaged_files: files }) => `${plural(files, 'file is', 'files are')} damaged.`,
-    },
+    well: 'All is well.',
+    wellInPart: 'All is well, as far as your rights show.',
+    attention: (/** @type {number} */ count) => `${plural(count, 'condition needs', 'conditions need')} attention.`,
+    severities: { warning: 'Warning', critical: 'Critical' },
+    askOperator: 'An operator can see the details.',
     held: ({ keys: count, estimated, revision }) =>
       `The store held ${keys(count, estimated)} at revision ${number(revision)}.`,
     pastHint: 'Rates, latency and nodes are only known for the present.',
@@ -239,7 +238,6 @@ export default {
       `Undo reaches back to revision ${revision} (${when}).`,
     backup: (/** @type {string} */ when) => `The last good backup was taken ${when}.`,
     noBackup: 'No backup is known yet.',
-    backupFails: 'The last attempt failed; the log says why.',
     running: (version, started) => `Longboat ${version}, started ${started}`,
     empty: 'Nothing is stored yet',
     emptyHint: 'Create a key or import a file, here or from a terminal.',

@@ -231,12 +231,11 @@ export default {
     ],
   },
   overview: {
-    verdicts: {
-      well: () => 'Todo está bien.',
-      full: () => 'El disco está lleno. Los valores nuevos se rechazan.',
-      over_quota: () => 'Se alcanzó la cuota. Los valores nuevos se rechazan.',
-      damaged: ({ damaged_files: files }) => `Hay ${plural(files, 'archivo dañado', 'archivos dañados')}.`,
-    },
+    well: 'Todo está bien.',
+    wellInPart: 'Todo está bien, hasta donde muestran sus permisos.',
+    attention: (/** @type {number} */ count) => `${plural(count, 'problema requiere', 'problemas requieren')} atención.`,
+    severities: { warning: 'Aviso', critical: 'Crítico' },
+    askOperator: 'Un operador puede ver los detalles.',
     held: ({ keys: count, estimated, revision }) =>
       `El almacén tenía ${keys(count, estimated)} en la revisión ${number(revision)}.`,
     pastHint: 'El ritmo, la latencia y los nodos solo se conocen para el presente.',
@@ -244,7 +243,6 @@ export default {
       `Se puede deshacer hasta la revisión ${revision} (${when}).`,
     backup: (/** @type {string} */ when) => `La última copia de seguridad válida se hizo ${when}.`,
     noBackup: 'Aún no se conoce ninguna copia de seguridad.',
-    backupFails: 'El último intento falló; el registro dice por qué.',
     running: (version, started) => `Longboat ${version}, en marcha desde ${started}`,
     empty: 'Todavía no hay nada guardado',
     emptyHint: 'Cree una clave o importe un archivo, aquí o desde una terminal.',

@@ -231,12 +231,11 @@ export default {
     ],
   },
   overview: {
-    verdicts: {
-      well: () => 'Está tudo bem.',
-      full: () => 'O disco está cheio. Novos valores são recusados.',
-      over_quota: () => 'A cota foi atingida. Novos valores são recusados.',
-      damaged: ({ damaged_files: files }) => `Há ${plural(files, 'arquivo danificado', 'arquivos danificados')}.`,
-    },
+    well: 'Está tudo bem.',
+    wellInPart: 'Está tudo bem, até onde suas permissões mostram.',
+    attention: (/** @type {number} */ count) => `${plural(count, 'problema precisa', 'problemas precisam')} de atenção.`,
+    severities: { warning: 'Aviso', critical: 'Crítico' },
+    askOperator: 'Um operador pode ver os detalhes.',
     held: ({ keys: count, estimated, revision }) =>
       `O armazenamento tinha ${keys(count, estimated)} na revisão ${number(revision)}.`,
     pastHint: 'O ritmo, a latência e os nós só são conhecidos para o presente.',
@@ -244,7 +243,6 @@ export default {
       `É possível desfazer até a revisão ${revision} (${when}).`,
     backup: (/** @type {string} */ when) => `O último backup válido foi feito ${when}.`,
     noBackup: 'Ainda não se conhece nenhum backup.',
-    backupFails: 'A última tentativa falhou; o log diz por quê.',
     running: (version, started) => `Longboat ${version}, iniciado ${started}`,
     empty: 'Ainda não há nada gravado',
     emptyHint: 'Crie uma chave ou importe um arquivo, aqui ou em um terminal.',

@@ -1,0 +1,57 @@
+package dev.longboat.server.health;
+
+import dev.longboat.calls.ConditionType;
+import dev.longboat.mesh.PeerStatus;
+import dev.longboat.mesh.SiteDriver;
+import dev.longboat.mesh.SiteStatus;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Finds what keeps a site from being in step with the others. Immutable.
+public record SiteCheck(SiteDriver driver) implements HealthCheck {
+    /// An offset includes the time that a message takes through the broker.
+    private static final Duration SKEW_MAX = Duration.ofMinutes(5);
+
+    @Override
+    public List<HealthFinding> check() {
+        SiteStatus status = driver.status();
+        if (status.health() == SiteStatus.Health.CUT_OFF) {
+            return List.of(new HealthFinding(
+                    ConditionType.BROKER_UNREACHABLE,
+                    status.verdict(),
+                    "Start the broker at " + driver.options().broker().url()
+                            + ", or repair the network, the login or the certificates."));
+        }
+        List<HealthFinding> found = new ArrayList<>();
+        boolean isStalled = status.storeTrouble().isPresent()
+                || status.damage().isPresent()
+                || status.peers().stream().anyMatch(peer -> peer.link().holdsLostWrites());
+        driver.quarantine()
+                .or(() -> isStalled ? Optional.of(status.verdict()) : Optional.empty())
+                .ifPresent(why -> found.add(new HealthFinding(
+                        ConditionType.SITE_STALLED,
+                        why,
+                        "Remove that cause; `lbclient site status` shows what each site still lacks.")));
+        for (PeerStatus peer : status.peers()) {
+            if (peer.state() == PeerStatus.State.OUT_OF_REACH) {
+                found.add(silent(peer));
+            } else if (peer.clockAhead().abs().compareTo(SKEW_MAX) > 0) {
+                found.add(ClockCheck.skew("the site " + peer.name(), peer.clockAhead()));
+            }
+        }
+        return found;
+    }
+
+    private static HealthFinding silent(PeerStatus peer) {
+        return new HealthFinding(
+                ConditionType.SITE_SILENT,
+                peer.name(),
+                "The site " + peer.name() + (peer.isDeaf() ? " does not take this site's messages." : " is not heard."),
+                peer.isDeaf()
+                        ? "Introduce this site there; see `lbclient site invite`."
+                        : "Start it, or repair its link to the broker. If it is gone for good, run `lbclient site remove "
+                                + peer.name() + "`.");
+    }
+}
