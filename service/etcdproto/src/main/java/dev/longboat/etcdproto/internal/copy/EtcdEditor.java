@@ -1,5 +1,6 @@
 package dev.longboat.etcdproto.internal.copy;
 
+import dev.longboat.etcdproto.RangeResponse;
 import com.google.protobuf.ByteString;
 import dev.longboat.etcdproto.Compare;
 import dev.longboat.etcdproto.KVGrpc;
@@ -17,9 +18,13 @@ import java.util.function.Function;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
-/// Reads the newest keys of a running etcd, and puts them conditionally. It needs only
-/// transactions, so a server can pass them on. Safe for concurrent use.
-public record EtcdEditor(Function<TxnRequest, TxnResponse> etcd) {
+/// Reads the newest keys of a running etcd, and puts them conditionally. Safe for concurrent use.
+public record EtcdEditor(Function<TxnRequest, TxnResponse> etcd, Function<RangeRequest, RangeResponse> pages) {
+/// Makes an editor that needs only transactions, which a server can pass on.
+public EtcdEditor(Function<TxnRequest, TxnResponse> etcd) {
+this(etcd, page -> etcd.apply(TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestRange(page)).build()).getResponses(0).getResponseRange());
+}
+
     /// A put that depends on the revision of its key, which is 0 for an absent one. Immutable.
     public record Put(String key, long expectedRevision, byte[] value) {}
 
@@ -28,8 +33,7 @@ public record EtcdEditor(Function<TxnRequest, TxnResponse> etcd) {
         return new EtcdEditor(request -> {
             TxnResponse response = connection.call(KVGrpc.getTxnMethod(), request);
             reader.requireSameCluster(response.getHeader());
-            return response;
-        });
+            return response; }, page -> reader.call(page.toBuilder()));
     }
 
     /// Returns those of some keys that exist.
@@ -65,7 +69,7 @@ public record EtcdEditor(Function<TxnRequest, TxnResponse> etcd) {
 
     private List<KeyValue> page(RangeRequest.Builder request) {
         try {
-            return ranges(Stream.of(request)).toList();
+            return pages.apply(request.build()).getKvsList();
         } catch (EtcdException e) {
             if (!e.isTooLarge() || request.getLimit() == 1) {
                 throw e;

@@ -143,7 +143,7 @@ public final class EtcdSource implements EtcdKeys {
         return Optional.of(Duration.ofSeconds(found.getGrantedTTL())).filter(Duration::isPositive);
     }
 
-    private RangeResponse call(RangeRequest.Builder request) {
+    RangeResponse call(RangeRequest.Builder request) {
         RangeResponse response = connection.call(KVGrpc.getRangeMethod(), request.build());
         requireSameCluster(response.getHeader());
         return response;
