@@ -233,10 +233,10 @@ final class OpenApiTest {
         assertThat(get(root, "/kube/restore", "key", key).document().has("refusal"))
                 .isTrue();
         put(".longboat/import/gap/1", "open since=5000");
-put(".longboat/import/gap/1", "closed since=5000");
-assertThat(get(root, "/moment").number("/gaps/0/from_ms")).isEqualTo(5000);
-console.store.delete(".longboat/import/gap/1");
-console.store.delete(".longboat/import/checkpoint");
+        put(".longboat/import/gap/1", "closed since=5000");
+        assertThat(get(root, "/moment").number("/gaps/0/from_ms")).isEqualTo(5000);
+        console.store.delete(".longboat/import/gap/1");
+        console.store.delete(".longboat/import/checkpoint");
         assertThatThrownBy(() -> console.anybody().send("POST", "/kube/undo", "burst", burst))
                 .isInstanceOf(DeniedException.class);
         assertThat(get(root, "/kube/undo", "burst", burst).number("/count")).isEqualTo(1);

@@ -164,7 +164,7 @@ final class FollowTest {
         access.putRole(root, new Role("writer", List.of(new Grant(Right.WRITE, KeyRange.all()))));
         access.putUser(root, "ada", Optional.of(PASSWORD), Optional.of(List.of("writer")));
         access.putRole(root, new Role("admin", List.of(new Grant(Right.ADMIN, KeyRange.all()))));
-access.putUser(root, "guest", Optional.empty(), Optional.of(List.of("admin")));
+        access.putUser(root, "guest", Optional.empty(), Optional.of(List.of("admin")));
         TxnRequest.Builder delete = TxnRequest.newBuilder();
         delete.addSuccessBuilder().getRequestDeleteRangeBuilder().setKey(ByteString.copyFromUtf8("/a"));
         long revision = etcd.revision();

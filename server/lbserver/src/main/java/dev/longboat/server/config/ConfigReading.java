@@ -4,6 +4,7 @@ import dev.longboat.api.Retention;
 import dev.longboat.certs.Authority;
 import dev.longboat.classic.BasicService;
 import dev.longboat.etcd.EtcdOptions;
+import dev.longboat.server.config.ServerConfig.EtcdConfig;
 import dev.longboat.text.Sizes;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;

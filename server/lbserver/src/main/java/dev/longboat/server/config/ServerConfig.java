@@ -1,6 +1,7 @@
 package dev.longboat.server.config;
 
 import dev.longboat.api.Retention;
+import dev.longboat.etcd.EtcdOptions;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -117,6 +118,12 @@ public record ServerConfig(
         Given option = given.get(Setting.TLS_CLIENT_CERT_AUTH);
         return option != null && Boolean.parseBoolean(option.text());
     }
+
+    /// What makes a server serve the etcd API. Immutable.
+    ///
+    /// @param port 0 for a free one
+    /// @param url where clients reach it; empty to work that out from the addresses
+    public record EtcdConfig(int port, Optional<String> url, EtcdOptions options) {}
 
     /// The format of a line in the log.
     public enum LogFormat {

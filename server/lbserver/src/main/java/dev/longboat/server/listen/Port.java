@@ -1,7 +1,7 @@
 package dev.longboat.server.listen;
 
-import dev.longboat.server.config.EtcdConfig;
 import dev.longboat.server.config.ServerConfig;
+import dev.longboat.server.config.ServerConfig.EtcdConfig;
 import dev.longboat.server.config.Setting;
 import java.util.List;
 

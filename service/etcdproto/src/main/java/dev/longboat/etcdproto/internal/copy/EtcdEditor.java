@@ -1,12 +1,12 @@
 package dev.longboat.etcdproto.internal.copy;
 
-import dev.longboat.etcdproto.RangeResponse;
 import com.google.protobuf.ByteString;
 import dev.longboat.etcdproto.Compare;
 import dev.longboat.etcdproto.KVGrpc;
 import dev.longboat.etcdproto.KeyValue;
 import dev.longboat.etcdproto.PutRequest;
 import dev.longboat.etcdproto.RangeRequest;
+import dev.longboat.etcdproto.RangeResponse;
 import dev.longboat.etcdproto.RequestOp;
 import dev.longboat.etcdproto.TxnRequest;
 import dev.longboat.etcdproto.TxnResponse;
@@ -20,20 +20,29 @@ import java.util.stream.Stream;
 
 /// Reads the newest keys of a running etcd, and puts them conditionally. Safe for concurrent use.
 public record EtcdEditor(Function<TxnRequest, TxnResponse> etcd, Function<RangeRequest, RangeResponse> pages) {
-/// Makes an editor that needs only transactions, which a server can pass on.
-public EtcdEditor(Function<TxnRequest, TxnResponse> etcd) {
-this(etcd, page -> etcd.apply(TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestRange(page)).build()).getResponses(0).getResponseRange());
-}
+    /// Makes an editor that needs only transactions, which a server can pass on.
+    public EtcdEditor(Function<TxnRequest, TxnResponse> etcd) {
+        this(
+                etcd,
+                page -> etcd.apply(TxnRequest.newBuilder()
+                                .addSuccess(RequestOp.newBuilder().setRequestRange(page))
+                                .build())
+                        .getResponses(0)
+                        .getResponseRange());
+    }
 
     /// A put that depends on the revision of its key, which is 0 for an absent one. Immutable.
     public record Put(String key, long expectedRevision, byte[] value) {}
 
     /// Returns an editor that fails if another cluster answers than the reader's.
     public static EtcdEditor of(EtcdConnection connection, EtcdSource reader) {
-        return new EtcdEditor(request -> {
-            TxnResponse response = connection.call(KVGrpc.getTxnMethod(), request);
-            reader.requireSameCluster(response.getHeader());
-            return response; }, page -> reader.call(page.toBuilder()));
+        return new EtcdEditor(
+                request -> {
+                    TxnResponse response = connection.call(KVGrpc.getTxnMethod(), request);
+                    reader.requireSameCluster(response.getHeader());
+                    return response;
+                },
+                page -> reader.call(page.toBuilder()));
     }
 
     /// Returns those of some keys that exist.
