@@ -1,4 +1,4 @@
-/// The live copy of an etcd that the server keeps itself, and its writes to that etcd.
+/// The setting `--follow`: the live copy that the server keeps, and its writes to that etcd.
 ///
 /// [RunningCopy] guards the start, and owns the thread `lb-follow`, which fills an [EngineStore].
 /// [WriteBack] is the only way by which callers reach etcd.

@@ -1,4 +1,4 @@
-/// Calls between `lbclient` and `lbserver` that are no part of the public API.
+/// Internal calls: those between `lbclient` and `lbserver` that are no part of the public API.
 @NullMarked
 package dev.longboat.proto.internal;
 

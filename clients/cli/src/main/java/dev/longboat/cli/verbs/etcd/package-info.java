@@ -1,4 +1,4 @@
-/// Moves keys and leases between a running etcd and the server, for `import` and `export`.
+/// Import and export: moves keys and leases between a running etcd and the server.
 ///
 /// An [EtcdAccess] opens the connection. [EtcdImport] and [EtcdExport] copy one revision, with its
 /// [CopiedLeases]. A [FollowingImport] keeps a live copy in a [ServerStore], by the package
