@@ -80,6 +80,23 @@ abstract class JobQueueContract {
     }
 
     @Test
+    void job_staysIfItsHandlerCatchesTheFailureOfItsEnd() throws InterruptedException {
+        JobQueue<String> queue = queue();
+        StoreMap<String, String> results = texts(prefix());
+        queue.add("a");
+        queue.runNext(
+                ZERO,
+                job -> assertThatThrownBy(() ->
+                                job.finish(() -> results.set("a", job.value().substring(2))))
+                        .isInstanceOf(IndexOutOfBoundsException.class));
+        queue.runNext(ZERO, job -> rolledBack(job::finish));
+        queue.runNext(ZERO, job -> rolledBack(() -> job.fail("no")));
+        queue.runNext(ZERO, job -> job.finish(() -> results.set("a", "try " + job.tries())));
+        assertThat(results).isEqualTo(Map.of("a", "try 4"));
+        assertThat(queue.size()).isZero();
+    }
+
+    @Test
     void jobs_comeInTheirOrder_howeverManyAreClaimed() throws InterruptedException {
         JobQueue<String> queue = queue();
         List<String> values = IntStream.range(0, 40).mapToObj(Integer::toString).toList();

@@ -31,10 +31,11 @@ public interface JobQueue<T> {
     Optional<ClaimedJob<T>> claim(Duration timeout) throws InterruptedException;
 
     /// Claims a job, runs a handler on it, and finishes it unless the handler has ended it. An
-    /// exception of the handler fails this try, and is logged; so is the loss of the job.
+    /// exception of the handler fails this try, and is logged; so is the loss of the job. The try
+    /// also fails if the handler returns after a `finish` or `fail` that was not committed.
     ///
     /// @return false if no job came within `timeout`
-    /// @throws InterruptedException also if the handler throws it; the job is then given back
+    /// @throws InterruptedException also if the handler throws it; this try has then failed
     boolean runNext(Duration timeout, JobHandler<T> handler) throws InterruptedException;
 
     /// Counts the jobs that wait or run.

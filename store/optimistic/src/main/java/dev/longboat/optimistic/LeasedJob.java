@@ -24,6 +24,8 @@ final class LeasedJob<P, T> implements ClaimedJob<T> {
     /// Whoever sets this disposes of the lease.
     private final AtomicBoolean ended = new AtomicBoolean();
 
+    private volatile boolean wasEndTried;
+
     /// @param token the revision of the claim
     LeasedJob(PrefixQueue<P, T> queue, String id, T value, int tries, LeaseDriver.Held lease, long token) {
         this.queue = queue;
@@ -55,8 +57,14 @@ final class LeasedJob<P, T> implements ClaimedJob<T> {
         return !ended.get() && lease.isHeld();
     }
 
-    boolean hasEnded() {
-        return ended.get();
+    /// Finishes the job for a handler that has returned. If that has tried in vain to end it, the
+    /// try fails instead, or the job would be gone without its results.
+    void conclude() {
+        if (wasEndTried) {
+            close("its handler has returned, although its finish or fail was not committed");
+        } else {
+            finish();
+        }
     }
 
     @Override
@@ -83,6 +91,7 @@ final class LeasedJob<P, T> implements ClaimedJob<T> {
 
     /// An earlier interrupt is put off, so that a worker who is told to stop keeps its result.
     private void end(Consumer<Attempt<P>> writing) {
+        wasEndTried = true;
         boolean wasInterrupted = Thread.interrupted();
         try {
             queue.port().transact(attempt -> {

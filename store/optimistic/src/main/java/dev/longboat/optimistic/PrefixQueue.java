@@ -55,9 +55,7 @@ record PrefixQueue<P, T>(
         LeasedJob<P, T> job = claimed.get();
         try {
             handler.handle(job);
-            if (!job.hasEnded()) {
-                job.finish();
-            }
+            job.conclude();
         } catch (InterruptedException | Error e) {
             job.close(reasonOf(e));
             throw e;
