@@ -20,7 +20,7 @@ record Attribution(String name, boolean isController) {
     /// A manager is named after its program, and some distributions have all controllers in one.
     private static final Pattern CONTROLLERS =
             Pattern.compile("kube-apiserver|(kube|cloud)-controller-manager|kube-scheduler|kubelet"
-                    + "|k3s(-.*)?|kubelite|hyperkube|microshift|keda");
+                    + "|k3s(-.*)?|kubelite|hyperkube|microshift|keda|api-priority-and-fairness-.*");
 
     /// Finds the entry that a write has renewed. Times are whole seconds, so the second write of a
     /// second renews none; then it is the newest entry, if that owns a changed path.

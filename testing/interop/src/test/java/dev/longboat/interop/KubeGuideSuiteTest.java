@@ -187,7 +187,7 @@ final class KubeGuideSuiteTest {
 
         /// Takes back the burst that has such a change.
         private String undo(String change) throws IOException {
-            String listed = copy.lbclient("kube changes");
+            String listed = copy.lbclient("kube changes -o raw");
             List<String> lines =
                     listed.lines().filter(line -> line.contains(change)).toList();
             assertThat(lines).as(listed).hasSize(1);
