@@ -33,6 +33,7 @@ public final class SpaceCheck implements HealthCheck {
 
     private final Store store;
     private final LongSupplier diskBytes;
+    private final boolean isHistoryShared;
     private final Clock clock;
 
     private Measurement measurement;
@@ -40,9 +41,12 @@ public final class SpaceCheck implements HealthCheck {
     private long enoughNanos;
 
     /// @param diskBytes tells the size of the disk
-    public SpaceCheck(Store store, LongSupplier diskBytes, Clock clock) {
+    /// @param isHistoryShared whether sites or etcd's clients depend on the history. A trim is then
+    ///     not advised: it takes effect at all sites, and lets watches miss changes
+    public SpaceCheck(Store store, LongSupplier diskBytes, boolean isHistoryShared, Clock clock) {
         this.store = store;
         this.diskBytes = diskBytes;
+        this.isHistoryShared = isHistoryShared;
         this.clock = clock;
         this.measurement = unmeasured(store, clock);
         this.enoughNanos = clock.monotonicNanos();
@@ -125,9 +129,10 @@ public final class SpaceCheck implements HealthCheck {
             shrink = ", or free what has been removed with `lbclient vacuum`.";
         } else if (history.filter(share -> share < 10).isPresent()) {
             shrink = ", or remove keys for good with `lbclient purge`.";
-        } else if (freesSpaceItself()) { // A trim would let the watches of etcd's clients miss changes.
+        } else if (isHistoryShared || freesSpaceItself()) {
             shrink = ", or give up the history for good with `lbclient horizon " + store.revision()
-                    + "` and `lbclient vacuum`. --retention bounds it if no client compacts.";
+                    + "` and `lbclient vacuum`. --retention bounds it "
+                    + (freesSpaceItself() ? "if no client compacts." : "from then on.");
         } else {
             shrink =
                     ", or give up the history for good with `lbclient trim --all` and `lbclient vacuum`. --retention bounds it from then on.";

@@ -1,6 +1,7 @@
 package dev.longboat.server.node;
 
 import dev.longboat.calls.CallResources;
+import dev.longboat.calls.Sites;
 import dev.longboat.disk.Clock;
 import dev.longboat.peers.Member;
 import dev.longboat.peers.internal.HealthExchange;
@@ -32,7 +33,11 @@ final class HealthSetup {
         HealthMonitor monitor =
                 new HealthMonitor(clock, resources.membership(), found -> peers.ifPresent(it -> it.announce(found)));
         monitor.add(certificates);
-        monitor.add(new SpaceCheck(backing.store(), () -> config.data().toFile().getTotalSpace(), clock));
+        boolean isHistoryShared = !resources.sites().equals(Sites.NONE)
+                || config.etcd().isPresent()
+                || config.follow().isPresent();
+        monitor.add(
+                new SpaceCheck(backing.store(), () -> config.data().toFile().getTotalSpace(), isHistoryShared, clock));
         monitor.add(new ClockCheck(
                 backing.store(), () -> peers.map(HealthExchange::clockOffsets).orElse(Map.of())));
         monitor.add(new UsersCheck(resources.access()));

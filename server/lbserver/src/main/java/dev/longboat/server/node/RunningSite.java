@@ -244,7 +244,7 @@ public final class RunningSite implements Sites, AutoCloseable {
                         ? ""
                         : " Unseen writes are kept, and removals of unshared keys stay local, once all nodes of this cluster are upgraded.")
                 + ClockCheck.commitsAhead(store)
-                        .map(it -> " " + it.message() + " " + it.nextStep())
+                        .map(it -> " " + it.message() + " " + it.nextStep().replace("`", ""))
                         .orElse("");
     }
 

@@ -94,7 +94,7 @@ final class HealthChecksTest {
         try (Store store = Store.open(folder, StoreOptions.defaults())) {
             SpaceStatistics space = new SpaceStatistics(SpaceAlarm.NONE, used << 20, quota << 20, 0, free << 20);
 
-            assertThat(new SpaceCheck(store, () -> disk << 20, clock).check(space))
+            assertThat(new SpaceCheck(store, () -> disk << 20, false, clock).check(space))
                     .hasSize(isLow ? 1 : 0);
         }
     }
