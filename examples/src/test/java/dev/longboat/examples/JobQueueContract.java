@@ -11,6 +11,7 @@ import dev.longboat.concurrent.JobLostException;
 import dev.longboat.concurrent.JobQueue;
 import dev.longboat.concurrent.StoreMap;
 import dev.longboat.concurrent.TypedStore;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -175,13 +176,65 @@ abstract class JobQueueContract {
     }
 
     @Test
-    void jobOfAnInterruptedWorker_isGivenBackOrFinished() throws InterruptedException {
-        JobQueue<String> queue = queue();
+    void shortOutage_setsNoJobAside_althoughOtherWorkersAreIdle() throws Exception {
+        JobQueue<String> queue = queue().withTries(2);
         queue.add("a");
-        assertThatThrownBy(() -> queue.runNext(ZERO, _ -> {
+        CompletableFuture<Long> began = new CompletableFuture<>();
+        try (var workers = Executors.newFixedThreadPool(2)) {
+            for (int i = 0; i < 2; i++) {
+                var _ = workers.submit(() -> queue.runNext(HANG, _ -> {
+                    if (began.complete(System.nanoTime())
+                            || System.nanoTime() - began.join() < TimeUnit.MILLISECONDS.toNanos(300)) {
+                        throw new IOException("down");
+                    }
+                }));
+            }
+        }
+        assertThat(queue.failed()).isEmpty();
+        assertThat(queue.size()).isZero();
+    }
+
+    @Test
+    void leaseTooShortToRenew_isRefused() {
+        assertThatThrownBy(() -> queue().withLease(Duration.ofMillis(1)))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("at least 100 ms");
+    }
+
+    @Test
+    void jobOfAMap_movesToAQueue() throws InterruptedException {
+        StoreMap<String, String> old = texts(prefix());
+        JobQueue<String> queue = queue();
+        old.set("1", "a");
+        old.takeFirst(ZERO, job -> queue.add(job.getValue()));
+        assertThat(old).isEmpty();
+        assertThat(queue.runNext(ZERO, job -> assertThat(job.value()).isEqualTo("a")))
+                .isTrue();
+    }
+
+    @Test
+    void jobOfAnInterruptedWorker_keepsItsTriesOrIsFinished() throws InterruptedException {
+        JobQueue<String> queue = queue().withTries(1);
+        queue.add("a");
+        List<JobQueue.JobHandler<String>> handlers = List.of(
+                _ -> {
                     throw new InterruptedException();
-                }))
-                .isInstanceOf(InterruptedException.class);
+                },
+                _ -> {
+                    throw new IllegalStateException(new InterruptedException());
+                },
+                _ -> {
+                    Thread.currentThread().interrupt();
+                    throw new IOException("closed");
+                },
+                job -> {
+                    Thread.currentThread().interrupt();
+                    job.close();
+                });
+        for (JobQueue.JobHandler<String> handler : handlers) {
+            assertThatThrownBy(() -> queue.runNext(ZERO, handler)).isInstanceOf(InterruptedException.class);
+            assertThat(queue.failed()).isEmpty();
+        }
         assertThat(queue.runNext(ZERO, _ -> Thread.currentThread().interrupt())).isTrue();
         assertThatThrownBy(() -> queue.claim(HANG)).isInstanceOf(InterruptedException.class);
         assertThat(queue.size()).isZero();

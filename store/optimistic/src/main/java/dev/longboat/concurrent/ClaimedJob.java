@@ -9,7 +9,7 @@ public interface ClaimedJob<T> extends AutoCloseable {
     /// Returns what was added to the queue.
     T value();
 
-    /// Returns how often the job has been claimed, this time included.
+    /// Returns how often the job has been claimed, this time included and interrupted tries not.
     int tries();
 
     /// Returns whether the claim holds as far as this process knows. Does not ask the store.
@@ -27,7 +27,8 @@ public interface ClaimedJob<T> extends AutoCloseable {
     /// [TypedStore#atomically], the block may run several times. If it throws, the claim stays.
     void finish(Runnable results);
 
-    /// Gives the job back at once, or sets it aside if this was its last try.
+    /// Gives the job back at once, or sets it aside if this was its last try. While the thread's
+    /// interrupt flag is set, the job is always given back, and this try does not count.
     ///
     /// @param reason its first 1,000 characters are kept
     /// @throws JobLostException if the claim is lost or has ended

@@ -34,8 +34,13 @@ public interface JobQueue<T> {
     /// exception of the handler fails this try, and is logged; so is the loss of the job. The try
     /// also fails if the handler returns after a `finish` or `fail` that was not committed.
     ///
+    /// After a failed try the worker backs off: for 0.4 seconds, doubled with each try of the job
+    /// up to ten. It keeps the job meanwhile, unless the handler has called `fail`. After a job's
+    /// last try it pauses as after the first. `timeout` also limits the pause, down to 50 ms.
+    ///
     /// @return false if no job came within `timeout`
-    /// @throws InterruptedException also if the handler throws it; this try has then failed
+    /// @throws InterruptedException also if an interrupt ends the pause or fails the handler. A try
+    ///     that it fails does not count.
     boolean runNext(Duration timeout, JobHandler<T> handler) throws InterruptedException;
 
     /// Counts the jobs that wait or run.
@@ -55,6 +60,8 @@ public interface JobQueue<T> {
 
     /// Returns this queue for workers whose claims outlive their death by `ttl`, and not by ten
     /// seconds. It does not limit how long a job may take.
+    ///
+    /// @throws IllegalArgumentException below 100 ms, which leaves no time to renew the lease
     JobQueue<T> withLease(Duration ttl);
 
     /// The work on a job.

@@ -18,8 +18,9 @@ import java.util.function.Consumer;
 /// - **Iterators read in pages and need no closing.** Each page shows the store as it is then;
 ///   iterate a [#snapshot] to see one moment. `size` counts the keys at each call.
 /// - **Values are copies.** To store a change of one, put it again. Two values are the same if
-///   they are equal or have the same bytes. A value that was read lately is also the same as the
-///   bytes that it came from, even if its class has since gained a field with a changing default.
+///   they are equal or have the same bytes. If the codec fills a missing field with the time or a
+///   random id, two readings differ. Then use `compute` and `removeIf`, which compare no values,
+///   and not `replace(key, old, value)` or `retainAll`.
 ///
 /// A stored key or value that its codec refuses causes an [UndecodableEntryException].
 public interface StoreMap<K, V> extends ConcurrentMap<K, V> {

@@ -7,6 +7,9 @@ import dev.longboat.concurrent.ClaimedJob;
 import dev.longboat.concurrent.JobLostException;
 import dev.longboat.optimistic.QueueLayout.State;
 import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
@@ -25,6 +28,7 @@ final class LeasedJob<P, T> implements ClaimedJob<T> {
     private final AtomicBoolean ended = new AtomicBoolean();
 
     private volatile boolean wasEndTried;
+    private volatile boolean isFinished;
 
     /// @param token the revision of the claim
     LeasedJob(PrefixQueue<P, T> queue, String id, T value, int tries, LeaseDriver.Held lease, long token) {
@@ -57,13 +61,24 @@ final class LeasedJob<P, T> implements ClaimedJob<T> {
         return !ended.get() && lease.isHeld();
     }
 
-    /// Finishes the job for a handler that has returned. If that has tried in vain to end it, the
-    /// try fails instead, or the job would be gone without its results.
+    /// Finishes the job for a handler that has returned, unless that has tried to end it. If it
+    /// has tried in vain, the job would be gone without its results.
     void conclude() {
-        if (wasEndTried) {
-            close("its handler has returned, although its finish or fail was not committed");
-        } else {
+        if (!wasEndTried) {
             finish();
+        }
+    }
+
+    boolean isFinished() {
+        return isFinished;
+    }
+
+    /// Sleeps, but not beyond the loss of the lease or the store's close.
+    void pause(long millis) throws InterruptedException {
+        try {
+            lease.lost().get(millis, TimeUnit.MILLISECONDS);
+        } catch (TimeoutException | ExecutionException e) {
+            // The pause is over.
         }
     }
 
@@ -72,12 +87,17 @@ final class LeasedJob<P, T> implements ClaimedJob<T> {
         end(attempt -> {
             attempt.write(layout.delete(OPEN, id));
             attempt.write(layout.delete(JOB, id));
+            attempt.afterCommit(() -> isFinished = true);
             results.run();
         });
     }
 
     @Override
     public void fail(String reason) {
+        if (Thread.currentThread().isInterrupted()) {
+            undoClaim();
+            return;
+        }
         State state = new State(tries, Objects.requireNonNullElse(reason, "no reason was given"));
         end(attempt -> {
             if (tries < queue.triesMax()) {
@@ -87,6 +107,10 @@ final class LeasedJob<P, T> implements ClaimedJob<T> {
                 attempt.afterCommit(() -> queue.logSetAside(id));
             }
         });
+    }
+
+    private void undoClaim() {
+        end(attempt -> attempt.write(layout.put(OPEN, id, new State(tries - 1, "").encode())));
     }
 
     /// An earlier interrupt is put off, so that a worker who is told to stop keeps its result.
@@ -129,13 +153,22 @@ final class LeasedJob<P, T> implements ClaimedJob<T> {
     }
 
     void close(String reason) {
+        closeBy(() -> fail(reason));
+    }
+
+    /// Like [#close()], but this try does not count.
+    void release() {
+        closeBy(this::undoClaim);
+    }
+
+    private void closeBy(Runnable ending) {
         if (ended.get()) {
             return;
         } else if (queue.port().transactor().isRunning()) {
             throw new IllegalStateException("a transaction may run again, so close " + this + " after it");
         }
         try {
-            fail(reason);
+            ending.run();
         } catch (RuntimeException e) { // The end of the lease gives the job back too.
             dispose(lease::abandon);
         }

@@ -7,7 +7,6 @@ import dev.longboat.concurrent.Codec;
 import dev.longboat.concurrent.UndecodableEntryException;
 import java.util.Arrays;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -20,10 +19,8 @@ final class MapLayout<K, V> {
     private final int suffixBytesMax;
     private final Codec<K> keys;
     private final Codec<V> values;
-    private final ValueOrigins origins;
 
-    MapLayout(String prefix, byte[] storedPrefix, Codec<K> keys, Codec<V> values, ValueOrigins origins) {
-        this.origins = origins;
+    MapLayout(String prefix, byte[] storedPrefix, Codec<K> keys, Codec<V> values) {
         this.prefix = prefix;
         this.storedPrefix = storedPrefix;
         this.suffixBytesMax = KEY_BYTES_MAX - prefix.getBytes(UTF_8).length;
@@ -52,13 +49,6 @@ final class MapLayout<K, V> {
     }
 
     V decodeValue(byte[] key, byte[] value) {
-        V decoded = peekValue(key, value);
-        origins.note(decoded, value);
-        return decoded;
-    }
-
-    /// Decodes a value that the program will not see.
-    V peekValue(byte[] key, byte[] value) {
         return decode(values, value, "the value of ", key);
     }
 
@@ -67,25 +57,9 @@ final class MapLayout<K, V> {
         return Map.entry(decodeKey(key), decodeValue(key, backend.value(pair)));
     }
 
-    /// Returns the test whether a stored value is the same as this one, or is its origin.
+    /// Returns the test whether a stored value is the same as this one.
     Predicate<Selection.Row> holding(@Nullable Object given) {
-        OptionalLong origin = origins.of(given);
-        return row -> {
-            V stored = peekValue(row.key(), row.value());
-            return isSame(stored, given)
-                    || (origin.isPresent()
-                            && origin.getAsLong() == ValueOrigins.fingerprint(row.value())
-                            && isOutdated(stored, row.value()));
-        };
-    }
-
-    /// Whether the codec would no longer write a value as it is stored.
-    boolean isOutdated(V stored, byte[] value) {
-        return !Arrays.equals(encodeValue(stored), value);
-    }
-
-    ValueOrigins origins() {
-        return origins;
+        return row -> isSame(decodeValue(row.key(), row.value()), given);
     }
 
     /// Bytes are compared too, because a copy never equals its original if their class has no

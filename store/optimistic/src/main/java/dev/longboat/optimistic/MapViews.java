@@ -6,7 +6,6 @@ import java.nio.ByteBuffer;
 import java.util.AbstractCollection;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -57,24 +56,13 @@ final class MapViews<K, V> {
         return ByteBuffer.wrap(layout.encodeValue(value));
     }
 
-    /// Returns the test whether an entry is outdated, and the origin of one of some values.
-    private Predicate<Selection.Row> originOfAny(Collection<?> values) {
-        Set<Long> origins = new HashSet<>();
-        values.forEach(value -> layout.origins().of(value).ifPresent(origins::add));
-        return row ->
-                origins.contains(ValueOrigins.fingerprint(row.value())) && layout.isOutdated(peek(row), row.value());
+    /// Whether two readings of a row differ. `retainAll` cannot tell if it is wanted, so it stays.
+    private boolean varies(Selection.Row row) {
+        return !layout.isSame(valueOf(row), valueOf(row));
     }
 
-    /// Returns the test whether a row could be the origin of one of some values without a way to
-    /// tell. `retainAll` spares those.
-    private Predicate<Selection.Row> inDoubt(Collection<?> values) {
-        boolean areKnown =
-                values.stream().allMatch(value -> layout.origins().of(value).isPresent());
-        return row -> !areKnown && !layout.isSame(peek(row), peek(row));
-    }
-
-    private V peek(Selection.Row row) {
-        return layout.peekValue(row.key(), row.value());
+    private V valueOf(Selection.Row row) {
+        return layout.decodeValue(row.key(), row.value());
     }
 
     private boolean removeRows(Predicate<Selection.Row> filter) {
@@ -145,18 +133,15 @@ final class MapViews<K, V> {
             Predicate<Map.Entry<K, V>> isEqual =
                     among(wanted, entry -> List.of(keyBytes(entry.getKey()), valueBytes(entry.getValue())));
             Set<Object> keys = new HashSet<>();
-            List<Object> values = new ArrayList<>();
             for (Object each : wanted) {
                 if (each instanceof Map.Entry<?, ?> entry) {
                     keys.add(entry.getKey());
-                    values.add(entry.getValue());
                 }
             }
             Predicate<K> hasKey = among(keys, MapViews.this::keyBytes);
-            Predicate<Selection.Row> mayHaveValue = originOfAny(values).or(inDoubt(values));
             return removeRows(row -> {
                 K key = layout.decodeKey(row.key());
-                return !isEqual.test(Map.entry(key, peek(row))) && !(hasKey.test(key) && mayHaveValue.test(row));
+                return !isEqual.test(Map.entry(key, valueOf(row))) && !(hasKey.test(key) && varies(row));
             });
         }
 
@@ -240,12 +225,14 @@ final class MapViews<K, V> {
 
         @Override
         public boolean retainAll(Collection<?> wanted) {
-            return removeRows(holdingAny(wanted).or(inDoubt(wanted)).negate());
+            return removeRows(holdingAny(wanted)
+                    .or(row -> !wanted.isEmpty() && varies(row))
+                    .negate());
         }
 
         private Predicate<Selection.Row> holdingAny(Collection<?> values) {
             Predicate<V> isEqual = among(values, MapViews.this::valueBytes);
-            return originOfAny(values).or(row -> isEqual.test(peek(row)));
+            return row -> isEqual.test(valueOf(row));
         }
 
         @Override

@@ -12,6 +12,9 @@ import dev.longboat.optimistic.QueueLayout.State;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /// The keys of a [QueueLayout] as a queue, with the settings of its workers. Immutable.
@@ -19,12 +22,18 @@ record PrefixQueue<P, T>(
         StorePort<P> port, JobClaims<P> claims, QueueLayout layout, Codec<T> codec, int triesMax, Duration ttl)
         implements JobQueue<T> {
     private static final System.Logger LOGGER = System.getLogger(JobQueue.class.getPackageName());
+    private static final Duration TTL_MIN = Duration.ofMillis(100);
+    private static final long BACKOFF_MILLIS_MIN = 50;
+    private static final long BACKOFF_MILLIS_FIRST = 400;
+    private static final long BACKOFF_MILLIS_MAX = 10_000;
+    private static final int CAUSES_MAX = 20;
 
     PrefixQueue {
         if (triesMax < 1) {
             throw new IllegalArgumentException("a job has at least 1 try, not " + triesMax);
-        } else if (ttl.compareTo(Duration.ofMillis(1)) < 0) {
-            throw new IllegalArgumentException("a time to live is at least 1 ms, not " + ttl);
+        } else if (ttl.compareTo(TTL_MIN) < 0) {
+            throw new IllegalArgumentException("the lease of a job is at least " + TTL_MIN.toMillis() + " ms, not "
+                    + ttl + ": a shorter one would end before it is renewed");
         }
     }
 
@@ -53,17 +62,53 @@ record PrefixQueue<P, T>(
             return false;
         }
         LeasedJob<P, T> job = claimed.get();
+        String reason = "its handler has returned, although its finish or fail was not committed";
         try {
             handler.handle(job);
             job.conclude();
-        } catch (InterruptedException | Error e) {
+        } catch (Error e) {
             job.close(reasonOf(e));
             throw e;
         } catch (Throwable e) {
+            if (Thread.interrupted() || isInterrupt(e)) {
+                job.release();
+                throw e instanceof InterruptedException same
+                        ? same
+                        : (InterruptedException) new InterruptedException("interrupted in " + job).initCause(e);
+            }
             LOGGER.log(System.Logger.Level.WARNING, "try " + job.tries() + " of " + job + " has thrown", e);
-            job.close(reasonOf(e));
+            reason = reasonOf(e);
+        }
+        if (!job.isFinished()) {
+            backOff(job, reason, timeout);
         }
         return true;
+    }
+
+    /// Keeps the claim during the pause, or idle workers would use up the job's tries at once.
+    private void backOff(LeasedJob<P, T> job, String reason, Duration timeout) throws InterruptedException {
+        boolean isLast = job.tries() >= triesMax;
+        if (isLast || Thread.currentThread().isInterrupted()) {
+            job.close(reason);
+        }
+        try {
+            job.pause(backoffMillis(isLast ? 1 : job.tries(), timeout));
+        } finally {
+            job.close(reason);
+        }
+    }
+
+    static long backoffMillis(int tries, Duration timeout) {
+        long limit = Math.clamp(TimeUnit.MILLISECONDS.convert(timeout), BACKOFF_MILLIS_MIN, BACKOFF_MILLIS_MAX);
+        return Math.min(limit, BACKOFF_MILLIS_FIRST << Math.min(tries - 1, Integer.SIZE));
+    }
+
+    /// Looks through wrappers, except those that carry the failure of another thread.
+    private static boolean isInterrupt(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(CAUSES_MAX)
+                .takeWhile(cause -> !(cause instanceof ExecutionException || cause instanceof CompletionException))
+                .anyMatch(InterruptedException.class::isInstance);
     }
 
     static String reasonOf(Throwable failure) {

@@ -27,7 +27,6 @@ public final class Structures<P> implements TypedStore {
     private final LeaseDriver leases;
     private final Overlaps overlaps;
     private final JobClaims<P> claims;
-    private final ValueOrigins origins = new ValueOrigins();
 
     public Structures(StorePort<P> port) {
         this.port = port;
@@ -47,7 +46,7 @@ public final class Structures<P> implements TypedStore {
                     + " would also have, and clear, all longer names that begin so: end it with a separator, as in "
                     + prefix + "/");
         }
-        MapLayout<K, V> layout = new MapLayout<>(prefix, span.from(), keys, values, origins);
+        MapLayout<K, V> layout = new MapLayout<>(prefix, span.from(), keys, values);
         overlaps.add("map", prefix);
         return new PrefixMap<>(waiters, layout, new Selection<>(port, span, false, 0));
     }

@@ -206,7 +206,7 @@ final class TransactorTest {
     }
 
     @Test
-    void valueWithANewFieldThatVaries_isStillTheStoredOne() {
+    void valueWithANewFieldThatVaries_isRemovedByAFilter_andSparedByRetainAll() {
         record Item(String name, int drawn) {}
         AtomicInteger draws = new AtomicInteger();
         StoreMap<String, Item> items = store.map(
@@ -218,15 +218,27 @@ final class TransactorTest {
 
         assertThat(items.values().retainAll(read)).isFalse();
         assertThat(items.entrySet().retainAll(List.copyOf(items.entrySet()))).isFalse();
-        assertThat(items.values().retainAll(read.subList(0, 6))).isTrue();
-        assertThat(items.replace("a", read.get(0), new Item("z", 0))).isTrue();
-        assertThat(items.remove("a", read.get(0))).isFalse();
-        assertThat(items.remove("b", read.get(1))).isTrue();
-        assertThat(items.values().remove(read.get(2))).isTrue();
-        assertThat(items.values().removeAll(read.subList(3, 4))).isTrue();
-        assertThat(items.containsValue(read.get(4))).isTrue();
-        assertThat(map).isEqualTo(Map.of("a", "z0", "e", "e", "f", "f"));
+        assertThat(items.replace("a", read.get(0), new Item("z", 0))).isFalse();
         assertThat(items.values().removeIf(_ -> true)).isTrue();
         assertThat(map).isEmpty();
+    }
+
+    @Test
+    @SuppressWarnings("CollectionIncompatibleType") // The map also compares bytes.
+    void valueInAnOlderForm_matchesOnlyWhileItIsUnchanged() {
+        StoreMap<String, StringBuilder> names =
+                store.map("m/", Codec.TEXT, Codec.ofText(name -> name + " ", text -> new StringBuilder(text.strip())));
+        map.set("a", "ada");
+        StringBuilder read = names.values().iterator().next().replace(0, 3, "bob");
+        assertThat(List.of(
+                        names.containsValue(read),
+                        names.remove("a", read),
+                        names.replace("a", read, read),
+                        names.entrySet().contains(Map.entry("a", read)),
+                        names.values().remove(read),
+                        names.values().removeAll(List.of(read))))
+                .containsOnly(false);
+        assertThat(names.replace("a", names.values().iterator().next(), read)).isTrue();
+        assertThat(map).isEqualTo(Map.of("a", "bob "));
     }
 }

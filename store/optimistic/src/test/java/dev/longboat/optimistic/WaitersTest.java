@@ -40,6 +40,14 @@ final class WaitersTest {
     }
 
     @Test
+    void backoff_doublesUpToTheTimeout() {
+        assertThat(IntStream.of(1, 2, 3, 64).mapToObj(tries -> PrefixQueue.backoffMillis(tries, HANG)))
+                .containsExactly(400L, 800L, 1600L, 10_000L);
+        assertThat(PrefixQueue.backoffMillis(3, Duration.ofSeconds(1))).isEqualTo(1000);
+        assertThat(PrefixQueue.backoffMillis(3, Duration.ZERO)).isEqualTo(50);
+    }
+
+    @Test
     void emptyQueue_isReadOnlyAtBothEndsOfTheWait() throws InterruptedException {
         assertThat(map.takeFirst(Duration.ofMillis(200))).isEmpty();
         assertThat(port.reads).hasValueBetween(1, 2);
