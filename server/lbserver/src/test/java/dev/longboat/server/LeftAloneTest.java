@@ -1,5 +1,6 @@
 package dev.longboat.server;
 
+import dev.longboat.client.LongboatException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -57,7 +58,8 @@ final class LeftAloneTest {
                         "--backup-to=" + folder.resolve("backups"),
                         "--backup-every=1s")
                 .ready()) {
-            logIn(server);
+            // A cold server may not finish its first handshake in time.
+            await().ignoreException(LongboatException.Unavailable.class).untilAsserted(() -> logIn(server));
             for (int day = STEP_DAYS; day <= DAYS; day += STEP_DAYS) {
                 ahead = Duration.ofDays(day);
                 clock.shift(ahead);

@@ -1,5 +1,6 @@
 package dev.longboat.browser;
 
+import dev.longboat.testkit.SimRandomness;
 import static dev.longboat.browser.ConsolePage.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -196,7 +197,7 @@ final class ClusterTroubles {
 
     /// Appends an entry that Raft cannot tell from the leader's next one.
     private static void forgeEntry(Path store, long term) throws IOException {
-        StorePorts ports = new StorePorts(LinuxDisk.at(store), Clock.system(), Randomness.system(), true);
+        StorePorts ports = new StorePorts(LinuxDisk.at(store), Clock.system(), new SimRandomness(1), true);
         try (Replica replica = Replica.open(ports, StoreOptions.defaults(), new Lone())) {
             replica.commit(replica.takeFound().stream()
                     .mapToLong(ReplicaEntry::index)

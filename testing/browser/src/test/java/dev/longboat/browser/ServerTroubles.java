@@ -1,5 +1,6 @@
 package dev.longboat.browser;
 
+import dev.longboat.testkit.SimRandomness;
 import static dev.longboat.browser.ConsolePage.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -241,7 +242,7 @@ final class ServerTroubles {
         };
         LinuxDisk disk = LinuxDisk.at(Files.createDirectory(at.path("data")));
         try (Store store =
-                Store.open(new StorePorts(disk, ahead, Randomness.system(), true), StoreOptions.defaults())) {
+                Store.open(new StorePorts(disk, ahead, new SimRandomness(1), true), StoreOptions.defaults())) {
             store.put("key", "value");
         }
         RunningServer server = at.server("data", Map.of());
