@@ -9,9 +9,9 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Lets calls go before C2, the optimizing compiler, on a Linux machine with few cores. C2 works for
-/// minutes after a start, and would take most of a core while cold code needs it most. The JVM's
-/// own option would lower C1 too, for which calls do wait. Holds no state.
+/// Lets calls go before C2, the optimizing compiler, on a Linux machine with few cores. C2 works
+/// for minutes after a start, and would take most of a core while cold code needs it most. The
+/// JVM's own option would lower C1 too, for which calls do wait. Holds no state.
 ///
 /// Only a privileged process could raise the priority again, so it stays. It is not the lowest one:
 /// a saturated server needs C2 too, and a safepoint may have to wait until it has run.

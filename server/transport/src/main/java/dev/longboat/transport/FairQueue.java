@@ -8,8 +8,8 @@ import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 
 /// Fair queuing for the work that waits for a further turn on one event loop. Busy flows are served
-/// round robin. A *sparse* [Flow], whose last turn was short, goes before them, as in FQ-CoDel. So a
-/// modest connection does not wait for all the busy ones.
+/// round robin. A *sparse* [Flow], whose last turn was short, goes before them, as in FQ-CoDel. So
+/// a modest connection does not wait for all the busy ones.
 ///
 /// No flow keeps a debt. The clock also counts the time in which the system ran other threads, and
 /// a flow would sit out many cycles for that.

@@ -79,7 +79,8 @@ public final class BackupConnection implements ObjectStore {
         }
     }
 
-    /// Describes the request that is under way, if it has lasted too long. Any thread may call this.
+    /// Describes the request that is under way, if it has lasted too long. Any thread may call
+    /// this.
     Optional<String> stall() {
         Pending request = pending;
         if (request == null) {
