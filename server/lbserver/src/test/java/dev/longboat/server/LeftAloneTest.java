@@ -1,12 +1,12 @@
 package dev.longboat.server;
 
-import dev.longboat.client.LongboatException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.longboat.certs.Certificates;
 import dev.longboat.client.ClientOptions;
 import dev.longboat.client.LongboatClient;
+import dev.longboat.client.LongboatException;
 import dev.longboat.testkit.FakedClock;
 import java.io.IOException;
 import java.net.URI;

@@ -1,6 +1,5 @@
 package dev.longboat.browser;
 
-import dev.longboat.testkit.SimRandomness;
 import static dev.longboat.browser.ConsolePage.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,7 +7,6 @@ import dev.longboat.api.Key;
 import dev.longboat.certs.Authority;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.LinuxDisk;
-import dev.longboat.disk.Randomness;
 import dev.longboat.engine.Errand;
 import dev.longboat.engine.Replica;
 import dev.longboat.engine.ReplicaEntry;
@@ -20,6 +18,7 @@ import dev.longboat.server.config.Setting;
 import dev.longboat.server.node.RunningNode;
 import dev.longboat.server.node.RunningServer;
 import dev.longboat.testkit.FakedClock;
+import dev.longboat.testkit.SimRandomness;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

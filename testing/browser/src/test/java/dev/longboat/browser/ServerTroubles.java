@@ -1,6 +1,5 @@
 package dev.longboat.browser;
 
-import dev.longboat.testkit.SimRandomness;
 import static dev.longboat.browser.ConsolePage.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -15,7 +14,6 @@ import dev.longboat.client.Right;
 import dev.longboat.client.Role;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.LinuxDisk;
-import dev.longboat.disk.Randomness;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.engine.StorePorts;
@@ -25,6 +23,7 @@ import dev.longboat.rig.Ports;
 import dev.longboat.server.config.Setting;
 import dev.longboat.server.node.RunningServer;
 import dev.longboat.testkit.Installed;
+import dev.longboat.testkit.SimRandomness;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
