@@ -52,6 +52,11 @@ final class Repairs implements Closeable {
     /// For how long writes may wait for a hand-over.
     private final Interval handOver;
 
+    /// For how long the entry after `appliedAtLook` may wait at a leader that sends no snapshots.
+    private final Interval commit;
+
+    private long appliedAtLook;
+
     /// The nodes of which a stand-in has heard. It does not know the members.
     private final Set<NodeId> heard = new ConcurrentSkipListSet<>();
 
@@ -87,6 +92,7 @@ final class Repairs implements Closeable {
         this.frameRepair = new FrameRepair(sender, directory, context);
         this.look = new Interval(sender, LOOK_MILLIS);
         this.handOver = new Interval(sender, 2 * MessageSender.SILENCE_MILLIS);
+        this.commit = new Interval(sender, MessageSender.PATIENCE_MILLIS);
         if (damage.hasGapsInMemory()) {
             raft.standBack();
         }
@@ -180,6 +186,7 @@ final class Repairs implements Closeable {
             keepBooks();
             upkeep.checkAgain();
             replaceDamagedTables(isFetching);
+            stepDownIfStuck();
             if (isStandIn() && lostEntries.isLeaderless() && may(Action.REPAIR)) {
                 frameRepair.ask(heard);
             }
@@ -224,6 +231,23 @@ final class Repairs implements Closeable {
             handOver.restart();
             unsound.announce(members, true);
             followUnsound(isFetching);
+        }
+    }
+
+    /// Followers that need a snapshot still answer, so a leader that sends none would keep the
+    /// lead, and its writes would wait for ever (RA9). If it is elected again, it refuses calls
+    /// until a majority has taken its first entry.
+    private void stepDownIfStuck() {
+        long applied = log.applied().index();
+        boolean isWaiting = applied == appliedAtLook && applied < log.last().index();
+        appliedAtLook = applied;
+        if (!isWaiting || !leaderRole.isOn() || may(Action.LEND)) {
+            commit.restart();
+        } else if (commit.tryRestart()) {
+            LOGGER.log(
+                    System.Logger.Level.WARNING,
+                    "the leader steps down, because its data differs and too few nodes take its entries");
+            raft.fallSilent();
         }
     }
 
@@ -285,10 +309,10 @@ final class Repairs implements Closeable {
         return unsound.contains(source) && !wouldSpreadDamage(source);
     }
 
-    /// The entries above this index must stay in the backlog. Under an unsound leader it grows
+    /// The entries above this index must stay in the backlog. Without a sound leader it grows
     /// to its limit, so that a sound node can catch up without a snapshot.
     long neededAfter() {
-        return state().isUnsound() && isLeaderUnsound ? 0 : storeRepair.neededAfter();
+        return state().isUnsound() && (isLeaderUnsound || !hasLeader) ? 0 : storeRepair.neededAfter();
     }
 
     /// Whether a snapshot with this last entry has all that a marked node may have confirmed.

@@ -1,8 +1,10 @@
 package dev.longboat.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.NotLeadingException;
 import dev.longboat.disk.Disk;
 import dev.longboat.raft.internal.DamageReport;
 import dev.longboat.testkit.CallKind;
@@ -285,6 +287,35 @@ final class StoreRepairTest {
         damage.assertHeals(Damage.KEYS);
         assertThat(trio.leader()).isNotEqualTo(leader);
         assertThat(exchanged).isNotDone();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void leaderWhoseDataDiffers_failsWrites_whileItsMajorityNeedsASnapshot(boolean isStoreLost) throws IOException {
+        trio.cutOnly(one);
+        trio.pass(Duration.ofSeconds(6));
+        IntStream.range(Damage.KEYS, Damage.KEYS + 12).forEach(damage::put);
+        if (isStoreLost) {
+            damage.files(one, "IDENTITY").forEach(trio.disk(one).atRest()::remove);
+            trio.restart(one);
+        }
+        trio.node(leader).noteDiffers(true);
+        trio.cutOnly(other);
+        trio.pass(Duration.ofSeconds(10));
+
+        assertThatExceptionOfType(NotLeadingException.class)
+                .isThrownBy(() -> damage.put(Damage.KEYS + 12))
+                .matches(NotLeadingException::perhapsDone);
+        trio.pass(Duration.ofSeconds(20));
+        assertThatExceptionOfType(NotLeadingException.class)
+                .isThrownBy(() -> trio.store(leader).put("refused", ""))
+                .matches(refusal -> !refusal.perhapsDone());
+
+        trio.cutOnly();
+        trio.runUntil(() -> trio.leads(other));
+        trio.node(leader).noteDiffers(false);
+        damage.assertHeals(Damage.KEYS + 12);
+        assertThat(trio.store(other).get("refused")).isEmpty();
     }
 
     @Test
