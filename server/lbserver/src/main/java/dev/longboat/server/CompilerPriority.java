@@ -8,22 +8,28 @@ import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 
-/// Lets calls go before C2, the optimizing compiler, on a Linux machine with few cores. C2 works
-/// for minutes after a start, and would take most of a core while cold code needs it most. The
-/// JVM's own option would lower C1 too, for which calls do wait. Holds no state.
+/// Lets calls go before C2, the optimizing compiler, in the first seconds on a Linux machine with
+/// few cores. C2 would take most of a core while cold code needs it most. The JVM's own option
+/// would lower C1 too, for which calls do wait. Confined to the thread `lb-priority`.
 ///
-/// Only a privileged process could raise the priority again, so it stays. It is not the lowest one:
-/// a saturated server needs C2 too, and a safepoint may have to wait until it has run.
+/// A saturated server that kept the low priority would stay at half its speed for minutes. So this
+/// does nothing unless the process may raise a priority again, as root or by `RLIMIT_NICE`.
 final class CompilerPriority {
-    /// Gives the thread about a tenth of the weight of any other.
-    private static final int NICER_BY = Integer.getInteger("longboat.compiler.nice", 10);
+    /// A tenth of the usual weight. Less will not do, because a safepoint may have to wait for C2.
+    private static final int NICER_BY = 10;
+
+    private static final Duration LENGTH = Duration.ofSeconds(12);
+    private static final String OWN_THREAD = "lb-priority";
+    private static final String C2_THREAD = "C2 Compiler";
 
     /// With more cores, C2 is seldom in the way, and has several threads that come and go.
     private static final int PROCESSORS_MAX = 3;
 
     private static final Path THREADS = Path.of("/proc/self/task");
     private static final int PRIO_PROCESS = 0;
+    private static final int NICE_MAX = 19;
 
     /// The place of the nice value among the fields of `stat` that follow the name; see proc(5).
     private static final int NICE_FIELD = 16;
@@ -32,28 +38,42 @@ final class CompilerPriority {
 
     /// Lowers the priority in the background, because linking the system's function takes time.
     static void start() {
-        if (NICER_BY > 0
-                && Runtime.getRuntime().availableProcessors() <= PROCESSORS_MAX
+        if (Runtime.getRuntime().availableProcessors() <= PROCESSORS_MAX
                 && CompilerPriority.class.getModule().isNativeAccessEnabled()) {
-            Thread.ofPlatform().daemon().name("lb-priority").start(() -> lower("C2 Compiler", NICER_BY));
+            Thread.ofPlatform().daemon().name(OWN_THREAD).start(CompilerPriority::run);
         }
     }
 
-    /// Adds to the nice value of the threads whose names begin so, where the system allows it.
-    static void lower(String name, int nicerBy) {
+    private static void run() {
+        boolean mayRaise = renice(OWN_THREAD, 1) && renice(OWN_THREAD, -1);
+        if (mayRaise && renice(C2_THREAD, NICER_BY)) {
+            try {
+                Thread.sleep(LENGTH);
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            }
+            renice(C2_THREAD, -NICER_BY);
+        }
+    }
+
+    /// Adds to the nice value of the first thread whose name begins so.
+    ///
+    /// @return whether there is one, and the system has allowed it
+    static boolean renice(String name, int nicerBy) {
         try (DirectoryStream<Path> threads = Files.newDirectoryStream(THREADS)) {
             for (Path thread : threads) {
                 String stat = stat(thread);
                 if (stat.contains("(" + name)) {
                     String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
-                    setNice(
-                            Integer.parseInt(thread.getFileName().toString()),
-                            Integer.parseInt(fields[NICE_FIELD]) + nicerBy);
+                    int nice = Integer.parseInt(fields[NICE_FIELD]) + nicerBy;
+                    return nice <= NICE_MAX
+                            && setNice(Integer.parseInt(thread.getFileName().toString()), nice);
                 }
             }
         } catch (IOException | DirectoryIteratorException _) {
             // This is no Linux.
         }
+        return false;
     }
 
     private static String stat(Path thread) {
@@ -65,16 +85,17 @@ final class CompilerPriority {
     }
 
     @SuppressWarnings("restricted") // Checked by start().
-    private static void setNice(int thread, int nice) {
+    private static boolean setNice(int thread, int nice) {
         try {
             Linker linker = Linker.nativeLinker();
             ValueLayout word = ValueLayout.JAVA_INT;
-            linker.downcallHandle(
+            int result = (int) linker.downcallHandle(
                             linker.defaultLookup().findOrThrow("setpriority"),
-                            FunctionDescriptor.ofVoid(word, word, word))
+                            FunctionDescriptor.of(word, word, word, word))
                     .invokeExact(PRIO_PROCESS, thread, nice);
+            return result == 0;
         } catch (Throwable _) {
-            // Without native calls, the thread keeps its priority.
+            return false; // Without native calls, the thread keeps its priority.
         }
     }
 }

@@ -16,15 +16,19 @@ import org.junit.jupiter.api.condition.OS;
 @EnabledOnOs(OS.LINUX)
 final class CompilerPriorityTest {
     @Test
-    void lower_changesTheNamedThread_andNoOther() throws Exception {
+    void renice_changesTheNamedThread_andNoOther() throws Exception {
         try (ExecutorService named = Executors.newSingleThreadExecutor(
                 Thread.ofPlatform().name("C9 (odd) thread").factory())) {
             int before = named.submit(CompilerPriorityTest::ownNice).get();
 
-            CompilerPriority.lower("C9 ", 3);
+            assertThat(CompilerPriority.renice("C9 ", 1)).isEqualTo(before < 19);
 
-            assertThat(named.submit(CompilerPriorityTest::ownNice).get()).isEqualTo(Math.min(19, before + 3));
+            assertThat(named.submit(CompilerPriorityTest::ownNice).get()).isEqualTo(Math.min(19, before + 1));
             assertThat(ownNice()).isEqualTo(before);
+
+            int lowered = named.submit(CompilerPriorityTest::ownNice).get();
+            boolean isRaised = CompilerPriority.renice("C9 ", -1);
+            assertThat(named.submit(CompilerPriorityTest::ownNice).get()).isEqualTo(isRaised ? lowered - 1 : lowered);
         }
     }
 
