@@ -137,7 +137,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "10:a file or pipe of this machine failed, or its memory was too small",
             "11:a data directory, a backup or the server's store is damaged",
             "12:cluster status: the cluster works, but a node does not; site status: a site is out of reach;"
-                    + " export --to: etcd is not ready",
+                    + " export --to: etcd is not ready; health: something needs a person",
             "13:cluster status: the cluster has no leader; site status: the site is cut off"
         })
 public final class LbClient {

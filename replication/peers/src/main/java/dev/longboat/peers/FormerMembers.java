@@ -66,7 +66,7 @@ final class FormerMembers {
                 .filter(each -> each.getValue().areInsistent())
                 .findFirst()
                 .map(each -> self + " is called again and again by something at " + each.getKey()
-                        + " that trusts another CA");
+                        + " that rejects its certificate (a node, or a client at the wrong port)");
         return recent(nodes).keySet().stream()
                 .findFirst()
                 .map(caller -> self + " is called by " + caller + ", which belongs to another cluster")

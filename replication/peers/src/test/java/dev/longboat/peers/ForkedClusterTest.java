@@ -73,7 +73,7 @@ final class ForkedClusterTest extends MemberFixture {
         await(() -> NodeFaults.formerMember(empty.here()).isPresent());
         assertThat(empty.status().join().getVerdict())
                 .startsWith("Degraded: n1 is called ")
-                .containsOnlyOnce(isSecure ? "that trusts another CA" : "by n2 at " + n2.address());
+                .containsOnlyOnce(isSecure ? "that rejects its certificate" : "by n2 at " + n2.address());
         assertThat(empty.here().getReady()).isTrue();
 
         n2.close();

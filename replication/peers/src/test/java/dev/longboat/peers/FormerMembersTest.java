@@ -20,6 +20,7 @@ final class FormerMembersTest {
         }
 
         assertThat(callers.warning("n1").isPresent()).isEqualTo(isWarned);
+        callers.warning("n1").ifPresent(it -> assertThat(it).contains("or a client", "may be"));
         clock.advance(Duration.ofSeconds(6));
         assertThat(callers.warning("n1")).isEmpty();
     }

@@ -49,6 +49,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -79,8 +80,12 @@ final class BackupHistoriesTest {
     }
 
     private BackupSchedule schedule(Store store, String name) {
+        return schedule(new BackupOrigin.OfServer(store, folder.resolve(name)));
+    }
+
+    private BackupSchedule schedule(BackupOrigin origin) {
         return new BackupSchedule(
-                new BackupOrigin.OfServer(store, folder.resolve(name)),
+                origin,
                 () -> place().openToWrite(NO_BUCKET),
                 new BackupPolicy(Duration.ZERO, new KeepPolicy(1, Duration.ZERO), Duration.ofDays(7)),
                 Clock.system(),
@@ -464,6 +469,32 @@ final class BackupHistoriesTest {
 
         try (EtcdServers servers = new EtcdServers(folder)) {
             assertThat(servers.start(settings).store().get("a")).isPresent();
+        }
+    }
+
+    /// A node that changes its name sees the backups as those of another sender.
+    private record RenamedNode(Store store, String series, AtomicReference<String> current) implements BackupOrigin {
+        @Override
+        public String name() {
+            return String.valueOf(current.get());
+        }
+    }
+
+    @Test
+    void rival_isReportedOnlyByTheSender() throws IOException {
+        AtomicReference<String> name = new AtomicReference<>("n1");
+        try (Store store = open("data", "a")) {
+            BackupOrigin node = new RenamedNode(store, "cluster-1", name);
+            schedule(node).step();
+            restore("next");
+            run("next", "b");
+            BackupSchedule schedule = schedule(node);
+            schedule.step();
+            assertThat(schedule.failure().orElseThrow()).contains("a copy or a successor");
+
+            name.set("n2");
+            schedule.step();
+            assertThat(schedule.failure()).isEmpty();
         }
     }
 }

@@ -65,7 +65,7 @@ final class LeftAloneTest {
                 clock.shift(ahead);
                 try (HttpClient client = verifyingClient()) {
                     awaitDay(client, day);
-                    ask(client, "PUT", "api/v1/value?key=day", "" + day);
+                    ask(client, "PUT", "api/v1/value/raw?key=day", "" + day);
                     await().untilAsserted(() -> {
                         assertThat(metric(client, "longboat_backup_age_seconds"))
                                 .isLessThan(3600);
@@ -111,7 +111,7 @@ final class LeftAloneTest {
     }
 
     private void awaitDay(HttpClient client, int day) {
-        await().until(() -> Math.round(daysLeft(client, "ca")) == 3650 - day);
+        await().ignoreExceptionsInstanceOf(IOException.class).until(() -> Math.round(daysLeft(client, "ca")) == 3650 - day);
     }
 
     /// Returns a client that verifies the server's certificate at the faked date.

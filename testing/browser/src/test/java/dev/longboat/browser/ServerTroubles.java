@@ -284,6 +284,12 @@ final class ServerTroubles {
         int broker = acquaintSites(at);
         salvageWithout(at, "oslo", "rome");
         RunningServer oslo = site(at, "oslo", broker);
-        return Trouble.endedBy(oslo, "lbclient site publish", () -> at.run(oslo, "site publish"));
+        return Trouble.endedBy(oslo, "Start the other sites", () -> {
+            at.run(oslo, "user confirm"); // The lost block may have had users too.
+            RunningServer rome = site(at, "rome", broker);
+            at.run(oslo, "site add " + rome.site().orElseThrow().introduction());
+            at.run(rome, "site add " + oslo.site().orElseThrow().introduction());
+            at.run(oslo, "site publish");
+        });
     }
 }

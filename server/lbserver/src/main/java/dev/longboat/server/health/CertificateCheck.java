@@ -50,8 +50,15 @@ public record CertificateCheck(
 
     /// @param role its label in the metrics
     /// @param name what a sentence calls it
-    /// @param isRenewed whether the server renews it by itself
-    private record Watched(String role, X509Certificate certificate, String name, String nextStep, boolean isRenewed) {}
+    private record Watched(String role, X509Certificate certificate, String name, String nextStep, Kind kind) {}
+
+    private enum Kind {
+        ESSENTIAL,
+        /// The server renews it by itself.
+        RENEWED,
+        /// It is so high in a chain that clients may know another path, as with a cross-signature.
+        AVOIDABLE
+    }
 
     @Override
     public List<HealthFinding> check() {
@@ -74,6 +81,15 @@ public record CertificateCheck(
         tls.flatMap(it -> Certificates.unfitForServer(it.certificate()))
                 .ifPresent(why -> found.add(new HealthFinding(
                         ConditionType.CERTIFICATE_INVALID, HealthFinding.sentence(why), replace(Setting.TLS_CERT))));
+        tls.filter(_ -> own.isEmpty())
+                .map(it -> it.lostByRenewal(config.publicNames()))
+                .filter(lost -> !lost.isEmpty())
+                .ifPresent(lost -> found.add(new HealthFinding(
+                        ConditionType.CERTIFICATE_NOT_RENEWED,
+                        Setting.TLS_CERT.option(),
+                        "The new certificate is in use, but clients may refuse it. Unlike an earlier one, it comes without "
+                                + String.join(" and ", lost) + ".",
+                        "Give --tls-cert all names and the whole chain, such as fullchain.pem. If the change is intended, restart the server.")));
         clients().stream().flatMap(use -> judge(use, now).stream()).forEach(found::add);
         return found;
     }
@@ -108,23 +124,33 @@ public record CertificateCheck(
                         caSource.isPresent()
                                 ? "Replace it with `lbclient cluster rotate-ca`."
                                 : "Stop the server, move tls/ out of its data directory, and start it. Clients must then trust the new CA.",
-                        false)));
+                        Kind.ESSENTIAL)));
         if (tls.isPresent() && own.isPresent()) {
             all.add(new Watched(
                     "server",
                     tls.get().certificate(),
                     "The server's certificate",
                     "The server renews it if its CA is valid, and it can write to tls/ in its data directory.",
-                    own.get().failure().isEmpty() && tls.get().refusal().isEmpty()));
+                    own.get().failure().isEmpty() && tls.get().refusal().isEmpty() ? Kind.RENEWED : Kind.ESSENTIAL));
         } else if (tls.isPresent()) {
-            all.addAll(given(
-                    "server", Setting.TLS_CERT, Certificates.path(tls.get().chain())));
+            all.addAll(chain("server", Setting.TLS_CERT, tls.get().chain()));
             all.addAll(
                     given("client_ca", Setting.TLS_CLIENT_CA, needed(tls.get().clientAuthorities(), clients())));
         }
-        all.addAll(given("broker_client", Setting.MQTT_CERT, Certificates.path(ofSite(Setting.MQTT_CERT, unreadable))));
+        all.addAll(chain("broker_client", Setting.MQTT_CERT, ofSite(Setting.MQTT_CERT, unreadable)));
         all.addAll(given("broker_ca", Setting.MQTT_CA, needed(ofSite(Setting.MQTT_CA, unreadable), List.of())));
         return all;
+    }
+
+    private static List<Watched> chain(String role, Setting setting, List<X509Certificate> file) {
+        List<Watched> links = given(role, setting, Certificates.path(file));
+        String nextStep = replace(setting) + " If nobody relies on this one, remove it from the file.";
+        return Stream.concat(
+                        links.stream().limit(Tls.ESSENTIAL_LINKS),
+                        links.stream()
+                                .skip(Tls.ESSENTIAL_LINKS)
+                                .map(it -> new Watched(role, it.certificate(), it.name(), nextStep, Kind.AVOIDABLE)))
+                .toList();
     }
 
     private static List<Watched> given(String role, Setting setting, List<X509Certificate> certificates) {
@@ -134,7 +160,7 @@ public record CertificateCheck(
                         it,
                         "The certificate " + it.getSubjectX500Principal() + " in " + setting.option(),
                         replace(setting),
-                        false))
+                        Kind.ESSENTIAL))
                 .toList();
     }
 
@@ -172,7 +198,8 @@ public record CertificateCheck(
     private static Optional<HealthFinding> judge(Watched it, Instant now) {
         Instant begin = it.certificate().getNotBefore().toInstant();
         Instant end = end(it.certificate());
-        if (now.isBefore(begin)) {
+        boolean isNeeded = it.kind() != Kind.AVOIDABLE;
+        if (isNeeded && now.isBefore(begin)) {
             return Optional.of(new HealthFinding(
                     ConditionType.CERTIFICATE_INVALID,
                     it.name(),
@@ -180,9 +207,9 @@ public record CertificateCheck(
                     "Check the clock of this machine."));
         }
         boolean isOver = now.isAfter(end);
-        return isOver || (!it.isRenewed() && now.isAfter(end.minus(notice(it.certificate()))))
+        return isOver || (it.kind() != Kind.RENEWED && now.isAfter(end.minus(notice(it.certificate()))))
                 ? Optional.of(new HealthFinding(
-                        isOver ? ConditionType.CERTIFICATE_INVALID : ConditionType.CERTIFICATE_EXPIRING,
+                        isOver && isNeeded ? ConditionType.CERTIFICATE_INVALID : ConditionType.CERTIFICATE_EXPIRING,
                         it.name(),
                         it.name() + expiry(end, now),
                         it.nextStep()))

@@ -34,7 +34,7 @@ record ClusterCheck(Supplier<ClusterStatus> source) implements HealthCheck {
                             ? own.stream().anyMatch(it -> it.type().is(ConditionType.Trait.CRITICAL))
                             : node.getConditionsList().stream().anyMatch(ReportedCondition::getCritical));
             found.addAll(own);
-            ofAnyNode(node, isExplained).ifPresent(found::add);
+            ofAnyNode(node, isExplained).or(() -> isHere || isExplained ? Optional.empty() : full(node)).ifPresent(found::add);
         }
         if (status.getNodesList().stream().noneMatch(node -> node.getName().equals(status.getAnsweredBy()))) {
             found.add(unready(status.getAnsweredBy(), status.getAnsweredBy() + " is not a member of the cluster."));
@@ -65,6 +65,17 @@ record ClusterCheck(Supplier<ClusterStatus> source) implements HealthCheck {
                 .or(() -> isExplained || node.getTrouble().isEmpty()
                         ? Optional.empty()
                         : Optional.of(unready(name, node.getTrouble())));
+    }
+
+    /// A node of release 1.2.0 or earlier does not report `store_full`.
+    private static Optional<HealthFinding> full(NodeState node) {
+        return node.getFull()
+                ? Optional.of(new HealthFinding(
+                        ConditionType.NODE_UNREADY,
+                        node.getName(),
+                        "The disk or the quota of " + node.getName() + " is full. While it leads, new values are refused.",
+                        "Make room on its disk, or raise its --quota."))
+                : Optional.empty();
     }
 
     private static HealthFinding unready(String name, String trouble) {
@@ -99,7 +110,7 @@ record ClusterCheck(Supplier<ClusterStatus> source) implements HealthCheck {
                                 new HealthFinding(
                                         ConditionType.FORMER_CLUSTER,
                                         clause + ".",
-                                        "If the caller has the real data, stop this node before it takes more writes, and see docs/recovery.md. Otherwise stop the caller.")));
+                                        "If the caller is a node with the real data, stop this node before it takes more writes, and see docs/recovery.md. Otherwise stop the caller.")));
         List<String> warnings = NodeFaults.otherWarnings(node);
         if (!warnings.isEmpty()) {
             found.add(

@@ -102,7 +102,24 @@ public final class HealthMonitor implements AutoCloseable {
         round();
     }
 
+    /// The executor would silently end the rounds after one that throws.
     private void round() {
+        try {
+            runChecks();
+        } catch (RuntimeException | Error e) {
+            Round before = last;
+            last = new Round(
+                    clock.monotonicNanos(),
+                    before.cluster(),
+                    Stream.concat(
+                                    before.findings().stream().filter(it -> it.type() != ConditionType.CHECK_FAILED),
+                                    Stream.of(failed("a round of checks", e)))
+                            .toList());
+            log.note(last.findings());
+        }
+    }
+
+    private void runChecks() {
         CompletableFuture<ClusterStatus> asked = membership.status();
         List<HealthFinding> findings = Stream.concat(checks.stream(), Stream.of(new ClusterCheck(asked::join)))
                 .flatMap(check -> run(check).stream())
@@ -119,15 +136,18 @@ public final class HealthMonitor implements AutoCloseable {
     private static List<HealthFinding> run(HealthCheck check) {
         try {
             return check.check();
-        } catch (RuntimeException e) {
-            String name = check.getClass().getSimpleName();
+        } catch (RuntimeException | Error e) {
+            return List.of(failed(check.getClass().getSimpleName(), e));
+        }
+    }
+
+    private static HealthFinding failed(String name, Throwable e) {
             LOGGER.log(System.Logger.Level.DEBUG, name + " has failed", e);
-            return List.of(new HealthFinding(
+            return new HealthFinding(
                     ConditionType.CHECK_FAILED,
                     name,
                     "This list may be incomplete, because " + name + " has failed: " + FileErrors.describe(e) + ".",
-                    "Remove that cause. With --log-level debug, the log has the details."));
-        }
+                    "Remove that cause. With --log-level debug, the log has the details.");
     }
 
     /// If not all fit, the first of each type is preferred.

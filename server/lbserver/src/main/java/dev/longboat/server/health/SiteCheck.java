@@ -28,12 +28,18 @@ public record SiteCheck(SiteDriver driver) implements HealthCheck {
         boolean isStalled = status.storeTrouble().isPresent()
                 || status.damage().isPresent()
                 || status.peers().stream().anyMatch(peer -> peer.link().holdsLostWrites());
-        driver.quarantine()
-                .or(() -> isStalled ? Optional.of(status.verdict()) : Optional.empty())
-                .ifPresent(why -> found.add(new HealthFinding(
-                        ConditionType.SITE_STALLED,
-                        why,
-                        "Remove that cause; `lbclient site status` shows what each site still lacks.")));
+        Optional<String> quarantine = driver.quarantine();
+        if (quarantine.isPresent()) {
+            found.add(new HealthFinding(
+                    ConditionType.SITE_STALLED,
+                    quarantine.get(),
+                    "Start the other sites: it must hear at least one. Check `lbclient site list` here and there, and repeat `lbclient site add` where a site, its key or its grants are lost. Then run `lbclient site publish` once."));
+        } else if (isStalled) {
+            found.add(new HealthFinding(
+                    ConditionType.SITE_STALLED,
+                    status.verdict(),
+                    "Remove that cause; `lbclient site status` shows what each site still lacks."));
+        }
         for (PeerStatus peer : status.peers()) {
             if (peer.state() == PeerStatus.State.OUT_OF_REACH) {
                 found.add(silent(peer));

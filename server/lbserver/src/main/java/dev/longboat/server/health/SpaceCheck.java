@@ -137,7 +137,10 @@ public final class SpaceCheck implements HealthCheck {
             shrink =
                     ", or give up the history for good with `lbclient trim --all` and `lbclient vacuum`. --retention bounds it from then on.";
         }
-        return List.of(new HealthFinding(type, message, grow + shrink));
+        String drop = store.trimSettings().dropsDeletedKeys()
+                ? ""
+                : " If deleted keys fill a store that is no site, start it with `--deleted-keys drop`, and move the horizon.";
+        return List.of(new HealthFinding(type, message, grow + shrink + drop));
     }
 
     private static long percent(long bytes, Measurement.Measured all) {

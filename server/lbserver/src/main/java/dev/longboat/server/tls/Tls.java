@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 
 /// The TLS of all ports: 1.3 and 1.2, with the newest certificate. Safe for concurrent use.
 public final class Tls {
+    /// Clients need a certificate and its issuer. Above these, they may know another path.
+    public static final int ESSENTIAL_LINKS = 2;
+
     private static final System.Logger LOGGER = System.getLogger("dev.longboat.server.Tls");
     private static final String[] VERSIONS = {"TLSv1.3", "TLSv1.2"};
 
@@ -40,6 +43,8 @@ public final class Tls {
     private final ServerKey key;
     private final ClientTrust trust;
     private final ClientCertificates clients;
+
+    private final FormerCertificates former = new FormerCertificates();
 
     /// What the files contained when they were last looked at.
     private List<String> seen;
@@ -139,6 +144,7 @@ public final class Tls {
             throw new CertificateFileException(files.certificate() + ": " + fault.get());
         }
         List<X509Certificate> authorities = authorities(files);
+        former.add(chain());
         key.replace(next);
         trust.replace(authorities);
         inUse = seen;
@@ -150,12 +156,12 @@ public final class Tls {
                 certificate().getNotAfter().toInstant());
     }
 
-    /// Says why clients would refuse a chain now. Above its issuer they may know another path.
+    /// Says why clients would refuse a chain now.
     private static Optional<String> fault(List<X509Certificate> chain) {
         Instant now = Instant.now();
         return Certificates.unfitForServer(chain.getFirst())
                 .or(() -> Certificates.path(chain).stream()
-                        .limit(2)
+                        .limit(ESSENTIAL_LINKS)
                         .flatMap(link -> Certificates.fault(link, "", now).stream())
                         .findFirst());
     }
@@ -163,6 +169,11 @@ public final class Tls {
     /// Returns the server's certificate, followed by the others of its file.
     public List<X509Certificate> chain() {
         return key.chain();
+    }
+
+    /// Names what clients may miss in the certificate, because an earlier one of this run had it.
+    public List<String> lostByRenewal(List<String> publicNames) {
+        return former.missingIn(chain(), publicNames);
     }
 
     /// Returns the CAs whose certificates clients may show.

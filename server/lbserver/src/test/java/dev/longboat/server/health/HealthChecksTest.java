@@ -10,6 +10,8 @@ import dev.longboat.certs.Authority;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.proto.v1.ClusterStatus;
+import dev.longboat.proto.v1.NodeState;
 import dev.longboat.proto.v1.ReportedCondition;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -151,5 +153,47 @@ final class HealthChecksTest {
             hanging.complete(List.of());
             assertThat(monitor.report().join().own()).isEmpty();
         }
+    }
+
+    @Test
+    void error_isReported_andTheRoundsGoOn() {
+        AtomicLong rounds = new AtomicLong();
+        try (HealthMonitor monitor = new HealthMonitor(clock, new SingleServer("here", "test", () -> 1), _ -> {
+            if (rounds.incrementAndGet() == 1) {
+                throw new StackOverflowError();
+            }
+        })) {
+            assertThat(monitor.report().join().own()).containsExactly(ConditionType.CHECK_FAILED);
+            assertThat(monitor.report().join().own()).isEmpty();
+            monitor.add(() -> {
+                throw new StackOverflowError();
+            });
+            monitor.add(() -> List.of(SILENT));
+            assertThat(monitor.report().join().own()).containsOnly(ConditionType.CHECK_FAILED, SILENT.type());
+        }
+    }
+
+    @Test
+    void space_namesTheRemedyForDeletedKeys() {
+        try (Store store = Store.open(folder, StoreOptions.defaults())) {
+            SpaceStatistics space = new SpaceStatistics(SpaceAlarm.OVER_QUOTA, 100, 100, 0, -1);
+
+            assertThat(new SpaceCheck(store, () -> 0, false, clock).check(space).getFirst().nextStep())
+                    .contains("--deleted-keys drop");
+        }
+    }
+
+    @Test
+    void fullNode_isReported_unlessItSaysSoItself() {
+        NodeState full = NodeState.newBuilder().setRole(NodeState.Role.FOLLOWER).setFull(true).build();
+        ClusterStatus status = ClusterStatus.newBuilder()
+                .setHealth(ClusterStatus.Health.DEGRADED)
+                .setAnsweredBy("here")
+                .addNodes(full.toBuilder().setName("here"))
+                .addNodes(full.toBuilder().setName("old"))
+                .addNodes(full.toBuilder().setName("new").addConditions(ReportedCondition.newBuilder().setName("store_full").setCritical(true)))
+                .build();
+
+        assertThat(new ClusterCheck(() -> status).check()).extracting(HealthFinding::subject).containsExactly("old");
     }
 }

@@ -215,6 +215,9 @@ public final class BackupSchedule {
         Lines lines = listing.lines();
         Optional<IndexHeader> last = lines.newestOf(lineage.series());
         boolean isOwn = last.filter(choice::continues).isPresent();
+        if (!isOwn) {
+            lineage.forgetRival();
+        }
         Optional<BackupIndex> own = isOwn ? indexOf(last.orElseThrow()) : Optional.empty();
         boolean isUrgent = last.isEmpty()
                 || (isOwn && (lineage.reportRival(lines, last.get()) || isSpoilt(own) || isHealedSince(last.get())));

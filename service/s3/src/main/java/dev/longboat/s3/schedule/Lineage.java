@@ -157,6 +157,11 @@ final class Lineage {
         return isReplaced && wasCurrent;
     }
 
+    /// Leaves it to the node that sends the backups now to report a rival.
+    void forgetRival() {
+        rival = Optional.empty();
+    }
+
     /// Describes the rival that was found last. Any thread may call this.
     Optional<String> rival() {
         return rival;
