@@ -47,13 +47,29 @@ final class CertificateChainsTest {
         try (EtcdServers servers = new EtcdServers(folder)) {
             RunningServer server = servers.start(settings);
             CertificateCheck check = new CertificateCheck(
-                    servers.config(settings), server.protection().tls(), Optional.empty(), Optional.empty(), server.protection().access(), clock);
+                    servers.config(settings),
+                    server.protection().tls(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    server.protection().access(),
+                    clock);
 
-            assertThat(renew(check, "other.example", "issuer")).singleElement().asString().contains("without the name db.example.");
-            assertThat(renew(check, "other.example")).singleElement().asString().contains("db.example and the certificate of its issuer.");
+            assertThat(renew(check, "other.example", "issuer"))
+                    .singleElement()
+                    .asString()
+                    .contains("without the name db.example.");
+            assertThat(renew(check, "other.example"))
+                    .singleElement()
+                    .asString()
+                    .contains("db.example and the certificate of its issuer.");
             assertThat(renew(check, "db.example", "issuer")).isEmpty();
-            assertThat(renew(check, "db.example", "issuer", "root")).singleElement().asString().contains("CN=root in --tls-cert expired");
-            assertThat(check.check()).extracting(HealthFinding::type).containsExactly(ConditionType.CERTIFICATE_EXPIRING);
+            assertThat(renew(check, "db.example", "issuer", "root"))
+                    .singleElement()
+                    .asString()
+                    .contains("CN=root in --tls-cert expired");
+            assertThat(check.check())
+                    .extracting(HealthFinding::type)
+                    .containsExactly(ConditionType.CERTIFICATE_EXPIRING);
         }
     }
 
@@ -66,7 +82,8 @@ final class CertificateChainsTest {
     }
 
     private void write(String host, String... issuers) throws IOException {
-        KeyedCertificate leaf = new Authority(KeyedCertificate.read(folder.resolve("issuer.crt"), folder.resolve("issuer.key")))
+        KeyedCertificate leaf = new Authority(
+                        KeyedCertificate.read(folder.resolve("issuer.crt"), folder.resolve("issuer.key")))
                 .server(List.of(host), Instant.now());
         List<X509Certificate> chain = new ArrayList<>(List.of(leaf.certificate()));
         for (String issuer : issuers) {
@@ -76,10 +93,15 @@ final class CertificateChainsTest {
     }
 
     private void authority(String name, String options) throws Exception {
-        List<String> command = new ArrayList<>(List.of(Installed.program("openssl", "openssl").toString()));
+        List<String> command =
+                new ArrayList<>(List.of(Installed.program("openssl", "openssl").toString()));
         command.addAll(List.of(("req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=" + name
-                + " -keyout " + name + ".key -out " + name + ".crt " + options).split(" ")));
-        Process openssl = new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true).start();
+                        + " -keyout " + name + ".key -out " + name + ".crt " + options)
+                .split(" ")));
+        Process openssl = new ProcessBuilder(command)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .start();
         String output = new String(openssl.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(openssl.waitFor()).as(output).isZero();
     }

@@ -111,7 +111,8 @@ final class LeftAloneTest {
     }
 
     private void awaitDay(HttpClient client, int day) {
-        await().ignoreExceptionsInstanceOf(IOException.class).until(() -> Math.round(daysLeft(client, "ca")) == 3650 - day);
+        await().ignoreExceptionsInstanceOf(IOException.class)
+                .until(() -> Math.round(daysLeft(client, "ca")) == 3650 - day);
     }
 
     /// Returns a client that verifies the server's certificate at the faked date.

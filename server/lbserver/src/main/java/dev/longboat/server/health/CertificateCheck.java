@@ -84,12 +84,14 @@ public record CertificateCheck(
         tls.filter(_ -> own.isEmpty())
                 .map(it -> it.lostByRenewal(config.publicNames()))
                 .filter(lost -> !lost.isEmpty())
-                .ifPresent(lost -> found.add(new HealthFinding(
-                        ConditionType.CERTIFICATE_NOT_RENEWED,
-                        Setting.TLS_CERT.option(),
-                        "The new certificate is in use, but clients may refuse it. Unlike an earlier one, it comes without "
-                                + String.join(" and ", lost) + ".",
-                        "Give --tls-cert all names and the whole chain, such as fullchain.pem. If the change is intended, restart the server.")));
+                .ifPresent(
+                        lost -> found.add(
+                                new HealthFinding(
+                                        ConditionType.CERTIFICATE_NOT_RENEWED,
+                                        Setting.TLS_CERT.option(),
+                                        "The new certificate is in use, but clients may refuse it. Unlike an earlier one, it comes without "
+                                                + String.join(" and ", lost) + ".",
+                                        "Give --tls-cert all names and the whole chain, such as fullchain.pem. If the change is intended, restart the server.")));
         clients().stream().flatMap(use -> judge(use, now).stream()).forEach(found::add);
         return found;
     }

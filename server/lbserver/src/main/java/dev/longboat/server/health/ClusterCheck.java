@@ -34,7 +34,9 @@ record ClusterCheck(Supplier<ClusterStatus> source) implements HealthCheck {
                             ? own.stream().anyMatch(it -> it.type().is(ConditionType.Trait.CRITICAL))
                             : node.getConditionsList().stream().anyMatch(ReportedCondition::getCritical));
             found.addAll(own);
-            ofAnyNode(node, isExplained).or(() -> isHere || isExplained ? Optional.empty() : full(node)).ifPresent(found::add);
+            ofAnyNode(node, isExplained)
+                    .or(() -> isHere || isExplained ? Optional.empty() : full(node))
+                    .ifPresent(found::add);
         }
         if (status.getNodesList().stream().noneMatch(node -> node.getName().equals(status.getAnsweredBy()))) {
             found.add(unready(status.getAnsweredBy(), status.getAnsweredBy() + " is not a member of the cluster."));
@@ -73,7 +75,8 @@ record ClusterCheck(Supplier<ClusterStatus> source) implements HealthCheck {
                 ? Optional.of(new HealthFinding(
                         ConditionType.NODE_UNREADY,
                         node.getName(),
-                        "The disk or the quota of " + node.getName() + " is full. While it leads, new values are refused.",
+                        "The disk or the quota of " + node.getName()
+                                + " is full. While it leads, new values are refused.",
                         "Make room on its disk, or raise its --quota."))
                 : Optional.empty();
     }

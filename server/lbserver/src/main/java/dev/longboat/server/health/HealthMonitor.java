@@ -142,12 +142,12 @@ public final class HealthMonitor implements AutoCloseable {
     }
 
     private static HealthFinding failed(String name, Throwable e) {
-            LOGGER.log(System.Logger.Level.DEBUG, name + " has failed", e);
-            return new HealthFinding(
-                    ConditionType.CHECK_FAILED,
-                    name,
-                    "This list may be incomplete, because " + name + " has failed: " + FileErrors.describe(e) + ".",
-                    "Remove that cause. With --log-level debug, the log has the details.");
+        LOGGER.log(System.Logger.Level.DEBUG, name + " has failed", e);
+        return new HealthFinding(
+                ConditionType.CHECK_FAILED,
+                name,
+                "This list may be incomplete, because " + name + " has failed: " + FileErrors.describe(e) + ".",
+                "Remove that cause. With --log-level debug, the log has the details.");
     }
 
     /// If not all fit, the first of each type is preferred.

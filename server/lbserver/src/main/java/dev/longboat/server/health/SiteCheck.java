@@ -30,10 +30,11 @@ public record SiteCheck(SiteDriver driver) implements HealthCheck {
                 || status.peers().stream().anyMatch(peer -> peer.link().holdsLostWrites());
         Optional<String> quarantine = driver.quarantine();
         if (quarantine.isPresent()) {
-            found.add(new HealthFinding(
-                    ConditionType.SITE_STALLED,
-                    quarantine.get(),
-                    "Start the other sites: it must hear at least one. Check `lbclient site list` here and there, and repeat `lbclient site add` where a site, its key or its grants are lost. Then run `lbclient site publish` once."));
+            found.add(
+                    new HealthFinding(
+                            ConditionType.SITE_STALLED,
+                            quarantine.get(),
+                            "Start the other sites: it must hear at least one. Check `lbclient site list` here and there, and repeat `lbclient site add` where a site, its key or its grants are lost. Then run `lbclient site publish` once."));
         } else if (isStalled) {
             found.add(new HealthFinding(
                     ConditionType.SITE_STALLED,

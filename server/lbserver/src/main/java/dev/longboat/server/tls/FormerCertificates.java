@@ -32,9 +32,11 @@ final class FormerCertificates {
                 missing.add("the name " + name);
             }
         }
-        boolean isSignedByRoot =
-                intermediates.stream().anyMatch(it -> it.getIssuerX500Principal().equals(leaf.getIssuerX500Principal()));
-        if (!intermediates.isEmpty() && !isSignedByRoot && Certificates.issuer(leaf, chain).isEmpty()) {
+        boolean isSignedByRoot = intermediates.stream()
+                .anyMatch(it -> it.getIssuerX500Principal().equals(leaf.getIssuerX500Principal()));
+        if (!intermediates.isEmpty()
+                && !isSignedByRoot
+                && Certificates.issuer(leaf, chain).isEmpty()) {
             missing.add("the certificate of its issuer");
         }
         return missing;

@@ -178,22 +178,34 @@ final class HealthChecksTest {
         try (Store store = Store.open(folder, StoreOptions.defaults())) {
             SpaceStatistics space = new SpaceStatistics(SpaceAlarm.OVER_QUOTA, 100, 100, 0, -1);
 
-            assertThat(new SpaceCheck(store, () -> 0, false, clock).check(space).getFirst().nextStep())
+            assertThat(new SpaceCheck(store, () -> 0, false, clock)
+                            .check(space)
+                            .getFirst()
+                            .nextStep())
                     .contains("--deleted-keys drop");
         }
     }
 
     @Test
     void fullNode_isReported_unlessItSaysSoItself() {
-        NodeState full = NodeState.newBuilder().setRole(NodeState.Role.FOLLOWER).setFull(true).build();
+        NodeState full = NodeState.newBuilder()
+                .setRole(NodeState.Role.FOLLOWER)
+                .setFull(true)
+                .build();
         ClusterStatus status = ClusterStatus.newBuilder()
                 .setHealth(ClusterStatus.Health.DEGRADED)
                 .setAnsweredBy("here")
                 .addNodes(full.toBuilder().setName("here"))
                 .addNodes(full.toBuilder().setName("old"))
-                .addNodes(full.toBuilder().setName("new").addConditions(ReportedCondition.newBuilder().setName("store_full").setCritical(true)))
+                .addNodes(full.toBuilder()
+                        .setName("new")
+                        .addConditions(ReportedCondition.newBuilder()
+                                .setName("store_full")
+                                .setCritical(true)))
                 .build();
 
-        assertThat(new ClusterCheck(() -> status).check()).extracting(HealthFinding::subject).containsExactly("old");
+        assertThat(new ClusterCheck(() -> status).check())
+                .extracting(HealthFinding::subject)
+                .containsExactly("old");
     }
 }
