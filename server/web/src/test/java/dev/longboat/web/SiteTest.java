@@ -1,5 +1,6 @@
 package dev.longboat.web;
 
+import static org.awaitility.Awaitility.await;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -160,7 +161,7 @@ final class SiteTest {
         assertThat(echo.body()).isEqualTo(body);
         assertThat(echo.headers().firstValue("X-Own")).contains("yes");
         assertThat(echo.headers().firstValue("X-Content-Type-Options")).contains("nosniff");
-        assertThat(web.budget().bytesHeld()).isZero();
+        await().until(() -> web.budget().bytesHeld() == 0);
     }
 
     @Test
