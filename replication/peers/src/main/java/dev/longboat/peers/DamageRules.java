@@ -17,7 +17,7 @@ final class DamageRules {
     ///
     /// @param others the last hellos of the nodes that answer
     /// @param isOtherwiseReady whether nothing else keeps the node from serving
-    static NodeDamage of(DamageReport report, List<PeerHello> others, boolean isOtherwiseReady) {
+    static NodeDamage of(DamageReport report, boolean servesKeys, List<PeerHello> others, boolean isOtherwiseReady) {
         boolean othersServe = false;
         boolean isAnyLost = report.lostValues() > 0;
         for (PeerHello other : others) {
@@ -44,7 +44,7 @@ final class DamageRules {
                 .setLostValues(report.lostValues())
                 .setFailsCalls(report.failsCalls())
                 .setFailsOver(othersServe && (report.failsCalls() || !isAnyLost))
-                .setSidelined(isOtherwiseReady && (!report.servesKeys() || (othersServe && report.failsCalls())))
+                .setSidelined(isOtherwiseReady && (!servesKeys || (othersServe && report.failsCalls())))
                 .setValuesRepaired(report.valuesRepaired())
                 .setFilesRepaired(report.filesRepaired())
                 .setStoresRepaired(report.storesRepaired())

@@ -183,13 +183,14 @@ final class NodeHealth implements HealthExchange {
         NodeStatus status = open.get().status();
         DamageReport report = open.get().damage();
         Optional<String> trouble = trouble(knownPeers, status).or(() -> closedDoors(status));
-        if (report.hasDiverged()) {
+        if (open.get().hasDiverged()) {
             state.setDifference(NodeFaults.DIVERGENCE);
             trouble = Optional.of(NodeFaults.DIVERGENCE.getDescription());
         }
-        NodeDamage damage = DamageRules.of(report, connectedPeers.peerHellos(), trouble.isEmpty());
+        boolean servesKeys = open.get().servesKeys();
+        NodeDamage damage = DamageRules.of(report, servesKeys, connectedPeers.peerHellos(), trouble.isEmpty());
         if (damage.getSidelined()) { // Anybody may read the trouble, so it names neither files nor keys.
-            trouble = Optional.of((report.servesKeys() ? "has a damaged store" : "differs from the majority")
+            trouble = Optional.of((servesKeys ? "has a damaged store" : "differs from the majority")
                     + ", and leaves the calls to the sound nodes");
         }
         return state.setRole(role(knownPeers, status, state.getVoter()))

@@ -43,8 +43,6 @@ record DamageSummary(
                 files,
                 lost,
                 failsCalls,
-                repairState.may(RepairState.Action.READ),
-                repairState.has(Fault.DIVERGED),
                 describe(state, files),
                 counts.values(),
                 counts.files(),

@@ -208,6 +208,16 @@ public final class Node implements AutoCloseable {
         return raftReplica.repairs().report();
     }
 
+    /// Whether this node answers reads and watches of keys at all.
+    public boolean servesKeys() {
+        return repairState().may(RepairState.Action.READ);
+    }
+
+    /// Whether this node has committed entries that a leader lacks.
+    public boolean hasDiverged() {
+        return repairState().has(RepairState.Fault.DIVERGED);
+    }
+
     RepairState repairState() {
         return raftReplica.repairs().state();
     }

@@ -53,16 +53,14 @@ final class DivergenceTest {
             trio.cutOnly();
 
             assertThatThrownBy(() -> trio.store(witness).get("lost0")).isInstanceOf(NotLeadingException.class);
-            assertThat(trio.all())
-                    .filteredOn(id -> trio.node(id).damage().hasDiverged())
-                    .containsExactly(witness);
+            assertThat(trio.all()).filteredOn(id -> trio.node(id).hasDiverged()).containsExactly(witness);
             assertThat(trio.store(copied).get("lost0")).isEmpty();
 
             trio.cutOnly(trio.leader());
             trio.restore(witness, trio.disk(witness).crash(CrashChoice.dropAll()));
             trio.pass(Duration.ofSeconds(10));
             assertThat(trio.all()).noneMatch(trio::leads);
-            assertThat(trio.node(witness).damage().hasDiverged()).isTrue();
+            assertThat(trio.node(witness).hasDiverged()).isTrue();
             try (Snapshot kept = trio.store(witness).localSnapshot(View.NEWEST)) {
                 assertThat(kept.get(Key.of("lost28"))).isPresent();
                 assertThat(kept.get(Key.of("later0"))).isEmpty();

@@ -7,16 +7,12 @@ import java.util.List;
 /// @param files the damaged files of its store, as far as they are known
 /// @param lostValues how many values or pieces have no good copy at any node that answers
 /// @param failsCalls whether calls may fail here that a sound node would answer
-/// @param servesKeys whether it answers reads and watches of keys at all
-/// @param hasDiverged whether it has committed entries that a leader lacks
 /// @param description a clause to follow the node's name; empty if there is no damage
 public record DamageReport(
         State state,
         List<String> files,
         long lostValues,
         boolean failsCalls,
-        boolean servesKeys,
-        boolean hasDiverged,
         String description,
         long valuesRepaired,
         long filesRepaired,
