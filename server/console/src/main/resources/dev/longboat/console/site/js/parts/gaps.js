@@ -2,13 +2,18 @@ import { html } from '../view.js';
 import { text } from '../strings.js';
 import * as format from '../format.js';
 
+/** @typedef {{ prefix: string, after: number, until?: number, from_ms: number, to_ms: number }} Gap */
+
 const namedMax = 3;
 
 /**
  * Names the gaps of a live copy that concern the keys with a prefix, and end after the revision `after`. With the
  * address's `at`, only those that had begun by then.
+ *
+ * @param {{ moment?: { gaps?: Gap[] }, prefix?: string, after?: number, at?: string }} props
  */
 export function Gaps({ moment, prefix = '', after = 0, at = '' }) {
+  /** @param {Gap} gap */
   const hasBegun = (gap) => !at || gap.after <= after || (at[0] !== 'r' && Date.parse(at) > gap.from_ms);
   return (moment?.gaps ?? [])
     .filter((gap) => prefix.startsWith(gap.prefix) || gap.prefix.startsWith(prefix))
