@@ -9,7 +9,7 @@ SEED ?=
 OUT ?= target/bench
 rounds = --rounds $(ROUNDS) $(if $(SEED),--seed $(SEED)) $(if $(AGAINST),--against $(AGAINST)) $(if $(FS),--fs $(FS)) \
 	$(if $(MINUTES),--minutes $(MINUTES)) $(if $(FAULTS),--faults $(FAULTS))
-pages = --page docs/report.md --page docs/performance.md --page README.md --page docs/decisions/0036-what-bounds-the-speed.md
+pages = --page docs/report.md --page docs/performance.md --page README.md
 # Installs etcd 3.5.16 and Redis where that is possible. Elsewhere lbbench takes those on the path.
 peers = scripts/etcd-tool etcd >/dev/null || true; scripts/tool redis-server >/dev/null || true;
 history = ROOM=server TEST=ServerHistoryTest COUNT='$(ROUNDS)' SEED='$(SEED)' BASE='$(BASE)' scripts/sim
@@ -73,7 +73,7 @@ bench: build ## the three experiments beside the peers, briefly: minutes; figure
 bench-etcd: build ## measure the etcd API beside etcd 3.5.16 with etcd's own benchmark, which it installs; some minutes and 5 GB of disk
 	@bin/lbbench etcd-api --etcd "$$(scripts/etcd-tool etcd)/etcd" --benchmark "$$(scripts/etcd-tool etcd-tests)/benchmark" $(ARGS)
 
-report: build ## measure the marked figures of the docs and fill them in, about 90 minutes; ended, it goes on where it was; ARGS=--full is longer
+report: build ## measure the marked figures of the docs and fill them in, about 100 minutes; ended, it goes on where it was; ARGS=--full is longer
 	@$(peers) bin/lbbench all --report --out $(or $(REPORT),target/report) $(pages) $(ARGS)
 
 jmh: build ## the microbenchmarks; make jmh ARGS=TableBench

@@ -66,6 +66,7 @@ import picocli.CommandLine.Spec;
             FirstCallsExperiment.class,
             QuietExperiment.class,
             KubernetesExperiment.class,
+            CorrectnessCommand.class,
             AllExperiments.class,
             ReportCommand.class,
             Fill.class,

@@ -33,10 +33,12 @@ final class Plan {
                     .replaceAll("--nodes=\\S+", "--nodes=10")
                     .replaceAll("--days=\\S+", "--days=0.001")
                     .replaceFirst("^aged", "aged --objects=1000 --scenes=lock,churn")
-                    .replaceAll("--gets=\\S+", "--gets=20");
+                    .replaceAll("--(gets|operations)=\\S+", "--$1=20");
             return new Part(tiny, 15);
         }
     }
+
+    private static final Part CORRECTNESS = new Part("correctness --rounds=50 --operations=10000", 480);
 
     /// A first impression of the three experiments.
     static final List<Part> BRIEF = List.of(
@@ -54,23 +56,25 @@ final class Plan {
             new Part("overwrite", 360),
             new Part("prefix", 70),
             new Part("restart --pairs=100000,1000000 --systems=longboat,etcd,redis", 1300, 12),
-            new Part("restart --pairs=10000000 --systems=longboat", 600, 50));
+            new Part("restart --pairs=10000000 --systems=longboat", 600, 50),
+            CORRECTNESS);
 
     /// The same figures with slices of a second, and smaller stores except in experiment 2.
     static final List<Part> REPORT = List.of(
-            new Part("latency --reuse --data-bytes=16m --settle=45" + THREE_SLICES, 390),
+            new Part("latency --reuse --data-bytes=16m --settle=120" + THREE_SLICES, 650),
             new Part(
                     "scale --systems=longboat,longboat/unary,longboat/session,etcd,redis,echo --pairs=10000"
-                            + " --clients=1,2,8,32,64 --settle=45" + THREE_SLICES,
-                    320),
-            new Part("restart --pairs=100000 --times=2" + BESIDE_PEERS, 80),
+                            + " --clients=1,2,4,8,16,32,64 --settle=45" + THREE_SLICES,
+                    500),
+            new Part("restart --pairs=100000 --times=2" + BESIDE_PEERS, 135),
             // Ten million would exceed etcd's quota of 8 GiB, and Redis keeps all pairs in memory.
-            new Part("restart --pairs=1000000 --times=1" + BESIDE_PEERS, 330, 12),
-            new Part("restart --pairs=10000000 --times=2 --gets=1000 --systems=longboat", 600, 50),
-            new Part("engine --pairs=10000 --settle=6" + THREE_SLICES, 170),
+            new Part("restart --pairs=1000000 --times=1" + BESIDE_PEERS, 440, 12),
+            new Part("restart --pairs=10000000 --times=2 --gets=1000 --systems=longboat", 870, 50),
+            new Part("engine --pairs=10000 --settle=6" + THREE_SLICES, 190),
             new Part("engine --pairs=100000 --reads=100 --systems=store,rocksdb --settle=0" + THREE_SLICES, 25),
             new Part("overwrite --pairs=32000 --rounds=6", 55),
-            new Part("prefix --pairs=64000 --rounds=3", 40));
+            new Part("prefix --pairs=64000 --rounds=3", 60),
+            CORRECTNESS);
 
     /// The figures of docs/performance.md that are not in the report.
     static final List<Part> PERFORMANCE = List.of(
@@ -92,10 +96,10 @@ final class Plan {
                     "engine --as=" + Ratios.EMBEDDED + " --systems=store,rocksdb,lmdb,disk --value-bytes=128"
                             + " --pairs=10000 --clients=1 --settle=6" + FIVE_SLICES,
                     60),
-            new Part("quiet --seconds=60 --days=1 --warm-up=15", 800),
+            new Part("quiet --seconds=60 --days=1 --warm-up=15", 590),
             new Part("kubernetes --nodes=5000 --seconds=30 --warm-up=30", 480, 5),
-            new Part("growth --changes=100000,1000000", 120),
-            new Part("aged --days=1 --seconds=4 --warm-up=3 --ignore-aims", 420, 6));
+            new Part("growth --changes=100000,1000000", 170),
+            new Part("aged --days=1 --seconds=4 --warm-up=3 --ignore-aims", 530, 6));
 
     private Plan() {}
 }

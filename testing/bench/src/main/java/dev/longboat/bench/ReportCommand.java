@@ -74,7 +74,9 @@ final class ReportCommand implements Callable<Integer> {
         Map<String, String> titles = Charts.draw(results, plots);
         Map<String, Grid> tables = new LinkedHashMap<>(Tables.all(results));
         tables.put(GrowthExperiment.NAME, GrowthExperiment.table(results.rows(Sheet.GROWTH)));
-        tables.put(AgedExperiment.NAME, AgedReport.table(results.rows(Sheet.AGED)));
+        tables.put(AgedExperiment.NAME, AgedReport.warmTable(results.rows(Sheet.AGED)));
+        tables.put(AgedExperiment.NAME + ": restarted", AgedReport.restartedTable(results.rows(Sheet.AGED)));
+        tables.put(CorrectnessCommand.NAME, CorrectnessCommand.table(results.rows(Sheet.CORRECTNESS)));
         tables.put(QuietExperiment.NAME, QuietReport.table(results.rows(Sheet.QUIET)));
         tables.put(KubernetesExperiment.NAME, KubernetesExperiment.table(results.rows(Sheet.KUBERNETES)));
         tables.values().removeIf(table -> table.rows().isEmpty());

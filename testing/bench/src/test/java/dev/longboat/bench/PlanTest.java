@@ -68,6 +68,23 @@ final class PlanTest {
         AllExperiments.checkFreeSpace(Plan.REPORT, results, 0);
     }
 
+    @Test
+    void lostWrite_staysAFailure_whenTheReportResumes() throws IOException {
+        Results results = new Results(directory);
+        Row count = Row.EMPTY.with("figure", "lost writes and wrong answers").with("amount", 0);
+        results.append(
+                Sheet.CORRECTNESS,
+                Stream.of("crash", "demo", "check")
+                        .map(job -> count.with("job", job))
+                        .toList());
+        String[] command = {"correctness", "--resume", "--out=" + directory};
+        assertThat(LbBench.program().execute(command)).isZero();
+
+        results.append(Sheet.CORRECTNESS, List.of(count.with("job", "crash").with("amount", 1)));
+
+        assertThat(LbBench.program().execute(command)).isOne();
+    }
+
     private static void markDone(Results results, List<Plan.Part> parts) throws IOException {
         results.append(
                 Sheet.PARTS,

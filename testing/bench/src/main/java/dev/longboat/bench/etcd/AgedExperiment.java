@@ -117,7 +117,8 @@ public final class AgedExperiment implements Callable<Integer> {
         Results results = new Results(out);
         Rows earlier = results.rows(Sheet.AGED);
         if (resume && !earlier.isEmpty() && earlier.most("refused") == 0) {
-            AgedReport.table(earlier).print();
+            AgedReport.warmTable(earlier).print();
+            AgedReport.restartedTable(earlier).print();
             return 0;
         }
         if (!without.contains(Part.ETCD)) {

@@ -108,39 +108,44 @@ public final class AgedReport {
         return rows.stream().anyMatch(row -> row.whole("refused") > 0);
     }
 
-    /// Returns the summary of `Sheet.AGED` for a page, with a row for each job.
-    public static Grid table(Rows figures) {
-        List<List<String>> lines = new ArrayList<>();
-        figures.by(row -> row.text("job"))
-                .forEach((job, all) -> lines.add(List.of(
-                        job,
-                        cell(all, LONGBOAT, WARM, "p50_ms", "p95_ms"),
-                        cell(all, ETCD, WARM, "p50_ms", "p95_ms"),
-                        cell(all, TENTH, WARM, "p50_ms", "p95_ms"),
-                        cell(all, LONGBOAT, RESTARTED, "start_ms", "first_ms", "writer_max_ms"),
-                        cell(all, ETCD, RESTARTED, "start_ms", "first_ms", "writer_max_ms"))));
-        return new Grid(
-                List.of(
-                        "job, ms",
-                        "Longboat: median · p95",
-                        "etcd: median · p95",
-                        "with a tenth of the history",
-                        "Longboat: start · first call · the writer's longest wait",
-                        "etcd: the same"),
-                lines);
+    /// Returns the summary of `Sheet.AGED` right after the load, with a row for each job.
+    public static Grid warmTable(Rows figures) {
+        return table(
+                figures.where("phase", WARM),
+                List.of(Map.entry("median", "p50_ms"), Map.entry("p95", "p95_ms")),
+                List.of(LONGBOAT, ETCD, TENTH));
     }
 
-    private static String cell(Rows job, String server, String phase, String... columns) {
-        StringJoiner cell = new StringJoiner(" · ").setEmptyValue("-");
-        for (Row row : job.where("system", server).where("phase", phase)) {
-            for (String column : columns) {
-                cell.add(number(row.number(column)));
+    /// Returns the summary of `Sheet.AGED` after a restart, with a row for each job.
+    public static Grid restartedTable(Rows figures) {
+        return table(
+                figures.where("phase", RESTARTED),
+                List.of(
+                        Map.entry("start", "start_ms"),
+                        Map.entry("first call", "first_ms"),
+                        Map.entry("writer's longest wait", "writer_max_ms")),
+                List.of(LONGBOAT, ETCD));
+    }
+
+    /// @param columns the title of each figure, with its column in the sheet
+    private static Grid table(Rows figures, List<Map.Entry<String, String>> columns, List<String> servers) {
+        List<String> header = new ArrayList<>(List.of("job, ms"));
+        columns.forEach(column -> servers.forEach(server -> header.add(column.getKey() + ": " + server)));
+        List<List<String>> lines = new ArrayList<>();
+        figures.by(row -> row.text("job")).forEach((job, all) -> {
+            StringJoiner name = new StringJoiner("; ").add(job);
+            all.where(row -> row.whole("refused") > 0)
+                    .forEach(row -> name.add(row.text("system") + " refused " + row.whole("refused")));
+            List<String> line = new ArrayList<>(List.of(name.toString()));
+            for (Map.Entry<String, String> column : columns) {
+                for (String server : servers) {
+                    Rows own = all.where("system", server);
+                    line.add(own.isEmpty() ? "-" : number(own.first().number(column.getValue())));
+                }
             }
-            if (row.whole("refused") > 0) {
-                cell.add(row.whole("refused") + " refused");
-            }
-        }
-        return cell.toString();
+            lines.add(line);
+        });
+        return new Grid(header, lines);
     }
 
     List<String> misses() {

@@ -1,11 +1,15 @@
 package dev.longboat.bench.etcd;
 
 import dev.longboat.bench.results.Grid;
+import dev.longboat.bench.results.Row;
 import dev.longboat.bench.results.Rows;
 import dev.longboat.bench.results.Tables;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Map;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 
 /// The table of [QuietExperiment]. Holds no state.
 public final class QuietReport {
@@ -13,27 +17,40 @@ public final class QuietReport {
 
     private QuietReport() {}
 
-    /// Returns the summary of `Sheet.QUIET`, with a row for each system and slice.
+    /// Returns the summary of `Sheet.QUIET`, with a column for each system and slice.
     public static Grid table(Rows figures) {
+        List<String> columns = List.copyOf(figures.by(QuietReport::column).keySet());
         List<List<String>> lines = new ArrayList<>();
-        figures.by(row -> row.text("layout") + ", until " + row.whole("second") + " s")
-                .forEach((period, all) -> all.by(row -> row.text("system"))
-                        .forEach((system, own) -> lines.add(List.of(
-                                period + ": " + system,
-                                cells(own, "p50_ms"),
-                                Tables.number(worstRatio(own, all.where("system", AgedReport.ETCD))),
-                                Tables.number(own.most("p95_ms")),
-                                Tables.number(own.most("server_cpu_s")),
-                                Tables.number(own.most("server_rss_bytes") / MIB)))));
-        return new Grid(
-                List.of("system", "medians in ms", "worst beside etcd", "worst p95", "CPU seconds", "resident MiB"),
-                lines);
+        figures.by(row -> row.text("layout"))
+                .forEach((layout, all) -> summaries(all).forEach((name, summary) -> {
+                    List<String> line = new ArrayList<>(List.of(layout + ": " + name));
+                    for (String column : columns) {
+                        Rows own = all.where(row -> column(row).equals(column));
+                        line.add(own.isEmpty() ? "" : Tables.number(summary.applyAsDouble(own)));
+                    }
+                    lines.add(line);
+                }));
+        return new Grid(Stream.concat(Stream.of("figure"), columns.stream()).toList(), lines);
     }
 
-    private static String cells(Rows jobs, String column) {
-        return jobs.list().stream()
-                .map(row -> row.text("job") + " " + Tables.number(row.number(column)))
-                .collect(Collectors.joining(" · "));
+    private static String column(Row row) {
+        return row.text("system") + ", until " + row.whole("second") + " s";
+    }
+
+    /// Returns by name what is shown of the rows of one system and slice.
+    private static Map<String, ToDoubleFunction<Rows>> summaries(Rows layout) {
+        Rows etcd = layout.where("system", AgedReport.ETCD);
+        Map<String, ToDoubleFunction<Rows>> all = new LinkedHashMap<>();
+        for (String job : layout.distinct("job")) {
+            all.put(job + ", median ms", own -> own.where("job", job).most("p50_ms"));
+        }
+        all.put(
+                "worst ratio to etcd",
+                own -> worstRatio(own, etcd.where("second", own.first().text("second"))));
+        all.put("worst p95, ms", own -> own.most("p95_ms"));
+        all.put("CPU seconds", own -> own.most("server_cpu_s"));
+        all.put("resident MiB", own -> own.most("server_rss_bytes") / MIB);
+        return all;
     }
 
     private static double worstRatio(Rows own, Rows etcd) {

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The tables that set Longboat beside one other system, row by row: clusters, the aims, and the
@@ -67,18 +66,34 @@ public final class Ratios {
                         both));
             }
         }
-        return new Grid(List.of("workload", "Longboat", "etcd", "ratio"), rows);
+        return new Grid(header("workload", "etcd"), rows);
     }
 
+    /// The lone reader is left to experiment 1, so that the pages have one figure for it.
     private Grid smallCalls() {
-        Rows cells = merged.where("experiment", PUTS);
+        Rows cells =
+                merged.where("experiment", PUTS).where(row -> !(row.has("clients", 1) && row.has("read_percent", 100)));
         List<List<String>> rows = new ArrayList<>();
         Stream.concat(servers(cells).stream(), unary(cells).stream())
                 .forEach(both -> rows.add(row(Tables.workload(both.ours()) + path(both.ours()) + "; etcd", both)));
         sharedClient()
                 .forEach(both -> rows.add(row(Tables.workload(both.ours()) + ", on one connection; Redis", both)));
-        beyondCache().forEach(both -> rows.add(row("embedded, " + Tables.workload(both.ours()) + "; RocksDB", both)));
-        return new Grid(List.of("workload; other system", "Longboat", "other", "ratio"), rows);
+        beyondCache().forEach(both -> rows.add(embeddedRow(both, "RocksDB")));
+        beside(cells(EMBEDDED, 100), "store", "lmdb").forEach(both -> rows.add(embeddedRow(both, "LMDB")));
+        beside(cells(EMBEDDED, 0), "store", "disk").forEach(both -> rows.add(embeddedRow(both, "bare disk")));
+        return new Grid(header("workload; other system", "other"), rows);
+    }
+
+    private List<String> embeddedRow(Beside both, String other) {
+        return row(
+                "embedded, " + Tables.count(both.ours().whole("pairs")) + " pairs of " + Tables.workload(both.ours())
+                        + "; " + other,
+                both);
+    }
+
+    private static List<String> header(String label, String other) {
+        return List.of(
+                label, "Longboat, per second", other + ", per second", "ratio", "Longboat, p99 ms", other + ", p99 ms");
     }
 
     private List<Beside> sharedClient() {
@@ -92,9 +107,11 @@ public final class Ratios {
     private List<String> row(String label, Beside both) {
         return List.of(
                 label,
-                rateAndTail(both.ours()),
-                rateAndTail(both.theirs()),
-                Tables.number(rate(both.ours()) / rate(both.theirs())));
+                Tables.number(rate(both.ours())),
+                Tables.number(rate(both.theirs())),
+                Tables.number(rate(both.ours()) / rate(both.theirs())),
+                Tables.number(both.ours().number("p99_us") / 1e3),
+                Tables.number(both.theirs().number("p99_us") / 1e3));
     }
 
     /// Says how the calls of a row have travelled, if both ways were measured.
@@ -106,55 +123,60 @@ public final class Ratios {
         return merged.where("system", system + UNARY).isEmpty() ? "" : ", multiplexed";
     }
 
-    private String rateAndTail(Row row) {
-        return Tables.number(rate(row)) + " · " + Tables.number(row.number("p99_us") / 1e3);
-    }
-
+    /// Sets the measured ratios beside the aims of decision 36.
     private Grid aims() {
         Rows puts = cells(EMBEDDED, 0).where("clients", 1);
         List<Beside> warm = clusters(cells(ExperimentNames.CLUSTER, 0).where(row -> row.whole("clients") <= 32));
         List<Beside> halves = servers(cells(ExperimentNames.SCALE, 50).where(row -> row.whole("clients") <= 32));
         Function<Row, String> keys = row -> row.has("distribution", Distribution.GROWING) ? "new keys" : "known keys";
-        List<List<String>> rows = new ArrayList<>(List.of(
-                aim("gets of 512 B, beside etcd", "3.5", servers(cells(PUTS, 100))),
-                aim("puts of 512 B, beside etcd", "2; 3.5", servers(cells(PUTS, 0))),
-                aim("puts of 512 B, beside etcd", "1.8; 2.5", unary(cells(PUTS, 0))),
-                aim("half writes by threads of one client, beside Redis", "1", sharedClient()),
-                aim("half writes of 4 KiB, beside etcd", "2", halves),
-                aim("puts at three nodes, beside etcd", "1.8; 3", warm),
-                aim("the same at fresh nodes", "1.3; 2", clusters(cells(ExperimentNames.FRESH_CLUSTER, 0))),
-                aim("embedded puts, beside bare synced writes", "0.8", beside(puts, "store", "disk"), keys, this::rate),
+        Stream<Stream<List<String>>> aims = Stream.of(
+                aim("gets of 512 B, beside etcd", "3.5", "3.5", servers(cells(PUTS, 100))),
+                aim("puts of 512 B, beside etcd", "2", "3.5", servers(cells(PUTS, 0))),
+                aim("puts of 512 B, beside etcd", "1.8", "2.5", unary(cells(PUTS, 0))),
+                aim("half writes by threads of one client, beside Redis", "1", "1", sharedClient()),
+                aim("half writes of 4 KiB, beside etcd", "2", "2", halves),
+                aim("puts at three nodes, beside etcd", "1.8", "3", warm),
+                aim("the same at fresh nodes", "1.3", "2", clusters(cells(ExperimentNames.FRESH_CLUSTER, 0))),
+                aim(
+                        "embedded puts, beside bare synced writes",
+                        _ -> "0.8",
+                        beside(puts, "store", "disk"),
+                        keys,
+                        this::rate),
                 aim(
                         "their p99.9, beside RocksDB's",
-                        "at most 3",
+                        _ -> "at most 3",
                         beside(puts, "store", "rocksdb"),
                         keys,
                         row -> row.number("p999_us")),
-                aim("embedded gets of a million pairs, beside RocksDB", "1", beyondCache()),
-                aim("embedded warm gets, beside LMDB", "1", beside(cells(EMBEDDED, 100), "store", "lmdb"))));
-        rows.removeIf(row -> row.get(1).isEmpty());
-        return new Grid(List.of("workload", "clients or keys", "ratio", "aim"), rows);
+                aim("embedded gets of a million pairs, beside RocksDB", "1", "1", beyondCache()),
+                aim("embedded warm gets, beside LMDB", "1", "1", beside(cells(EMBEDDED, 100), "store", "lmdb")));
+        return new Grid(
+                List.of("workload", "clients or keys", "ratio", "aim"),
+                aims.flatMap(rows -> rows).toList());
     }
 
-    private List<String> aim(String what, String aim, List<Beside> cases) {
+    private Stream<List<String>> aim(String what, String forOneClient, String forMore, List<Beside> cases) {
         return aim(
                 what + (cases.isEmpty() ? "" : path(cases.getFirst().ours())),
-                aim,
+                row -> row.has("clients", 1) ? forOneClient : forMore,
                 cases,
                 row -> row.text("clients"),
                 this::rate);
     }
 
-    private static List<String> aim(
-            String what, String aim, List<Beside> cases, Function<Row, String> label, ToDoubleFunction<Row> figure) {
-        return List.of(
-                what,
-                cases.stream().map(both -> label.apply(both.ours())).collect(Collectors.joining("; ")),
-                cases.stream()
-                        .map(both ->
-                                Tables.number(figure.applyAsDouble(both.ours()) / figure.applyAsDouble(both.theirs())))
-                        .collect(Collectors.joining("; ")),
-                aim);
+    private static Stream<List<String>> aim(
+            String what,
+            Function<Row, String> aim,
+            List<Beside> cases,
+            Function<Row, String> label,
+            ToDoubleFunction<Row> figure) {
+        return cases.stream()
+                .map(both -> List.of(
+                        what,
+                        label.apply(both.ours()),
+                        Tables.number(figure.applyAsDouble(both.ours()) / figure.applyAsDouble(both.theirs())),
+                        aim.apply(both.ours())));
     }
 
     private Grid headline() {
@@ -167,9 +189,10 @@ public final class Ratios {
                 servers(cells(ExperimentNames.SCALE, 50).where("clients", 32)));
         rates.put("puts of 512 B a second, 1 client", servers(cells(PUTS, 0).where("clients", 1)));
         rates.put("the same", unary(cells(PUTS, 0).where("clients", 1)));
-        rates.put(
-                "puts of 512 B a second at three nodes, 64 clients",
-                clusters(cells(ExperimentNames.CLUSTER, 0).where("clients", 64)));
+        cells(ExperimentNames.CLUSTER, 0)
+                .by(Tables::clients)
+                .forEach((clients, cells) ->
+                        rates.put("puts of 512 B a second at three nodes, " + clients, clusters(cells)));
         List<List<String>> rows = new ArrayList<>();
         rates.forEach((what, cases) -> cases.forEach(both -> rows.add(List.of(
                 what + path(both.ours()), Tables.number(rate(both.ours())), Tables.number(rate(both.theirs()))))));

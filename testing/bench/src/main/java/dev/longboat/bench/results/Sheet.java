@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 ///
 /// The columns of all sheets:
 /// - `experiment`: `latency`, `scale`, `engine`, `overwrite`, `prefix`, `sync`, `restart`,
-///   `growth`, `aged`, `quiet`, `kubernetes`, `three-nodes`, `three-nodes-fresh`, or the name after
-///   `--as`
+///   `growth`, `aged`, `quiet`, `kubernetes`, `three-nodes`, `three-nodes-fresh`, `correctness`, or
+///   the name after `--as`
 /// - `system`: the system, by its name in `docs/bench.md`
 /// - `clients`: clients at once, each with a connection of its own
 /// - `in_flight`: operations that one client has in flight in a session
@@ -58,7 +58,7 @@ import java.util.stream.Stream;
 /// - `live_bytes`: bytes of the newest values and their keys
 /// - `directory_bytes`: size of its directory
 /// - `changes`: changes in the store
-/// - `job`: the job of `growth`
+/// - `job`: the job of `growth`, or the test of `correctness`
 /// - `figure`: what is measured of it, with the unit
 /// - `layout`: `server`, or `cluster`
 /// - `phase`: `warm`, or `restarted`
@@ -96,6 +96,8 @@ public enum Sheet {
     PREFIXES("prefixes.csv", Sheet.CELL, "slice seconds user_bytes server_cpu_s extra_rss_bytes"),
     /// A row has one figure of a job in a store of one size.
     GROWTH("growth.csv", "experiment changes job figure", "amount"),
+    /// A row has one count of a crash test or a concurrency test.
+    CORRECTNESS("correctness.csv", "experiment job figure", "amount"),
     /// A row has the times of a job at a server with a long history, warm or after a restart.
     AGED("aged.csv", "experiment job system phase", "p50_ms p95_ms start_ms first_ms writer_max_ms refused"),
     /// A row has the times of a job at a quiet system, in the slice that ends at `second`.

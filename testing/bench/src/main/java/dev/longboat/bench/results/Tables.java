@@ -4,16 +4,24 @@ import dev.longboat.bench.load.Bytes;
 import dev.longboat.bench.load.Distribution;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
 
 /// Makes tables of the figures. Throughput is that of the median slice, and latencies are those of
 /// all slices together. Immutable; holds no state.
 public final class Tables {
     private static final String PER_SECOND = "per second";
+
+    /// A number that each cell of an experiment has, with its title and unit.
+    private record Figure(String title, ToDoubleFunction<Row> amount) {
+        static Figure of(String title, String column) {
+            return new Figure(title, row -> row.number(column));
+        }
+    }
 
     private Tables() {}
 
@@ -27,10 +35,19 @@ public final class Tables {
                     experiment + ": throughput and mean latency",
                     matrix(
                             merged,
-                            row -> number(median(figures, row)) + " · " + number(row.number("mean_us")) + " us"));
-            all.put(experiment + ": p50, p99 and p99.9", matrix(merged, Tables::percentiles));
-            all.put(experiment + ": throughput as a multiple", matrix(merged, row -> multiple(figures, merged, row)));
-            all.put(experiment + ": resources", matrix(merged, Tables::resources));
+                            new Figure("operations a second", row -> median(figures, row)),
+                            Figure.of("mean latency, us", "mean_us")));
+            all.put(
+                    experiment + ": p50, p99 and p99.9",
+                    matrix(
+                            merged,
+                            Figure.of("p50, us", "p50_us"),
+                            Figure.of("p99, us", "p99_us"),
+                            Figure.of("p99.9, us", "p999_us")));
+            all.put(
+                    experiment + ": throughput as a multiple",
+                    matrix(merged, new Figure("times the first system", row -> multiple(figures, merged, row))));
+            all.put(experiment + ": resources", resources(merged));
         }
         all.put("overwrite: stalls and space", overwrites(results));
         all.put(ExperimentNames.PREFIX, prefixes(results));
@@ -73,20 +90,26 @@ public final class Tables {
                         .toList());
     }
 
-    /// Returns a table with a row for each workload and a column for each system.
-    private static Grid matrix(Rows merged, Function<Row, String> text) {
+    /// Returns a table with a column for each system. Each figure has a title row, and then a row
+    /// for each workload.
+    private static Grid matrix(Rows merged, Figure... figures) {
         List<String> systems = merged.distinct("system");
         List<String> header = new ArrayList<>(List.of("workload"));
         header.addAll(systems);
         List<List<String>> rows = new ArrayList<>();
-        merged.by(Tables::workload).forEach((workload, cells) -> {
-            List<String> line = new ArrayList<>(List.of(workload));
-            for (String system : systems) {
-                Rows cell = cells.where("system", system);
-                line.add(cell.isEmpty() ? "" : text.apply(cell.first()));
-            }
-            rows.add(line);
-        });
+        for (Figure figure : merged.isEmpty() ? List.<Figure>of() : List.of(figures)) {
+            List<String> title = new ArrayList<>(Collections.nCopies(header.size(), ""));
+            title.set(0, "**" + figure.title() + "**");
+            rows.add(title);
+            merged.by(Tables::workload).forEach((workload, cells) -> {
+                List<String> line = new ArrayList<>(List.of(workload));
+                for (String system : systems) {
+                    Rows cell = cells.where("system", system);
+                    line.add(cell.isEmpty() ? "" : number(figure.amount().applyAsDouble(cell.first())));
+                }
+                rows.add(line);
+            });
+        }
         return new Grid(header, rows);
     }
 
@@ -95,28 +118,33 @@ public final class Tables {
     /// the caches.
     static String workload(Row row) {
         return Bytes.text(row.whole("value_bytes")) + ", " + row.text("read_percent") + " % reads, "
-                + row.text("clients") + (row.has("clients", 1) ? " client" : " clients")
+                + clients(row)
                 + (row.has("distribution", Distribution.UNIFORM) ? "" : ", " + row.text("distribution"))
                 + (row.has("experiment", ExperimentNames.ENGINE) ? ", " + count(row.whole("pairs")) + " pairs" : "");
     }
 
-    private static String percentiles(Row row) {
-        return number(row.number("p50_us")) + " / " + number(row.number("p99_us")) + " / "
-                + number(row.number("p999_us"));
+    static String clients(Row row) {
+        return row.text("clients") + (row.has("clients", 1) ? " client" : " clients");
     }
 
     /// Returns the throughput as a multiple of that of the first system under the same workload,
     /// which is ours.
-    private static String multiple(Rows figures, Rows merged, Row row) {
+    private static double multiple(Rows figures, Rows merged, Row row) {
         Row first = merged.where(other -> workload(other).equals(workload(row))).first();
-        return decimal(median(figures, row) / median(figures, first));
+        return median(figures, row) / median(figures, first);
     }
 
-    private static String resources(Row row) {
-        double operations = row.number("operations");
-        return number(row.number("server_cpu_s") * 1e6 / operations) + " us, " + mib(row.number("server_rss_bytes"))
-                + ", " + number(row.number("server_written_bytes") / operations) + " B, " + row.whole("server_gc")
-                + " gc";
+    private static Grid resources(Rows merged) {
+        return matrix(
+                merged,
+                new Figure(
+                        "CPU time of an operation, us",
+                        row -> row.number("server_cpu_s") * 1e6 / row.number("operations")),
+                new Figure("memory, MiB", row -> row.number("server_rss_bytes") / (1 << 20)),
+                new Figure(
+                        "bytes written for an operation",
+                        row -> row.number("server_written_bytes") / row.number("operations")),
+                Figure.of("garbage collections", "server_gc"));
     }
 
     private static Grid overwrites(Results results) throws IOException {
@@ -130,10 +158,12 @@ public final class Tables {
                     store(row) + ", " + row.text("clients") + " clients",
                     Long.toString(row.whole("operations") / row.whole("pairs")),
                     number(median(figures, row)),
-                    percentiles(row),
+                    number(row.number("p50_us")),
+                    number(row.number("p99_us")),
+                    number(row.number("p999_us")),
                     number(row.number("max_us") / 1e3) + " ms",
-                    number(rounds.median("directory_bytes") / live) + " / "
-                            + number(rounds.most("directory_bytes") / live),
+                    number(rounds.median("directory_bytes") / live),
+                    number(rounds.most("directory_bytes") / live),
                     number(row.number("server_written_bytes")
                             / live
                             * row.number("pairs")
@@ -144,9 +174,12 @@ public final class Tables {
                         "overwritten",
                         "rounds",
                         PER_SECOND,
-                        "p50 / p99 / p99.9 us",
+                        "p50 us",
+                        "p99 us",
+                        "p99.9 us",
                         "longest",
-                        "on disk / live bytes: median, most",
+                        "on disk / live bytes, median",
+                        "at most",
                         "written / user bytes"),
                 rows);
     }
@@ -200,17 +233,21 @@ public final class Tables {
                 .forEach((kind, starts) -> rows.add(List.of(
                         kind,
                         decimal(starts.most("first_read_s")) + " s",
-                        number(starts.median("cold_p50_us")) + " / " + number(starts.median("cold_p99_us")),
+                        number(starts.median("cold_p50_us")),
+                        number(starts.median("cold_p99_us")),
                         decimal(starts.median("cold_done_s")) + " s",
-                        number(starts.median("warm_p50_us")) + " / " + number(starts.median("warm_p99_us")),
+                        number(starts.median("warm_p50_us")),
+                        number(starts.median("warm_p99_us")),
                         mib(starts.median("rss_bytes")))));
         return new Grid(
                 List.of(
                         "start",
                         "first read, slowest",
-                        "cold get p50 / p99 us",
+                        "cold p50 us",
+                        "cold p99 us",
                         "all cold gets by",
-                        "warm get p50 / p99 us",
+                        "warm p50 us",
+                        "warm p99 us",
                         "memory"),
                 rows);
     }

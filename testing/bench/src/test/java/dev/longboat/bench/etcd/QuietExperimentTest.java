@@ -40,13 +40,11 @@ final class QuietExperimentTest {
                 row(120, "Longboat", "get", 1),
                 row(120, "etcd", "get", 2)));
 
-        assertThat(QuietReport.table(figures).rows())
-                .map(line -> line.getFirst() + " " + line.get(2))
-                .containsExactly(
-                        "server, until 60 s: Longboat 3.00",
-                        "server, until 60 s: etcd 1.00",
-                        "server, until 120 s: Longboat 0.50",
-                        "server, until 120 s: etcd 1.00");
+        assertThat(QuietReport.table(figures).markdown())
+                .contains(
+                        "| figure | Longboat, until 60 s | etcd, until 60 s | Longboat, until 120 s | etcd, until 120 s |",
+                        "| server: get, median ms | 3.00 | 1.00 | 1.00 | 2.00 |",
+                        "| server: worst ratio to etcd | 3.00 | 1.00 | 0.50 | 1.00 |");
     }
 
     private static Row row(int second, String system, String job, double millis) {

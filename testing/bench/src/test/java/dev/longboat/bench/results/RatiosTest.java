@@ -31,8 +31,9 @@ final class RatiosTest {
         assertThat(Objects.requireNonNull(Ratios.all(new Results(directory)).get("aims"))
                         .rows())
                 .containsExactly(
-                        List.of("puts at three nodes, beside etcd", "1; 32", "2.00; 3.00", "1.8; 3"),
-                        List.of("the same at fresh nodes", "1", "0.50", "1.3; 2"));
+                        List.of("puts at three nodes, beside etcd", "1", "2.00", "1.8"),
+                        List.of("puts at three nodes, beside etcd", "32", "3.00", "3"),
+                        List.of("the same at fresh nodes", "1", "0.50", "1.3"));
     }
 
     private void puts(String experiment, String system, int clients, long perSecond) throws IOException {

@@ -19,6 +19,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.LongAdder;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -53,6 +54,9 @@ public final class Check implements Callable<Integer> {
     @Option(names = "--seed", paramLabel = "N", description = "What the clients do (default: the time).")
     private long seed = System.currentTimeMillis();
 
+    private final LongAdder done = new LongAdder();
+    private int violations;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (clients < 1 || operations < 1 || keys < 1) {
@@ -74,6 +78,16 @@ public final class Check implements Callable<Integer> {
             server.stop();
         }
         return right ? 0 : 1;
+    }
+
+    /// Returns how many calls the clients have made and checked, at all doors together.
+    public long done() {
+        return done.sum();
+    }
+
+    /// Returns how many answers were wrong.
+    public int violations() {
+        return violations;
     }
 
     /// Checks one door and prints the result in one line.
@@ -98,6 +112,7 @@ public final class Check implements Callable<Integer> {
                         .findFirst()
                         .map(wrong -> "FAILURE: " + wrong)
                         .orElse("SUCCESS"));
+        violations += tally.violations().size();
         return tally.violations().isEmpty();
     }
 
@@ -108,7 +123,7 @@ public final class Check implements Callable<Integer> {
             String prefix = "check/" + door + "/" + i + "/";
             CheckedClient client = new CheckedClient(door, prefix, keys, Arrays.hashCode(new long[] {seed, i}), tally);
             runs.add(() -> {
-                client.run(endpoint, operations);
+                done.add(client.run(endpoint, operations));
                 return client;
             });
         }

@@ -48,11 +48,15 @@ final class CheckedClient {
     }
 
     /// Makes this many operations, or stops at the first wrong answer.
-    void run(String endpoint, int operations) throws IOException {
+    ///
+    /// @return how many it has made
+    int run(String endpoint, int operations) throws IOException {
         try (Connection connection = door.open(endpoint, 1)) {
-            for (int i = 0; i < operations && tally.violations().isEmpty(); i++) {
+            int done = 0;
+            for (; done < operations && tally.violations().isEmpty(); done++) {
                 step(connection);
             }
+            return done;
         }
     }
 

@@ -96,7 +96,13 @@ public final class Demo implements Callable<Integer> {
         System.out.println("  " + progress());
     }
 
-    private long done() {
+    /// Returns how many answers were wrong.
+    public int violations() {
+        return tally.violations().size();
+    }
+
+    /// Returns how many calls the clients have made and checked.
+    public long done() {
         return sets.count() + gets.count() + prefixes.count();
     }
 

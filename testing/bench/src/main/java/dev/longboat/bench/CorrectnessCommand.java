@@ -1,0 +1,121 @@
+package dev.longboat.bench;
+
+import dev.longboat.bench.results.Grid;
+import dev.longboat.bench.results.Results;
+import dev.longboat.bench.results.Row;
+import dev.longboat.bench.results.Rows;
+import dev.longboat.bench.results.Sheet;
+import dev.longboat.labs.checking.Workload;
+import dev.longboat.labs.crash.CrashLab;
+import dev.longboat.labs.crash.Fault;
+import dev.longboat.labs.demo.Check;
+import dev.longboat.labs.demo.Demo;
+import dev.longboat.labs.run.Findings;
+import dev.longboat.labs.run.LongboatSubject;
+import dev.longboat.labs.run.Plan;
+import dev.longboat.labs.volumes.PlainVolume;
+import dev.longboat.labs.volumes.Volume;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/// Runs the crash test and the two concurrency tests, and keeps what they have counted for the
+/// report. Confined to the main thread.
+@Command(
+        name = CorrectnessCommand.NAME,
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        description = "Runs crash, demo and check, and keeps their counts for the report.")
+final class CorrectnessCommand implements Callable<Integer> {
+    static final String NAME = "correctness";
+
+    private static final String VIOLATIONS = "lost writes and wrong answers";
+
+    @Option(names = "--rounds", paramLabel = "N", description = "Kills under load (default ${DEFAULT-VALUE}).")
+    private int rounds = 50;
+
+    @Option(
+            names = "--operations",
+            paramLabel = "N",
+            description = "Of each client of demo; those of check make a tenth at each API (default ${DEFAULT-VALUE}).")
+    private int operations = 10_000;
+
+    @Option(names = "--out", paramLabel = "DIR", description = "Where the results go (default ${DEFAULT-VALUE}).")
+    private Path out = Path.of("target", "bench");
+
+    @Option(names = "--resume", description = "Skip the tests whose counts are there. One that failed stays failed.")
+    private boolean resume;
+
+    @Override
+    public Integer call() throws Exception {
+        if (rounds < 1 || operations < 1) {
+            throw new IllegalArgumentException("--rounds and --operations must be above 0");
+        }
+        Results results = new Results(out);
+        if (!resume) {
+            results.forget(NAME);
+        }
+        run(results, "crash", this::crash);
+        run(results, "demo", this::demo);
+        run(results, "check", this::check);
+        Rows counts = results.rows(Sheet.CORRECTNESS);
+        table(counts).print();
+        return counts.where("figure", VIOLATIONS).most("amount") == 0 ? 0 : 1;
+    }
+
+    private static void run(Results results, String job, Callable<List<Row>> test) throws Exception {
+        if (results.rows(Sheet.CORRECTNESS).where("job", job).isEmpty()) {
+            results.append(
+                    Sheet.CORRECTNESS,
+                    test.call().stream().map(row -> row.with("job", job)).toList());
+        }
+    }
+
+    private List<Row> crash() throws Exception {
+        Plan plan = new Plan();
+        plan.rounds = rounds;
+        System.out.println("SIGKILL under load, seed " + plan.seed);
+        try (Volume volume = new PlainVolume()) {
+            Findings found = new CrashLab(LongboatSubject.USUAL, volume, Fault.KILL, plan, Workload::usual).run();
+            found.tally().violations().forEach(System.out::println);
+            return List.of(
+                    count("kills of a loaded server", found.rounds()),
+                    count("acknowledged writes", found.tally().writes()),
+                    count(VIOLATIONS, found.tally().violations().size()));
+        }
+    }
+
+    private List<Row> demo() throws Exception {
+        Demo demo = CommandLine.populateCommand(new Demo(), "--clients=10", "--operations=" + operations);
+        demo.call();
+        return List.of(
+                count("checked calls of ten concurrent clients", demo.done()), count(VIOLATIONS, demo.violations()));
+    }
+
+    private List<Row> check() throws Exception {
+        Check check = CommandLine.populateCommand(
+                new Check(), "--clients=20", "--operations=" + Math.ceilDiv(operations, 10));
+        check.call();
+        return List.of(
+                count("checked calls of twenty concurrent clients at one API after another", check.done()),
+                count(VIOLATIONS, check.violations()));
+    }
+
+    private static Row count(String what, long amount) {
+        return Row.EMPTY.with("experiment", NAME).with("figure", what).with("amount", amount);
+    }
+
+    static Grid table(Rows counts) {
+        return new Grid(
+                List.of("test", "count"),
+                counts.list().stream()
+                        .map(row -> List.of(
+                                "`" + row.text("job") + "`: " + row.text("figure"),
+                                String.format(Locale.ROOT, "%,d", row.whole("amount"))))
+                        .toList());
+    }
+}
