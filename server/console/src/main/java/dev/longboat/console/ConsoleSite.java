@@ -54,6 +54,7 @@ final class ConsoleSite implements Site {
 
     private final Map<String, Call> calls;
     private final CallCounts counts;
+    private final GuardedStore whole;
 
     /// @param whole the store, with the right to read everything
     /// @param threads runs one measurement of the store's files at a time
@@ -77,6 +78,7 @@ final class ConsoleSite implements Site {
         WatchCall watch = new WatchCall(resources);
         PageFile description = PageFile.read("openapi.yaml", "application/yaml").orElseThrow();
         long start = resources.statistics().startMillis();
+        this.whole = whole;
         this.counts = new CallCounts(resources.statistics());
         this.calls = Map.ofEntries(
                 route("GET /moment", Call.stored(start, moments::moment)),
@@ -176,7 +178,7 @@ final class ConsoleSite implements Site {
     ///
     /// At a node of a cluster, a read passes one barrier before its turn. So whatever it looks at
     /// is current, and it keeps no shared thread waiting for the leader.
-    private static Answer answer(String route, Call call, Question question) throws InterruptedException {
+    private Answer answer(String route, Call call, Question question) throws InterruptedException {
         Visitor visitor = question.request().visitor();
         if (REVERTS.contains(route)) {
             return visitor.reverts().take(() -> answer(call, question.renewed()));
@@ -187,7 +189,12 @@ final class ConsoleSite implements Site {
         }
         question.store().barrier().join();
         Turns turns = LONG_READS.contains(route) || question.takesLong() ? visitor.longWork() : visitor.reading();
-        return turns.take(() -> question.store().locally(() -> answer(call, question.renewed())));
+        return turns.take(() -> question.store().locally(() -> read(call, question.renewed())));
+    }
+
+    private Answer read(Call call, Question question) {
+        Answer answer = answer(call, question);
+        return GapHeader.of(question, whole).map(gap -> gap.addTo(answer)).orElse(answer);
     }
 
     private static Answer answer(Call call, Question question) {

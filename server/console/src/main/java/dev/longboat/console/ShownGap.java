@@ -8,6 +8,7 @@ import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Order;
 import dev.longboat.kube.CopyGap;
 import dev.longboat.kube.Version;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +40,13 @@ record ShownGap(String prefix, long after, Optional<Long> until, long fromMs, lo
             }
         }
         return Optional.of(gaps).filter(found -> !found.isEmpty());
+    }
+
+    /// Whether a moment lies in this gap. A time in it stands for a revision from before it.
+    boolean hides(long revision, Optional<Instant> time) {
+        return revision < until.orElse(Long.MAX_VALUE)
+                && (revision >= after
+                        || time.filter(Instant.ofEpochMilli(fromMs)::isBefore).isPresent());
     }
 
     private static ShownGap of(CopyGap gap) {

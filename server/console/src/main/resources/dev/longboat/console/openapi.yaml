@@ -873,7 +873,11 @@ components:
     token: {type: http, scheme: bearer}
 
   parameters:
-    at: {name: at, in: query, description: The moment to look at., schema: {type: string}}
+    at:
+      name: at
+      in: query
+      description: The moment to look at. If it lies in a gap of a live copy, the header Longboat-Gap has that gap's times as FROM/TO.
+      schema: {type: string}
     key: {name: key, in: query, schema: {type: string}}
     key_base64: {name: key_base64, in: query, schema: {type: string}}
     prefix:

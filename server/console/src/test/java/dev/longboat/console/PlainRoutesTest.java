@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.longboat.api.Key;
 import dev.longboat.engine.StoreOptions;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -25,6 +26,26 @@ final class PlainRoutesTest {
     @AfterEach
     void close() {
         console.close();
+    }
+
+    @Test
+    void readInAGapOfALiveCopy_saysSoInAHeader() {
+        long before = console.store.put("k", "old").revision();
+        long within =
+                console.store.put(".longboat/import/gap/1", "open since=5000").revision();
+        console.store.put("k", "new");
+        long after =
+                console.store.put(".longboat/import/gap/1", "closed since=5000").revision();
+
+        for (Told read : List.of(
+                curl.get("/value/raw", "key", "k", "at", "r" + within),
+                curl.get("/value/raw", "key", "missing", "at", "r" + within),
+                curl.get("/export", "at", "r" + within))) {
+            assertThat(read.header("Longboat-Gap")).startsWith("1970-01-01T00:00:05Z/");
+        }
+        for (String at : List.of("r" + before, "r" + after, "")) {
+            assertThat(curl.get("/value/raw", "key", "k", "at", at).headers()).doesNotContainKey("Longboat-Gap");
+        }
     }
 
     @Test

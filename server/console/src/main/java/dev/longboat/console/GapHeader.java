@@ -1,0 +1,64 @@
+package dev.longboat.console;
+
+import dev.longboat.access.GuardedStore;
+import dev.longboat.web.Answer;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/// Tells a program that the moment which it reads lies in a gap of a live copy, so that etcd may
+/// have had other values then. Immutable.
+///
+/// @param interval the times of the gap, as `FROM/TO`
+record GapHeader(String interval) {
+    private static final String NAME = "Longboat-Gap";
+
+    /// Returns the header for the parameter `at`, if that needs one. May block on disk.
+    ///
+    /// @param whole the store, with the right to read everything
+    static Optional<GapHeader> of(Question question, GuardedStore whole) {
+        List<ShownGap> gaps =
+                question.text("at").flatMap(_ -> ShownGap.all(whole)).orElse(List.of());
+        if (gaps.isEmpty()) {
+            return Optional.empty();
+        }
+        long revision = question.at();
+        Optional<Instant> time =
+                question.text("at").filter(at -> !at.startsWith("r")).map(Instant::parse);
+        return gaps.stream()
+                .filter(gap -> gap.hides(revision, time))
+                .findFirst()
+                .map(gap -> new GapHeader(Instant.ofEpochMilli(gap.fromMs()) + "/" + Instant.ofEpochMilli(gap.toMs())));
+    }
+
+    Answer addTo(Answer answer) {
+        return switch (answer) {
+            case Answer.Bytes it -> new Answer.Bytes(it.status(), it.type(), it.body(), addTo(it.headers()));
+            case Answer.Download it -> new Answer.Download(output -> it.writer().write(addTo(output)));
+            case Answer.Events _ -> answer;
+        };
+    }
+
+    private Answer.Output addTo(Answer.Output output) {
+        return new Answer.Output() {
+            @Override
+            public void begin(String type, Map<String, String> headers) {
+                output.begin(type, addTo(headers));
+            }
+
+            @Override
+            public boolean write(byte[] part, BooleanSupplier mustEnd) {
+                return output.write(part, mustEnd);
+            }
+        };
+    }
+
+    private Map<String, String> addTo(Map<String, String> headers) {
+        Map<String, String> all = new HashMap<>(headers);
+        all.put(NAME, interval);
+        return all;
+    }
+}
