@@ -126,9 +126,8 @@ final class StartScreen {
         if (!showsLogin && !isQuarantined && protection.access().isOn()) {
             lines.add("  " + client + "login USER");
         }
+        firstCommands(config).forEach(verb -> lines.add("  " + client + verb));
         lines.addAll(List.of(
-                "  " + client + "set greeting hello",
-                "  " + client + "get greeting",
                 "  " + client
                         + (config.site().isPresent()
                                 ? "site status"
@@ -138,6 +137,13 @@ final class StartScreen {
                 String.format(
                         Locale.ROOT, "ready on %s in %.2f s", listening.names().getFirst(), seconds)));
         return lines;
+    }
+
+    /// A write would stop the live copy of an etcd, so none is suggested there.
+    private static List<String> firstCommands(ServerConfig config) {
+        return config.follow().isPresent()
+                ? List.of("health", "kube changes")
+                : List.of("set greeting hello", "get greeting");
     }
 
     /// Returns what the operator of a salvaged store must do about its users.

@@ -58,6 +58,16 @@ final class ContainerFilesTest {
     }
 
     @Test
+    void notes_suggestNoWriteToALiveCopy() throws IOException {
+        Program install = helm().with("install", "db", CHART.toString(), "--dry-run=client");
+
+        assertThat(install.run("--set=follow=null")).contains("lbclient set greeting");
+        assertThat(install.run("--set=follow.url=etcd://db1"))
+                .contains("lbclient kube changes")
+                .doesNotContain("lbclient set");
+    }
+
+    @Test
     void settings_becomeVariables_withWholeNumbers() throws IOException {
         assertThat(helm().run(
                                 "template",
