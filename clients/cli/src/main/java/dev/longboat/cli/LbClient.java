@@ -34,56 +34,7 @@ import dev.longboat.cli.run.SweepStoppedException;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.shell.Shell;
 import dev.longboat.cli.shell.ShellVerb;
-import dev.longboat.cli.verbs.access.AuditVerb;
-import dev.longboat.cli.verbs.access.CertVerb;
-import dev.longboat.cli.verbs.access.ContextVerb;
-import dev.longboat.cli.verbs.access.LoginVerb;
-import dev.longboat.cli.verbs.access.LogoutVerb;
-import dev.longboat.cli.verbs.access.RoleVerb;
-import dev.longboat.cli.verbs.access.TokenVerb;
-import dev.longboat.cli.verbs.access.UserVerb;
-import dev.longboat.cli.verbs.access.WhoamiVerb;
-import dev.longboat.cli.verbs.admin.BackupKeyVerb;
-import dev.longboat.cli.verbs.admin.BackupVerb;
-import dev.longboat.cli.verbs.admin.BackupsVerb;
-import dev.longboat.cli.verbs.admin.ClockVerb;
-import dev.longboat.cli.verbs.admin.ClusterVerb;
-import dev.longboat.cli.verbs.admin.HealthVerb;
-import dev.longboat.cli.verbs.admin.PingVerb;
-import dev.longboat.cli.verbs.admin.RestoreVerb;
-import dev.longboat.cli.verbs.admin.ScrubVerb;
-import dev.longboat.cli.verbs.admin.SiteVerb;
-import dev.longboat.cli.verbs.admin.SlowVerb;
-import dev.longboat.cli.verbs.admin.StatVerb;
-import dev.longboat.cli.verbs.admin.TopVerb;
-import dev.longboat.cli.verbs.admin.VacuumVerb;
-import dev.longboat.cli.verbs.admin.VerifyVerb;
-import dev.longboat.cli.verbs.history.DiffVerb;
-import dev.longboat.cli.verbs.history.EraseVerb;
-import dev.longboat.cli.verbs.history.HistoryVerb;
-import dev.longboat.cli.verbs.history.HorizonVerb;
-import dev.longboat.cli.verbs.history.PurgeVerb;
-import dev.longboat.cli.verbs.history.RevertVerb;
-import dev.longboat.cli.verbs.history.TimelineVerb;
-import dev.longboat.cli.verbs.history.TrimVerb;
-import dev.longboat.cli.verbs.history.UndoVerb;
 import dev.longboat.cli.verbs.imports.ExportVerb;
-import dev.longboat.cli.verbs.imports.ImportVerb;
-import dev.longboat.cli.verbs.keys.DelVerb;
-import dev.longboat.cli.verbs.keys.ExistsVerb;
-import dev.longboat.cli.verbs.keys.GetPrefixVerb;
-import dev.longboat.cli.verbs.keys.GetVerb;
-import dev.longboat.cli.verbs.keys.IncrVerb;
-import dev.longboat.cli.verbs.keys.KeysVerb;
-import dev.longboat.cli.verbs.keys.RangeVerb;
-import dev.longboat.cli.verbs.keys.SetVerb;
-import dev.longboat.cli.verbs.keys.TreeVerb;
-import dev.longboat.cli.verbs.keys.TxnVerb;
-import dev.longboat.cli.verbs.keys.WatchVerb;
-import dev.longboat.cli.verbs.kube.KubeVerb;
-import dev.longboat.cli.verbs.leases.LeaseVerb;
-import dev.longboat.cli.verbs.leases.LockVerb;
-import dev.longboat.cli.verbs.leases.TtlVerb;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
 import io.netty.util.internal.logging.InternalLoggerFactory;
@@ -141,63 +92,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "13:cluster status: the cluster has no leader; site status: the site is cut off"
         })
 public final class LbClient {
-    /// The verbs in the order in which the help lists them. The name of a verb comes from its
-    /// class: `get` is `GetVerb`.
-    private static final List<Class<?>> VERBS = List.of(
-            SetVerb.class,
-            GetVerb.class,
-            DelVerb.class,
-            KeysVerb.class,
-            GetPrefixVerb.class,
-            RangeVerb.class,
-            ExistsVerb.class,
-            IncrVerb.class,
-            HistoryVerb.class,
-            DiffVerb.class,
-            RevertVerb.class,
-            UndoVerb.class,
-            KubeVerb.class,
-            TimelineVerb.class,
-            TreeVerb.class,
-            WatchVerb.class,
-            TxnVerb.class,
-            TtlVerb.class,
-            LeaseVerb.class,
-            LockVerb.class,
-            EraseVerb.class,
-            TrimVerb.class,
-            PurgeVerb.class,
-            HorizonVerb.class,
-            LoginVerb.class,
-            LogoutVerb.class,
-            WhoamiVerb.class,
-            ContextVerb.class,
-            CertVerb.class,
-            UserVerb.class,
-            RoleVerb.class,
-            TokenVerb.class,
-            AuditVerb.class,
-            PingVerb.class,
-            HealthVerb.class,
-            StatVerb.class,
-            ClusterVerb.class,
-            SiteVerb.class,
-            ClockVerb.class,
-            TopVerb.class,
-            SlowVerb.class,
-            BackupVerb.class,
-            BackupsVerb.class,
-            BackupKeyVerb.class,
-            RestoreVerb.class,
-            ImportVerb.class,
-            ExportVerb.class,
-            VerifyVerb.class,
-            ScrubVerb.class,
-            VacuumVerb.class,
-            CompletionVerb.class,
-            ShellVerb.class,
-            VersionVerb.class,
-            HelpVerb.class);
+    /// The name of a verb comes from its class: `get` is `GetVerb`.
+    private static final List<Class<?>> VERBS = Verbs.all();
 
     private static final String CLASS_OF_VERB = "Verb";
     private static final Set<String> HELP_OPTIONS = Set.of("-h", "--help", "-V", "--version");
@@ -420,7 +316,7 @@ public final class LbClient {
     }
 
     private int help(CommandLine line) {
-        HelpPage.of(line, here.words(), options.all()).print();
+        HelpPage.of(line, Verbs.GROUPS, here.words(), options.all()).print();
         return ExitCode.OK.number();
     }
 

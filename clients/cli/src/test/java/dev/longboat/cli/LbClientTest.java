@@ -52,6 +52,16 @@ final class LbClientTest {
         return GoldenScripts.in("cli", CliScript::new);
     }
 
+    @Test
+    void everyVerb_isInOneGroupOfTheHelp() {
+        assertThat(LbClient.grammar(Words.ENGLISH).subcommands())
+                .isNotEmpty()
+                .allSatisfy((name, verb) -> assertThat(Verbs.GROUPS)
+                        .as(name)
+                        .filteredOn(group -> group.has(verb.getCommandSpec()))
+                        .hasSize(1));
+    }
+
     /// The exit codes in the help, in the documentation and in the code are the same (L2).
     @Test
     void exitCodes_neverChange() {

@@ -1,9 +1,11 @@
 package dev.longboat.dist;
 
 import dev.longboat.cli.LbClient;
+import dev.longboat.cli.Verbs;
 import dev.longboat.cli.help.FishCompletion;
 import dev.longboat.cli.language.Words;
 import dev.longboat.server.LbServer;
+import dev.longboat.server.ServerHelp;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,10 +37,14 @@ public final class Documents {
 
     /// Writes man pages and completions, in the layout of `/usr/share`.
     static void writeCommandPages(Path share, String version) throws IOException {
-        for (CommandSpec program : List.of(LbServer.grammar(), LbClient.grammar(Words.ENGLISH))) {
+        CommandSpec server = LbServer.grammar();
+        CommandSpec client = LbClient.grammar(Words.ENGLISH);
+        Path man = share.resolve("man/man1");
+        write(man, "lbserver.1", ManPage.of(server, version, ServerHelp.settings(server), List.of()));
+        write(man, "lbclient.1", ManPage.of(client, version, List.of(), Verbs.GROUPS));
+        for (CommandSpec program : List.of(server, client)) {
             String name = program.name();
             String bash = AutoComplete.bash(name, program.commandLine()).replaceFirst("^#!.*\n", "");
-            write(share.resolve("man/man1"), name + ".1", ManPage.of(program, version));
             write(share.resolve("bash-completion/completions"), name, bash);
             write(share.resolve("fish/vendor_completions.d"), name + ".fish", FishCompletion.of(program));
         }

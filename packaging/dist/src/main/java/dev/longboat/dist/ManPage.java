@@ -1,8 +1,13 @@
 package dev.longboat.dist;
 
+import dev.longboat.cli.help.VerbGroup;
+import dev.longboat.server.ServerHelp;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -20,40 +25,66 @@ final class ManPage {
         common = program.optionsMap().keySet();
     }
 
-    static String of(CommandSpec program, String version) {
+    /// Returns the page, in which settings and verbs have the groups that they have in the help.
+    static String of(CommandSpec program, String version, List<ServerHelp.Group> settings, List<VerbGroup> verbs) {
         ManPage page = new ManPage(program);
-        page.program(program, version);
+        page.head(program, version);
+        page.options(program, settings);
+        page.commands(program, verbs);
+        page.tail(program);
         return page.roff.toString();
     }
 
-    private void program(CommandSpec program, String version) {
+    private void head(CommandSpec program, String version) {
         String name = program.name();
         line(".TH %s 1 \"\" \"Longboat %s\" \"Longboat Manual\"".formatted(name.toUpperCase(Locale.ROOT), version));
         line(".nh\n.ad l\n.SH NAME");
-        line(name + " \\- " + escaped(program.usageMessage().description()[0]));
+        String[] description = program.usageMessage().description();
+        line(name + " \\- " + escaped(description[0]));
         line(".SH SYNOPSIS");
         String[] synopsis = program.usageMessage().customSynopsis();
         lines(synopsis.length > 0 ? synopsis : new String[] {name + " [OPTION]... COMMAND [ARGUMENT]..."});
+        lines(Arrays.copyOfRange(description, 1, description.length));
+    }
+
+    private void options(CommandSpec program, List<ServerHelp.Group> groups) {
         line(".SH OPTIONS");
-        program.options().forEach(this::argument);
+        program.options().stream()
+                .filter(option -> groups.stream().noneMatch(group -> group.options().contains(option)))
+                .forEach(this::argument);
+        for (ServerHelp.Group group : groups) {
+            line(".SS " + escaped(group.heading()));
+            group.options().forEach(this::argument);
+        }
         lines(program.usageMessage().footer());
-        line(".SH COMMANDS");
-        subcommands(program);
+    }
+
+    private void commands(CommandSpec program, List<VerbGroup> groups) {
+        if (groups.isEmpty()) {
+            line(".SH COMMANDS");
+            subcommands(program).forEach(this::subcommand);
+        }
+        for (VerbGroup group : groups) {
+            line(".SH " + escaped(group.heading().english().toUpperCase(Locale.ROOT)));
+            subcommands(program).filter(group::has).forEach(this::subcommand);
+        }
+    }
+
+    private void tail(CommandSpec program) {
         if (!program.usageMessage().exitCodeList().isEmpty()) {
             line(".SH EXIT STATUS");
             program.usageMessage().exitCodeList().forEach(this::item);
         }
         line(".SH SEE ALSO");
-        line(".BR " + (name.equals("lbserver") ? "lbclient" : "lbserver") + " (1),");
+        line(".BR " + (program.name().equals("lbserver") ? "lbclient" : "lbserver") + " (1),");
         line("and the manual in share/doc/longboat of the installation, or in docs of the archive.");
     }
 
-    private void subcommands(CommandSpec parent) {
-        parent.subcommands().values().stream()
+    private static Stream<CommandSpec> subcommands(CommandSpec parent) {
+        return parent.subcommands().values().stream()
                 .distinct()
                 .map(CommandLine::getCommandSpec)
-                .filter(command -> !command.usageMessage().hidden())
-                .forEach(this::subcommand);
+                .filter(command -> !command.usageMessage().hidden());
     }
 
     private void subcommand(CommandSpec command) {
@@ -69,7 +100,7 @@ final class ManPage {
                 .filter(option -> !common.contains(option.longestName()))
                 .forEach(this::argument);
         lines(command.usageMessage().footer());
-        subcommands(command);
+        subcommands(command).forEach(this::subcommand);
     }
 
     private void argument(ArgSpec argument) {

@@ -50,10 +50,11 @@ final class DocumentsTest {
         assertThat(share.resolve("man/man1/lbserver.1"))
                 .content()
                 .contains("Longboat 9.9", ".SS \"lbserver config check\"", "\\fB\\-\\-repair\\fR")
+                .containsSubsequence("Examples:", ".SS Backups", "\\fB\\-\\-backup\\-to DIR", ".SS Cluster")
                 .containsOnlyOnce("\\fB\\-\\-data DIR\\fR");
         assertThat(share.resolve("man/man1/lbclient.1"))
                 .content()
-                .contains(".SS \"lbclient undo REVISION\"", ".SH EXIT STATUS")
+                .containsSubsequence(".SH LOOK BACK AND UNDO", ".SS \"lbclient undo REVISION\"", ".SH IMPORT AND EXPORT", ".SH EXIT STATUS")
                 .doesNotContain("%n", "${");
         assertThat(share.resolve("bash-completion/completions/lbserver"))
                 .content()
@@ -80,6 +81,6 @@ final class DocumentsTest {
         CommandSpec program = CommandSpec.create().name("p");
         program.usageMessage().description("d").footer(".env has \\n,", "'100%%' …");
 
-        assertThat(ManPage.of(program, "1")).contains("\n\\&.env has \\en,\n\\(aq100%\\(aq \\[u2026]\n");
+        assertThat(ManPage.of(program, "1", List.of(), List.of())).contains("\n\\&.env has \\en,\n\\(aq100%\\(aq \\[u2026]\n");
     }
 }

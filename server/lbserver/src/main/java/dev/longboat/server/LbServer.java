@@ -64,7 +64,7 @@ public final class LbServer {
         ParseResult last = lastOf(parsed);
         CommandSpec chosen = last.commandSpec();
         if (misread.isEmpty() && last.isUsageHelpRequested()) {
-            out.print(ServerCommand.help(chosen));
+            out.print(ServerHelp.of(chosen));
             return ExitCode.STOPPED;
         }
         if (misread.isEmpty() && parsed.isVersionHelpRequested()) {
@@ -92,7 +92,7 @@ public final class LbServer {
                     new ServerRun(config, out, err).doctor(last.matchedOptionValue(ServerCommand.REPAIR_OPTION, false));
                 case "recover" -> new RecoverCommand(config.data(), target(last), out, err).run();
                 case "config" -> {
-                    out.print(ServerCommand.help(chosen));
+                    out.print(ServerHelp.of(chosen));
                     yield ExitCode.USAGE;
                 }
                 default -> new ServerRun(config, out, err).run();

@@ -13,10 +13,15 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine.Model.OptionSpec;
 
 /// Goal: every fault in a configuration is reported with its place, and nothing is started (V1,
 /// V2). Method: command lines that end without a server.
@@ -315,6 +320,33 @@ final class CommandLineTest {
     }
 
     @Test
+    void everySetting_isInOneGroupOfTheHelp() {
+        assertThat(ServerHelp.settings(LbServer.grammar()))
+                .flatMap(ServerHelp.Group::options)
+                .map(OptionSpec::longestName)
+                .containsExactlyInAnyOrderElementsOf(Setting.listed(Set.of()).map(Setting::option).toList());
+    }
+
+    @Test
+    void help_beginsWithExamples_andHasTheGroupsOfTheManual() throws IOException {
+        String page = Files.readString(Path.of("../..", "docs", "server.md"));
+        List<String> expected = new ArrayList<>(List.of("Examples", "Options", "--config", "--version"));
+        expected.addAll(found("(?m)(?<=^### ).+(?=\n\n\\| option)|(?<=^\\| `)--[\\w-]+", page));
+        expected.add("Commands that start no server");
+
+        assertThat(run(Map.of(), "--help")).isEqualTo(ExitCode.STOPPED);
+        assertThat(found("(?m)^\\w.+(?=:$)|(?<=^ {6})--[\\w-]+", shown())).isEqualTo(expected);
+    }
+
+    @Test
+    void helpOfACommand_beginsWithItsOwnOptions() {
+        assertThat(run(Map.of(), "recover", "--help")).isEqualTo(ExitCode.STOPPED);
+        assertThat(shown())
+                .startsWith("Usage: lbserver recover [OPTIONS]\n")
+                .containsSubsequence("--to=NEW_DIR", "Common settings:", "--data=DIR");
+    }
+
+    @Test
     void docs_describeEverySettingAndEveryExitCode() throws IOException {
         String page = Files.readString(Path.of("../..", "docs", "server.md"));
         for (Setting setting : Setting.listed(Set.of()).toList()) {
@@ -325,6 +357,10 @@ final class CommandLineTest {
         for (ExitCode code : ExitCode.values()) {
             assertThat(page).contains("| " + code.status() + " |");
         }
+    }
+
+    private static List<String> found(String pattern, String text) {
+        return Pattern.compile(pattern).matcher(text).results().map(MatchResult::group).toList();
     }
 
     private Path file(String text) throws IOException {

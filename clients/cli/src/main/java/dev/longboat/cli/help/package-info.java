@@ -1,7 +1,7 @@
 /// Help: the help pages, and explanations of a wrong command line.
 ///
-/// A [HelpPage] prints the texts that [HelpTexts] translates. [SyntaxErrors] explains why the
-/// parser refused a command line, with [Suggestions].
+/// A [HelpPage] prints the texts that [HelpTexts] translates, and lists the verbs by [VerbGroup].
+/// [SyntaxErrors] explains why the parser refused a command line, with [Suggestions].
 @NullMarked
 package dev.longboat.cli.help;
 

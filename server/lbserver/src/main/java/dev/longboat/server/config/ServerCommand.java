@@ -3,8 +3,6 @@ package dev.longboat.server.config;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import picocli.CommandLine;
-import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
@@ -16,11 +14,13 @@ public final class ServerCommand {
     public static final String REPAIR_OPTION = "--repair";
     public static final String TO_OPTION = "--to";
 
+    private static final String SUMMARY = "A durable key-value store that remembers.";
+
     private ServerCommand() {}
 
     /// Returns the command that starts a server, without subcommands.
     public static CommandSpec start() {
-        CommandSpec server = command("lbserver", "A durable key-value store that remembers.");
+        CommandSpec server = command("lbserver", SUMMARY);
         server.addOption(OptionSpec.builder("--version")
                 .versionHelp(true)
                 .description("print the version")
@@ -61,7 +61,15 @@ public final class ServerCommand {
                         "lbserver config check|print [OPTION]...",
                         "lbserver dump|verify [--data DIR]",
                         "lbserver doctor [--data DIR] [--repair]",
-                        "lbserver recover --data NODE_DIR --to NEW_DIR")
+                        "lbserver recover --data DIR --to NEW_DIR")
+                .description(
+                        SUMMARY,
+                        "",
+                        "Examples:",
+                        "  lbserver                            (data in ./data, console at http://localhost:8080/)",
+                        "  lbserver --etcd-port 2379           (also serves the clients of etcd)",
+                        "  lbserver --secure --listen 0.0.0.0  (open to the network, with TLS and a first user)",
+                        "  lbserver --backup-to /mnt/backups   (takes a backup every hour)")
                 .footer(
                         "",
                         "Each setting may also be a variable (LB_PORT, LB_LOG_FORMAT, …) or a line of the",
@@ -73,7 +81,7 @@ public final class ServerCommand {
     private static CommandSpec command(String name, String description) {
         CommandSpec command = CommandSpec.create().name(name);
         command.parser().collectErrors(true); // So that they are told with the other faults.
-        command.usageMessage().description(description).width(100).sortOptions(false);
+        command.usageMessage().description(description).abbreviateSynopsis(true).commandListHeading("%nCommands that start no server:%n").width(100).sortOptions(false);
         command.addOption(OptionSpec.builder(CONFIG_OPTION)
                 .paramLabel("FILE")
                 .arity("1")
@@ -107,10 +115,6 @@ public final class ServerCommand {
                 .arity("1")
                 .description(setting.description() + " (" + setting.fallback() + ")")
                 .build();
-    }
-
-    public static String help(CommandSpec command) {
-        return new CommandLine(command).getUsageMessage(Help.Ansi.OFF);
     }
 
     /// Describes everything that is wrong with a command line.
