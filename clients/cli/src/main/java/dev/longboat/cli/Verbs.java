@@ -62,15 +62,69 @@ import java.util.List;
 public final class Verbs {
     /// The groups in the order of the help, with the common tasks first.
     public static final List<VerbGroup> GROUPS = List.of(
-            new VerbGroup(Phrase.of("Read and write keys"), List.of(SetVerb.class, GetVerb.class, DelVerb.class, KeysVerb.class, GetPrefixVerb.class, RangeVerb.class, TreeVerb.class, ExistsVerb.class, IncrVerb.class, TxnVerb.class, WatchVerb.class)),
-            new VerbGroup(Phrase.of("Look back and undo"), List.of(HistoryVerb.class, DiffVerb.class, TimelineVerb.class, RevertVerb.class, UndoVerb.class, KubeVerb.class)),
+            new VerbGroup(
+                    Phrase.of("Read and write keys"),
+                    List.of(
+                            SetVerb.class,
+                            GetVerb.class,
+                            DelVerb.class,
+                            KeysVerb.class,
+                            GetPrefixVerb.class,
+                            RangeVerb.class,
+                            TreeVerb.class,
+                            ExistsVerb.class,
+                            IncrVerb.class,
+                            TxnVerb.class,
+                            WatchVerb.class)),
+            new VerbGroup(
+                    Phrase.of("Look back and undo"),
+                    List.of(
+                            HistoryVerb.class,
+                            DiffVerb.class,
+                            TimelineVerb.class,
+                            RevertVerb.class,
+                            UndoVerb.class,
+                            KubeVerb.class)),
             new VerbGroup(Phrase.of("Import and export"), List.of(ImportVerb.class, ExportVerb.class)),
             new VerbGroup(Phrase.of("Expire and lock keys"), List.of(TtlVerb.class, LeaseVerb.class, LockVerb.class)),
-            new VerbGroup(Phrase.of("Operate servers, clusters and sites"), List.of(PingVerb.class, HealthVerb.class, StatVerb.class, TopVerb.class, SlowVerb.class, ClusterVerb.class, SiteVerb.class, ClockVerb.class)),
-            new VerbGroup(Phrase.of("Back up, restore and find damage"), List.of(BackupVerb.class, BackupsVerb.class, BackupKeyVerb.class, RestoreVerb.class, VerifyVerb.class, ScrubVerb.class)),
-            new VerbGroup(Phrase.of("Log in and manage users"), List.of(LoginVerb.class, LogoutVerb.class, WhoamiVerb.class, ContextVerb.class, CertVerb.class, UserVerb.class, RoleVerb.class, TokenVerb.class, AuditVerb.class)),
-            new VerbGroup(Phrase.of("Remove history for good"), List.of(EraseVerb.class, TrimVerb.class, PurgeVerb.class, HorizonVerb.class, VacuumVerb.class)),
-            new VerbGroup(Phrase.of("Use this program"), List.of(ShellVerb.class, CompletionVerb.class, VersionVerb.class, HelpVerb.class)));
+            new VerbGroup(
+                    Phrase.of("Operate servers, clusters and sites"),
+                    List.of(
+                            PingVerb.class,
+                            HealthVerb.class,
+                            StatVerb.class,
+                            TopVerb.class,
+                            SlowVerb.class,
+                            ClusterVerb.class,
+                            SiteVerb.class,
+                            ClockVerb.class)),
+            new VerbGroup(
+                    Phrase.of("Back up, restore and find damage"),
+                    List.of(
+                            BackupVerb.class,
+                            BackupsVerb.class,
+                            BackupKeyVerb.class,
+                            RestoreVerb.class,
+                            VerifyVerb.class,
+                            ScrubVerb.class)),
+            new VerbGroup(
+                    Phrase.of("Log in and manage users"),
+                    List.of(
+                            LoginVerb.class,
+                            LogoutVerb.class,
+                            WhoamiVerb.class,
+                            ContextVerb.class,
+                            CertVerb.class,
+                            UserVerb.class,
+                            RoleVerb.class,
+                            TokenVerb.class,
+                            AuditVerb.class)),
+            new VerbGroup(
+                    Phrase.of("Remove history for good"),
+                    List.of(EraseVerb.class, TrimVerb.class, PurgeVerb.class, HorizonVerb.class, VacuumVerb.class)),
+            new VerbGroup(
+                    Phrase.of("Use this program"),
+                    List.of(ShellVerb.class, CompletionVerb.class, VersionVerb.class, HelpVerb.class)));
 
     private Verbs() {}
 

@@ -50,7 +50,8 @@ final class ManPage {
     private void options(CommandSpec program, List<ServerHelp.Group> groups) {
         line(".SH OPTIONS");
         program.options().stream()
-                .filter(option -> groups.stream().noneMatch(group -> group.options().contains(option)))
+                .filter(option ->
+                        groups.stream().noneMatch(group -> group.options().contains(option)))
                 .forEach(this::argument);
         for (ServerHelp.Group group : groups) {
             line(".SS " + escaped(group.heading()));

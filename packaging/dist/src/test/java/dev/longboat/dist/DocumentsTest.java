@@ -54,7 +54,11 @@ final class DocumentsTest {
                 .containsOnlyOnce("\\fB\\-\\-data DIR\\fR");
         assertThat(share.resolve("man/man1/lbclient.1"))
                 .content()
-                .containsSubsequence(".SH LOOK BACK AND UNDO", ".SS \"lbclient undo REVISION\"", ".SH IMPORT AND EXPORT", ".SH EXIT STATUS")
+                .containsSubsequence(
+                        ".SH LOOK BACK AND UNDO",
+                        ".SS \"lbclient undo REVISION\"",
+                        ".SH IMPORT AND EXPORT",
+                        ".SH EXIT STATUS")
                 .doesNotContain("%n", "${");
         assertThat(share.resolve("bash-completion/completions/lbserver"))
                 .content()
@@ -81,6 +85,7 @@ final class DocumentsTest {
         CommandSpec program = CommandSpec.create().name("p");
         program.usageMessage().description("d").footer(".env has \\n,", "'100%%' …");
 
-        assertThat(ManPage.of(program, "1", List.of(), List.of())).contains("\n\\&.env has \\en,\n\\(aq100%\\(aq \\[u2026]\n");
+        assertThat(ManPage.of(program, "1", List.of(), List.of()))
+                .contains("\n\\&.env has \\en,\n\\(aq100%\\(aq \\[u2026]\n");
     }
 }

@@ -324,7 +324,8 @@ final class CommandLineTest {
         assertThat(ServerHelp.settings(LbServer.grammar()))
                 .flatMap(ServerHelp.Group::options)
                 .map(OptionSpec::longestName)
-                .containsExactlyInAnyOrderElementsOf(Setting.listed(Set.of()).map(Setting::option).toList());
+                .containsExactlyInAnyOrderElementsOf(
+                        Setting.listed(Set.of()).map(Setting::option).toList());
     }
 
     @Test
@@ -360,7 +361,11 @@ final class CommandLineTest {
     }
 
     private static List<String> found(String pattern, String text) {
-        return Pattern.compile(pattern).matcher(text).results().map(MatchResult::group).toList();
+        return Pattern.compile(pattern)
+                .matcher(text)
+                .results()
+                .map(MatchResult::group)
+                .toList();
     }
 
     private Path file(String text) throws IOException {

@@ -18,8 +18,8 @@ final class Diary {
 
     private static final Pattern VERSION = Pattern.compile("(?<![\\w.])1\\.\\d+\\.\\d+(?!\\.?\\d)");
 
-    private static final Pattern RELEASE = Pattern.compile(
-            VERSION + "|\\b(?:first|second|last|previous|earlier|older) releases?\\b");
+    private static final Pattern RELEASE =
+            Pattern.compile(VERSION + "|\\b(?:first|second|last|previous|earlier|older) releases?\\b");
     private static final Pattern STATEMENT_END = Pattern.compile("(?<=[.?])\\s+|\n(?=[\n|#-])");
     private static final Pattern TABLE_HEAD = Pattern.compile("(?m)^\\|.*(?=\n[-|: ]+\n.*\\| [\\d,.]+( \\S+)? \\|)");
 
@@ -54,7 +54,8 @@ final class Diary {
         Stream<String> heads = TABLE_HEAD.matcher(prose).results().map(MatchResult::group);
         return Stream.concat(sentences, heads)
                 .flatMap(text -> RELEASE.matcher(text).results().map(MatchResult::group))
-                .filter(release -> !VERSION.matcher(release).matches() || Version.parse(release).compareTo(Version.parse(measured)) < 0)
+                .filter(release -> !VERSION.matcher(release).matches()
+                        || Version.parse(release).compareTo(Version.parse(measured)) < 0)
                 .distinct()
                 .map(release -> page.path() + ": a figure of " + release);
     }

@@ -45,7 +45,8 @@ final class PagesTest {
                 .orElseThrow()
                 .group(1);
         assertThat(repository.files().stream()
-                        .filter(file -> file.path().endsWith(".md") && !file.path().equals("CHANGELOG.md"))
+                        .filter(file ->
+                                file.path().endsWith(".md") && !file.path().equals("CHANGELOG.md"))
                         .flatMap(page -> Diary.oldFigures(page, measured)))
                 .isEmpty();
     }
@@ -57,7 +58,8 @@ final class PagesTest {
                         "In a test of 1.1.0,\nthe newest backup was up to 41 s old.",
                         "A start of the previous release took 3 s.",
                         "| first call | 1.2.0 | 1.1.0 |\n|---|--:|--:|\n| lock | 91 ms | 92 ms |\n"))
-                .allSatisfy(text -> assertThat(Diary.oldFigures(new Source("docs/a.md", text), "1.2.0")).hasSize(1));
+                .allSatisfy(text -> assertThat(Diary.oldFigures(new Source("docs/a.md", text), "1.2.0"))
+                        .hasSize(1));
     }
 
     @Test

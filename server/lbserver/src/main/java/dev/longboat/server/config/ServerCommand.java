@@ -81,7 +81,12 @@ public final class ServerCommand {
     private static CommandSpec command(String name, String description) {
         CommandSpec command = CommandSpec.create().name(name);
         command.parser().collectErrors(true); // So that they are told with the other faults.
-        command.usageMessage().description(description).abbreviateSynopsis(true).commandListHeading("%nCommands that start no server:%n").width(100).sortOptions(false);
+        command.usageMessage()
+                .description(description)
+                .abbreviateSynopsis(true)
+                .commandListHeading("%nCommands that start no server:%n")
+                .width(100)
+                .sortOptions(false);
         command.addOption(OptionSpec.builder(CONFIG_OPTION)
                 .paramLabel("FILE")
                 .arity("1")
