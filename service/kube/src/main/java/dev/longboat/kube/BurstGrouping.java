@@ -6,16 +6,19 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Divides changes into [Burst]s: the connected components of the changes that share a *tie*, such
 /// as their namespace, and follow each other closely. A *steady* series, such as the Pods of a
-/// build runner, would bridge all pauses, and so has no ties to its neighbours. Confined to one
-/// thread.
+/// build runner, would bridge all pauses, and so has no ties to its neighbours. A *loose* series,
+/// whose names or namespaces vary, has none to other namespaces. Confined to one thread.
 final class BurstGrouping {
     private static final Duration PAUSE = Duration.ofSeconds(10);
+    private static final Duration FOREVER = ChronoUnit.FOREVER.getDuration();
 
     /// The pause for ties that say little, and so must come from one command.
     private static final Duration SHORT_PAUSE = Duration.ofSeconds(2);
@@ -25,6 +28,9 @@ final class BurstGrouping {
 
     private static final int STEADY_ROUNDS = 3;
     private static final Pattern NAME_SUFFIX = Pattern.compile("[-.\\d].*");
+
+    /// The last word of a name, or all from the first word with a digit on.
+    private static final Pattern SHORT_SUFFIX = Pattern.compile("-[^-]*(\\d.*|$)|\\d.*");
 
     private record Tie(String name, Duration pause) {}
 
@@ -60,7 +66,7 @@ final class BurstGrouping {
 
     private static List<Tie> ties(Change change) {
         if (change.gap.isPresent()) {
-            return List.of(new Tie("gap " + change.gap.get().after(), ChronoUnit.FOREVER.getDuration()));
+            return List.of(new Tie("gap " + change.gap.get().after(), FOREVER));
         }
         List<Tie> ties = new ArrayList<>(List.of(new Tie(series(change), PAUSE)));
         String release = change.provenance.release();
@@ -84,53 +90,97 @@ final class BurstGrouping {
 
     private static List<Tie> tiesOfDeletion(Change change) {
         ObjectKey key = change.key();
-        List<Tie> ties = new ArrayList<>(List.of(new Tie("kind " + key.folder(), SHORT_PAUSE)));
+        List<Tie> ties =
+                new ArrayList<>(List.of(new Tie(change.looseSeries.orElse("kind " + key.folder()), SHORT_PAUSE)));
         if (!key.scope().isEmpty()) {
             ties.add(new Tie("namespace " + key.scope(), PAUSE));
         }
-        if (!key.isIn("pods", "jobs")) { // These come and go even where no series shows.
+        // Pods and Jobs come and go even where no series shows.
+        if (change.looseSeries.isEmpty() && !key.isIn("pods", "jobs")) {
             change.provenance.managers().forEach(name -> ties.add(new Tie("manager " + name, SHORT_PAUSE)));
         }
         return ties;
     }
 
     /// Names the changes of one actor to objects of one kind and namespace whose names begin alike.
+    /// Namespaces must be more alike, because all of a cluster's often begin with the same word.
     private static String series(Change change) {
-        return change.actor() + " of " + change.key().parent()
-                + NAME_SUFFIX.matcher(change.key().name()).replaceFirst("");
+        return series(change, change.key().isIn(ObjectKey.NAMESPACES) ? SHORT_SUFFIX : NAME_SUFFIX);
     }
 
-    /// Marks the changes of every steady series.
+    private static String series(Change change, Pattern suffix) {
+        return change.actor() + " of " + change.key().parent() + stem(change, suffix);
+    }
+
+    private static String stem(Change change, Pattern suffix) {
+        return suffix.matcher(change.key().name()).replaceFirst("");
+    }
+
+    /// Marks the changes of every steady or loose series. The most similar ones are taken out
+    /// first, so that they draw no neighbour into a wider series.
     static void markSteady(List<Change> changes) {
+        unmarkedSeries(changes, BurstGrouping::series).forEach(BurstGrouping::markIfSteady);
+        unmarkedSeries(changes, it -> series(it, NAME_SUFFIX)).forEach(BurstGrouping::markIfSteady);
+        List<Change> deletions = changes.stream().filter(Change::isDeletion).toList();
+        unmarkedSeries(deletions, it -> it.key().parent()).forEach(BurstGrouping::markIfLoose);
+        unmarkedSeries(deletions, it -> it.key().folder() + " " + stem(it, NAME_SUFFIX))
+                .forEach(BurstGrouping::markIfLoose);
+    }
+
+    /// Divides the changes that are in no series yet by a name, and at their pauses.
+    private static List<List<Change>> unmarkedSeries(List<Change> changes, Function<Change, String> name) {
+        List<List<Change>> all = new ArrayList<>();
         Map<String, List<Change>> open = new HashMap<>();
-        origins(changes).filter(change -> change.gap.isEmpty()).forEach(change -> {
-            List<Change> series = open.computeIfAbsent(series(change), _ -> new ArrayList<>());
-            if (!series.isEmpty() && !isWithin(PAUSE, series.getLast(), change)) {
-                markIfSteady(series);
-                series.clear();
-            }
-            series.add(change);
-        });
-        open.values().forEach(BurstGrouping::markIfSteady);
+        origins(changes)
+                .filter(it -> it.gap.isEmpty() && !it.isSteady && it.looseSeries.isEmpty())
+                .forEach(change -> {
+                    List<Change> series = open.get(name.apply(change));
+                    if (series == null || !isWithin(PAUSE, series.getLast(), change)) {
+                        series = new ArrayList<>();
+                        open.put(name.apply(change), series);
+                        all.add(series);
+                    }
+                    series.add(change);
+                });
+        return all;
+    }
+
+    private static void markIfSteady(List<Change> series) {
+        if (rounds(series, PAUSE) >= STEADY_ROUNDS) {
+            series.forEach(change -> change.isSteady = true);
+        }
+    }
+
+    /// Where objects come and go, their kind does not tie them. Otherwise it is a slow command.
+    private static void markIfLoose(List<Change> series) {
+        Change first = series.getFirst();
+        if (!isWithin(PAUSE, first, series.getLast()) && rounds(series, FOREVER) >= STEADY_ROUNDS) {
+            boolean isChurn =
+                    2 * series.stream().filter(it -> isMadeAfter(first, it)).count() > series.size();
+            series.forEach(it -> it.looseSeries =
+                    Optional.of("loose " + (isChurn ? series(it) : it.key().folder())));
+        }
     }
 
     /// A round is what one command can have done: quickly, and to objects that existed before it.
-    private static void markIfSteady(List<Change> series) {
+    private static int rounds(List<Change> series, Duration roundMax) {
         int rounds = 1;
         Change start = series.getFirst();
         Change previous = start;
         for (Change change : series) {
             if (!isWithin(ROUND_PAUSE, previous, change)
-                    || !isWithin(PAUSE, start, change)
-                    || change.before.map(Candidate::createRevision).orElse(0L) > start.revision()) {
+                    || !isWithin(roundMax, start, change)
+                    || isMadeAfter(start, change)) {
                 rounds++;
                 start = change;
             }
             previous = change;
         }
-        if (rounds >= STEADY_ROUNDS) {
-            series.forEach(change -> change.isSteady = true);
-        }
+        return rounds;
+    }
+
+    private static boolean isMadeAfter(Change earlier, Change change) {
+        return change.before.map(Candidate::createRevision).orElse(0L) > earlier.revision();
     }
 
     private static boolean isWithin(Duration pause, Change earlier, Change later) {

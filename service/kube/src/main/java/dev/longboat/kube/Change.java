@@ -60,6 +60,9 @@ public final class Change {
     /// Whether it is one of a series that goes on and on.
     boolean isSteady;
 
+    /// Names the long series of less similar deletions that it belongs to, if it is not steady.
+    Optional<String> looseSeries = Optional.empty();
+
     Provenance provenance = Provenance.UNKNOWN;
 
     /// The gap of which it is a net result. Its time, order and author are then unknown.

@@ -47,6 +47,10 @@ final class Draft {
         leave(Item.left(key, why));
     }
 
+    Optional<Step> step(ObjectKey key) {
+        return Optional.ofNullable(steps.get(key));
+    }
+
     List<Step> steps() {
         return List.copyOf(steps.values());
     }

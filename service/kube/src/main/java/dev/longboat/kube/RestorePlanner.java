@@ -139,6 +139,9 @@ final class RestorePlanner {
         } else {
             difference.takeFields(Action.REPLACE);
         }
+        draft.step(key)
+                .filter(step -> step.item().notice().isEmpty() && draft.gaps.hideEndOf(draft.source, object))
+                .ifPresent(step -> draft.add(step.with(Reason.GAP_VANISHED.of())));
     }
 
     /// Other edits stand in the way only while they last, so bursts can be undone newest first.

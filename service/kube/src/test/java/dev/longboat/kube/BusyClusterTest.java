@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.longboat.kube.Notice.Reason;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,6 +29,10 @@ final class BusyClusterTest {
         cluster.make(SET, cluster.ownedBy("apps/v1", "Deployment", WEB));
         List.of(SECRET, BINDING, "clusterroles/web").forEach(key -> cluster.make(key, APPLIED));
         cluster.mark();
+    }
+
+    private static String letters(int number) {
+        return Character.toString('a' + number % 26) + Character.toString('a' + number / 26);
     }
 
     private Burst burstOf(String key) {
@@ -56,6 +61,48 @@ final class BusyClusterTest {
 
         assertThat(plan.elsewhere()).isEmpty();
         assertThat(cluster.run(plan)).containsExactlyInAnyOrder(WEB, SET, SECRET, "clusterroles/web");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "secrets/ci/%s,1000",
+        "configmaps/ci/%s-lock,250",
+        "secrets/%s/token,1000",
+        "namespaces/team-pr-%s,1000",
+        "namespaces/ci-%s-7,1000"
+    })
+    void steadyDeletions_withOtherNames_joinNoBurst(String pattern, int pauseMs) {
+        String team = "namespaces/team-shop";
+        cluster.make(team, APPLIED);
+        cluster.mark();
+        cluster.delete(BINDING);
+        for (int i = 0; i * pauseMs < 25_000; i++) {
+            String key = pattern.formatted(letters(i));
+            cluster.make(key, APPLIED);
+            cluster.storage.pass(Duration.ofMillis(pauseMs));
+            cluster.delete(key);
+        }
+        cluster.delete(team, SECRET, "clusterroles/web");
+
+        assertThat(cluster.undo(burstOf(SECRET)).items())
+                .map(item -> item.key().key())
+                .containsExactlyInAnyOrder(team, SECRET, "clusterroles/web");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {200, 1000})
+    void slowDeletionOfAKind_staysOneBurst(int pauseMs) {
+        List<String> keys = IntStream.range(0, 200)
+                .mapToObj(i -> "clusterrolebindings/" + letters(i))
+                .toList();
+        keys.forEach(key -> cluster.make(key, APPLIED));
+        cluster.mark();
+        for (String key : keys) {
+            cluster.storage.pass(Duration.ofMillis(pauseMs));
+            cluster.delete(key);
+        }
+
+        assertThat(cluster.bursts()).hasSize(1);
     }
 
     @Test
@@ -148,9 +195,11 @@ final class BusyClusterTest {
         cluster.inGap(() -> cluster.make(SECRET, "data: {password: 'generated'}"));
         cluster.options = SampleCluster.REPLACE;
 
-        cluster.run(cluster.restore().plan(SampleCluster.key(SECRET), 0, SampleCluster.NOW));
+        RestorePlan plan = cluster.restore().plan(SampleCluster.key(SECRET), 0, SampleCluster.NOW);
+        cluster.run(plan);
 
         assertThat(cluster.uid(SECRET)).isEqualTo(uid);
+        assertThat(remark(plan, SECRET)).isEqualTo(Reason.GAP_VANISHED);
     }
 
     @Test
