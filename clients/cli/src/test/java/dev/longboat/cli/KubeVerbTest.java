@@ -2,11 +2,17 @@ package dev.longboat.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longboat.access.Grant;
+import dev.longboat.access.Principal;
+import dev.longboat.access.Right;
+import dev.longboat.access.Role;
+import dev.longboat.api.KeyRange;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.kube.CopyGap;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -153,11 +159,17 @@ final class KubeVerbTest {
     }
 
     @Test
-    void everyReadAcrossAGap_saysSo() {
+    void everyReadAcrossAGap_saysSo_evenWithoutRightsOnTheCopysState() {
         served.store().put(CopyGap.FOLDER + 1, "open since=0");
         served.store().delete(MAP);
         served.store().put(CopyGap.FOLDER + 1, "closed since=0");
+        Principal root = new Principal("root", Principal.EVERYBODY.rights(), false);
+        served.access().putUser(root, "root", Optional.of("a long password"), Optional.of(List.of("root")));
+        served.access().putRole(root, new Role("kube", List.of(new Grant(Right.WRITE, KeyRange.prefix("/registry/")))));
+        served.access().putUser(root, "guest", Optional.empty(), Optional.of(List.of("kube")));
 
+        assertThat(served.lbclient("history", MAP)).isZero();
+        assertThat(served.err()).contains("has a gap from 1970");
         for (String line : List.of(
                 "changes",
                 "deleted",

@@ -20,6 +20,10 @@ public final class Rights {
     /// Allows nothing.
     public static final Rights NONE = new Rights(Map.of(), false, Optional.empty());
 
+    /// Where the live copy of an etcd records its gaps, as times and revisions. They qualify every
+    /// read of the past, so whoever may read some key may read them.
+    private static final Ranges GAPS = Ranges.of(List.of(KeyRange.prefix(".longboat/import/gap/")));
+
     /// The ranges in which each right holds, in their order. No two of them touch.
     private final Map<Right, Ranges> ranges;
 
@@ -74,12 +78,18 @@ public final class Rights {
         if (all) {
             return true;
         }
-        return keys.isEmpty() ? allowSomewhere(Right.READ) : ranges(right).contain(keys);
+        return keys.isEmpty()
+                ? allowSomewhere(Right.READ)
+                : ranges(right).contain(keys) || (readsGaps(right) && GAPS.contain(keys));
     }
 
     /// Whether the right holds on a key.
     public boolean allow(Right right, Key key) {
-        return all || ranges(right).contain(key);
+        return all || ranges(right).contain(key) || (readsGaps(right) && GAPS.contain(key));
+    }
+
+    private boolean readsGaps(Right right) {
+        return right == Right.READ && !ranges(right).isEmpty();
     }
 
     /// Returns the parts of a range on which the right holds, in order. No two of them touch.

@@ -32,6 +32,18 @@ final class RightsTest {
     }
 
     @Test
+    void gapsOfALiveCopy_mayBeReadByEveryReader_andNothingBesideThem() {
+        Rights rights = GrantedSpans.of(Right.WRITE, Span.prefix("b")).rights();
+        KeyRange gaps = KeyRange.prefix(".longboat/import/gap/");
+
+        assertThat(rights.allow(Right.READ, gaps)).isTrue();
+        assertThat(rights.allow(Right.WRITE, gaps)).isFalse();
+        assertThat(rights.allow(Right.READ, KeyRange.prefix(".longboat/import/gap")))
+                .isFalse();
+        assertThat(Rights.NONE.allow(Right.READ, gaps)).isFalse();
+    }
+
+    @Test
     void aPrefix_isNotTheKeysAfterIt() {
         Rights rights = GrantedSpans.of(Right.WRITE, Span.prefix("user/1")).rights();
         assertThat(rights.allow(Right.WRITE, Key.of("user/1"))).isTrue();

@@ -1,7 +1,6 @@
 package dev.longboat.cli.verbs.options;
 
 import dev.longboat.cli.run.Call;
-import dev.longboat.client.Grant;
 import dev.longboat.client.Key;
 import dev.longboat.client.KeyRange;
 import dev.longboat.client.KeyValue;
@@ -59,8 +58,7 @@ public record GapNotice(Call call) {
 
     /// A read must not fail for its warning, as when it may be stale and there is no leader.
     private List<CopyGap> gaps() {
-        try (Stream<KeyValue> all =
-                mayRead() ? call.source().range(RangeQuery.prefix(CopyGap.FOLDER)) : Stream.empty()) {
+        try (Stream<KeyValue> all = call.source().range(RangeQuery.prefix(CopyGap.FOLDER))) {
             return all.filter(pair -> !pair.valueOmitted())
                     .map(GapNotice::version)
                     .flatMap(it -> CopyGap.decode(it).stream())
@@ -68,25 +66,6 @@ public record GapNotice(Call call) {
         } catch (LongboatException _) {
             return List.of();
         }
-    }
-
-    /// This asks first, because a refusal would go into the audit trail.
-    private boolean mayRead() {
-        return call.backup().isPresent()
-                || call.client().access().whoAmI().grants().stream()
-                        .map(Grant::keys)
-                        .anyMatch(GapNotice::hasGaps);
-    }
-
-    private static boolean hasGaps(KeyRange keys) {
-        Key folder = Key.of(CopyGap.FOLDER);
-        return switch (keys) {
-            case KeyRange.Prefix it -> folder.startsWith(it.prefix());
-            case KeyRange.Between it ->
-                it.from().compareTo(folder) <= 0
-                        && (it.to().size() == 0
-                                || (it.to().compareTo(folder) > 0 && !it.to().startsWith(folder)));
-        };
     }
 
     private static Version version(KeyValue pair) {
