@@ -75,7 +75,7 @@ final class KubeIntoEtcdTest {
         follower.close();
         etcd.store().put(SYSTEM, object("theirs"));
         assertThat(kube(0, "changes --after-rev " + copy.store().revision()))
-                .contains("check that import --follow runs")
+                .contains("lbclient health says whether it keeps up")
                 .doesNotContain("no object");
         assertThat(kube(4, "undo --since 1h --yes --into " + url)).contains("UID theirs there, and ours here");
         etcd.store().put(SYSTEM, object("ours"));

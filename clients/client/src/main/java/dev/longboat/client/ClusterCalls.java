@@ -1,5 +1,6 @@
 package dev.longboat.client;
 
+import dev.longboat.client.internal.WriteBackCalls;
 import dev.longboat.proto.v1.ClusterChange;
 import dev.longboat.proto.v1.ClusterGrpc;
 import dev.longboat.proto.v1.ClusterStatusRequest;
@@ -26,6 +27,10 @@ import java.util.OptionalLong;
 /// }
 /// ```
 public final class ClusterCalls {
+    static {
+        WriteBackCalls.ACCESSOR.set(cluster -> new FollowedEtcdCalls(cluster.calls));
+    }
+
     private final CallDriver calls;
 
     ClusterCalls(CallDriver calls) {
@@ -174,11 +179,6 @@ public final class ClusterCalls {
                 wire.hasHash() ? OptionalLong.of(Integer.toUnsignedLong(wire.getHash())) : OptionalLong.empty(),
                 wire.getBytesRead(),
                 wire.getDetail());
-    }
-
-    /// Returns the calls to the etcd of which the server or the cluster keeps a live copy.
-    public FollowedEtcdCalls followedEtcd() {
-        return new FollowedEtcdCalls(calls);
     }
 
     /// Returns how far the replacement of the cluster's CA has come. It needs the right `ADMIN` on

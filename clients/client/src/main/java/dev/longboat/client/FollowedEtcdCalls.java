@@ -2,20 +2,20 @@ package dev.longboat.client;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.BytesValue;
+import dev.longboat.client.internal.WriteBackCalls;
 import dev.longboat.proto.internal.WriteBackMethods;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 
-/// The calls with which `lbclient kube` writes to the etcd that a server follows. All but the first
-/// need a login with the right `ADMIN` on all keys. Safe for concurrent use.
-public final class FollowedEtcdCalls {
+/// Makes the calls of the write-back over a client's connection. Safe for concurrent use.
+final class FollowedEtcdCalls implements WriteBackCalls {
     private final CallDriver calls;
 
     FollowedEtcdCalls(CallDriver calls) {
         this.calls = calls;
     }
 
-    /// Whether the server runs with `--follow-write`.
+    @Override
     public boolean isWritable() {
         try {
             call(WriteBackMethods.PROBE, Effect.READ, new byte[0]);
@@ -28,13 +28,12 @@ public final class FollowedEtcdCalls {
         }
     }
 
-    /// Fails unless the copy has all that etcd has below a prefix, within a few seconds.
+    @Override
     public void requireCurrent(Key prefix) {
         call(WriteBackMethods.CHECK, Effect.READ, prefix.bytes());
     }
 
-    /// Passes an encoded `TxnRequest` on to etcd, and returns the encoded `TxnResponse`. It may
-    /// compare and put copied keys, and read up to 32 of them.
+    @Override
     public byte[] transact(byte[] request) {
         return call(WriteBackMethods.TXN, Effect.WRITE, request);
     }

@@ -1,5 +1,6 @@
 package dev.longboat.console;
 
+import dev.longboat.access.Origin;
 import dev.longboat.access.Principal;
 import dev.longboat.kube.Target;
 
@@ -9,5 +10,5 @@ public interface FollowedEtcd {
     void admit(Principal by);
 
     /// Admits a caller, and returns etcd's keys in a folder once the copy has all of them.
-    Target open(Principal by, String folder);
+    Target open(Principal by, Origin from, String folder);
 }

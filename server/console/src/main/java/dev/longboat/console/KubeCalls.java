@@ -27,6 +27,7 @@ import dev.longboat.kube.Span;
 import dev.longboat.kube.Storage;
 import dev.longboat.kube.Target;
 import dev.longboat.proto.v1.ErrorReason;
+import dev.longboat.web.Visitor;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -174,7 +175,8 @@ record KubeCalls(CommitTimes times, Optional<FollowedEtcd> etcd) {
     }
 
     private Target followed(KubeStorage storage) {
-        Target target = etcd.orElseThrow().open(storage.question().store().principal(), storage.prefix());
+        Visitor caller = storage.question().request().visitor();
+        Target target = etcd.orElseThrow().open(caller.store().principal(), caller.origin(), storage.prefix());
         CopyState.requireSameCluster(storage, target);
         return target;
     }

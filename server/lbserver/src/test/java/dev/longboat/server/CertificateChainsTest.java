@@ -51,6 +51,7 @@ final class CertificateChainsTest {
                     server.protection().tls(),
                     Optional.empty(),
                     Optional.empty(),
+                    Optional.empty(),
                     server.protection().access(),
                     clock);
 

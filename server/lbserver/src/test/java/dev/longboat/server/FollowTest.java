@@ -12,9 +12,11 @@ import dev.longboat.access.Right;
 import dev.longboat.access.Role;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
+import dev.longboat.certs.Authority;
 import dev.longboat.client.ClientOptions;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
+import dev.longboat.client.internal.WriteBackCalls;
 import dev.longboat.engine.RangeCursor;
 import dev.longboat.engine.Store;
 import dev.longboat.etcdproto.TxnRequest;
@@ -27,6 +29,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("ci")
 final class FollowTest {
     private static final String CHECKPOINT = ".longboat/import/checkpoint";
+    private static final String HEARTBEAT = ".longboat/import/heartbeat";
     private static final String PASSWORD = "a long password";
 
     private final Path folder;
@@ -79,6 +83,8 @@ final class FollowTest {
     private RunningServer caughtUp() throws IOException, ConfigException {
         RunningServer server = servers.start(settings);
         awaitValue(server, CHECKPOINT, "stage=following revision=" + etcd.revision() + " ");
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> server.store().get(HEARTBEAT).isPresent());
         return server;
     }
 
@@ -124,6 +130,38 @@ final class FollowTest {
         await().during(Duration.ofSeconds(1)).until(() -> again.store().revision() == revision);
         assertThat(value(again.store(), "/a")).isEqualTo("foreign");
         assertThat(findings(again, Duration.ZERO)).singleElement().asString().contains("Stopped");
+    }
+
+    @Test
+    void freshCheckpoint_withoutAnyHeartbeat_isNotHealthy() throws Exception {
+        caughtUp().close();
+        RunningServer plain = servers.start(Map.of());
+        plain.store().delete(HEARTBEAT);
+
+        assertThat(findings(plain, Duration.ZERO)).singleElement().asString().contains("not caught up");
+    }
+
+    @Test
+    void certificateForEtcd_isReported_untilItIsRenewed() throws Exception {
+        Instant past = Instant.now().minus(Duration.ofDays(1500));
+        Authority ca = Authority.create("etcd", past);
+        Path certificate = folder.resolve("healthcheck-client.crt");
+        Path key = folder.resolve("healthcheck-client.key");
+        ca.own().write(folder.resolve("ca.crt"), folder.resolve("ca.key"));
+        ca.client("copy", past).write(certificate, key);
+        settings.putAll(Map.of(Setting.FOLLOW_CERTS, folder.toString(), Setting.FOLLOW_OPEN, "true"));
+        RunningServer server = servers.start(settings);
+        var report = await().atMost(Duration.ofMinutes(1));
+
+        report.untilAsserted(() -> assertThat(conditions(server)).contains("in --follow-certs expired at"));
+        Files.delete(key);
+        report.untilAsserted(() -> assertThat(conditions(server)).contains("next connection to etcd will fail"));
+        ca.client("copy", Instant.now()).write(certificate, key);
+        report.untilAsserted(() -> assertThat(conditions(server)).doesNotContain("expired at", "next connection"));
+    }
+
+    private static String conditions(RunningServer server) {
+        return server.health().report().join().toString();
     }
 
     @Test
@@ -183,7 +221,8 @@ final class FollowTest {
         assertThat(access.audit(root, 0, 100))
                 .filteredOn(event -> event.what().equals("etcd-write"))
                 .singleElement()
-                .matches(event -> event.user().equals("root") && event.detail().endsWith(" /b"));
+                .matches(event -> event.user().equals("root") && event.detail().endsWith(" /b"))
+                .matches(event -> event.address().equals("127.0.0.1"));
     }
 
     private static TxnRequest.Builder put(String key) {
@@ -205,7 +244,7 @@ final class FollowTest {
                                 : ClientOptions.DEFAULTS.withToken(guest.access()
                                         .login(user, PASSWORD, Duration.ofHours(1))
                                         .token()))) {
-            client.cluster().followedEtcd().transact(request.build().toByteArray());
+            WriteBackCalls.of(client.cluster()).transact(request.build().toByteArray());
         }
     }
 }

@@ -119,6 +119,7 @@ final class ServedNode implements Clock, Membership {
                                             Optional.empty(),
                                             Optional.empty(),
                                             Optional.empty(),
+                                            Optional.empty(),
                                             resources.access(),
                                             this)),
                             Optional.empty())

@@ -184,8 +184,8 @@ public final class Access implements Authenticator, AutoCloseable {
     }
 
     /// Notes in the audit trail that somebody writes to the etcd that the server follows.
-    public void noteEtcdWrite(Principal by, String detail) {
-        trail.note(by, "etcd-write", detail);
+    public void noteEtcdWrite(Principal by, Origin from, String detail) {
+        trail.note(by, from.address(), "etcd-write", detail);
     }
 
     /// Notes in the audit trail that a site is trusted from now on, or no longer.

@@ -6,7 +6,7 @@ package dev.longboat.access;
 /// @param id the revision at which it was stored
 /// @param timeMillis when it happened, in milliseconds since 1970
 /// @param user who did it; empty when it is not known
-/// @param address where a login came from; empty for other events
+/// @param address where a login or a write to etcd came from; empty for other events
 /// @param what a word for what happened, such as `login`, `refused` or `trim`
 /// @param detail more about it, for people to read
 public record AuditEvent(long id, long timeMillis, String user, String address, String what, String detail) {}

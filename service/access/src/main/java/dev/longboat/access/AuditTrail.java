@@ -65,7 +65,8 @@ final class AuditTrail {
         note(by, from.address(), "login", "token " + token);
     }
 
-    private void note(Principal by, String address, String what, String detail) {
+    /// Notes what somebody did, and from which address.
+    void note(Principal by, String address, String what, String detail) {
         AuditRing ring = by.rights().allowOnAll(Right.ADMIN) ? ofAdministrators : ofOthers;
         note(ring, what + " " + by.name(), by.name(), address, what, detail);
     }

@@ -46,7 +46,7 @@ public record Notice(Reason reason, List<String> arguments) {
         FUTURE("revision %s is in the future; the revisions here are those of Longboat"),
         TOO_MANY("more than %s changes were made since then, which are too many to look at"),
         HISTORY_BEGINS("history begins at %s, with revision %s; what happened before that is only in backups"),
-        HISTORY_ENDS("the live copy has had no change since %s; check that import --follow runs"),
+        HISTORY_ENDS("the live copy has had no change since %s; lbclient health says whether it keeps up"),
         LIVE_COPY("this is a live copy, which Kubernetes does not read; write to the etcd that it"
                 + " follows with lbclient's option --into etcd://HOST"),
         OTHER_CLUSTER("the target is not the same Kubernetes: kube-system has the UID %s there, and %s here"),

@@ -49,7 +49,7 @@ public final class CopyHealth implements HealthCheck {
         String next;
         if (status.isStopped()) {
             next =
-                    "First take back what you need from the copy. Then run `lbclient import etcd://HOST --follow --replace` until the copy is complete, and end it; the server takes over.";
+                    "Run `lbclient import etcd://HOST --follow --replace` until the copy is complete, and end it; the server takes over. The history stays, and an undo works again after that.";
         } else if (followed.equals(Optional.of(prefix))) {
             next = "Check etcd and the settings of --follow. The server keeps trying.";
         } else {
@@ -73,6 +73,8 @@ public final class CopyHealth implements HealthCheck {
             return Optional.of("has not begun");
         } else if (status.checkpoint().filter(it -> it.revision() == 0).isPresent()) {
             return Optional.of("is not complete yet");
+        } else if (status.lacksHeartbeat()) {
+            return Optional.of("has not caught up yet");
         }
         return status.isStopped() || wallMillis.getAsLong() - status.currentAtMs() > AGE_MAX.toMillis()
                 ? Optional.of("was last known to be current at " + Instant.ofEpochSecond(status.currentAtMs() / 1000))

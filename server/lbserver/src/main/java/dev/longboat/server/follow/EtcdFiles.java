@@ -61,7 +61,7 @@ public record EtcdFiles(FollowConfig config) implements ServerFollower.Connector
         }
     }
 
-    private EtcdTls tls() throws IOException {
+    EtcdTls tls() throws IOException {
         if (config.directory().isEmpty()) {
             return tls(config.authority(), config.certificate(), config.key());
         }

@@ -2,8 +2,10 @@ package dev.longboat.server.follow;
 
 import com.google.protobuf.ByteString;
 import dev.longboat.access.Access;
+import dev.longboat.api.StoreException;
 import dev.longboat.engine.Store;
 import dev.longboat.etcdproto.internal.connection.EtcdConnection;
+import dev.longboat.etcdproto.internal.connection.EtcdTls;
 import dev.longboat.etcdproto.internal.copy.Checkpoint;
 import dev.longboat.etcdproto.internal.copy.CopyLog;
 import dev.longboat.etcdproto.internal.copy.CopyStatus;
@@ -96,6 +98,19 @@ public final class RunningCopy implements AutoCloseable {
     /// Returns the way to write to etcd, if the operator allows that.
     public Optional<WriteBack> writeBack() {
         return writeBack;
+    }
+
+    /// Reads the certificates that the next connection to etcd would use; none after the finish.
+    public EtcdTls certificates() throws IOException {
+        return isFinished() ? EtcdTls.NONE : new EtcdFiles(config).tls();
+    }
+
+    private boolean isFinished() {
+        try {
+            return store.localStatus(ByteString.copyFromUtf8(config.prefix())).isAt(Checkpoint.Stage.FINISHED);
+        } catch (StoreException _) {
+            return false; // A store that cannot be read is another condition.
+        }
     }
 
     /// Begins to follow, whenever this node leads.

@@ -2,6 +2,7 @@ package dev.longboat.server.follow;
 
 import com.google.protobuf.ByteString;
 import dev.longboat.access.Access;
+import dev.longboat.access.Origin;
 import dev.longboat.access.Principal;
 import dev.longboat.console.FollowedEtcd;
 import dev.longboat.etcdproto.RequestOp;
@@ -24,6 +25,7 @@ import dev.longboat.server.config.FollowConfig;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Reads and writes the followed etcd for an administrator of all keys who has logged in. No caller
@@ -47,9 +49,9 @@ public final class WriteBack implements FollowedEtcd, AutoCloseable {
     }
 
     @Override
-    public Target open(Principal by, String folder) {
+    public Target open(Principal by, Origin from, String folder) {
         check(by, ByteString.copyFromUtf8(folder));
-        return new EtcdObjects(new EtcdEditor(request -> transact(by, request)), folder);
+        return new EtcdObjects(new EtcdEditor(request -> transact(by, from, request)), folder);
     }
 
     @Override
@@ -68,7 +70,7 @@ public final class WriteBack implements FollowedEtcd, AutoCloseable {
     /// Passes on a transaction of an [EtcdEditor].
     ///
     /// @throws EtcdException only if it is too large; all else is a refusal for the caller
-    TxnResponse transact(Principal by, TxnRequest request) {
+    TxnResponse transact(Principal by, Origin from, TxnRequest request) {
         return call(by, (etcd, sides) -> {
             if (!EtcdEditor.isWithin(request, prefix)) {
                 throw refusal("only reads and puts of the copied keys are passed on to etcd");
@@ -82,26 +84,23 @@ public final class WriteBack implements FollowedEtcd, AutoCloseable {
                 return editor.etcd().apply(request);
             }
             new CopyCheck(sides, prefix).requireSource();
-            return write(
-                    by,
-                    editor,
-                    request,
-                    "at " + etcd.address() + ", keys: " + keys.size() + ", " + String.join(" ", keys));
+            String what = " at " + etcd.address() + ", keys: " + keys.size() + ", " + String.join(" ", keys);
+            return write(editor, request, outcome -> access.noteEtcdWrite(by, from, outcome + what));
         });
     }
 
     /// The record comes first, so that a write whose answer never arrives has one too.
-    private TxnResponse write(Principal by, EtcdEditor editor, TxnRequest request, String what) {
-        access.noteEtcdWrite(by, "puts " + what);
+    private static TxnResponse write(EtcdEditor editor, TxnRequest request, Consumer<String> audit) {
+        audit.accept("puts");
         try {
             TxnResponse response = editor.etcd().apply(request);
             if (!response.getSucceeded()) {
-                access.noteEtcdWrite(by, "met a conflict " + what);
+                audit.accept("met a conflict");
             }
             return response;
         } catch (EtcdException e) {
             boolean isUnknown = e.kind() == EtcdException.Kind.UNAVAILABLE;
-            access.noteEtcdWrite(by, (isUnknown ? "got no answer " : "was refused ") + what);
+            audit.accept(isUnknown ? "got no answer" : "was refused");
             throw isUnknown
                     ? new RefusedException(
                             Failure.of(ErrorReason.CONFLICT, e.getMessage() + "; repeat it for a new plan")

@@ -3,6 +3,7 @@ package dev.longboat.server.follow;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.BytesValue;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.longboat.access.Origin;
 import dev.longboat.access.Principal;
 import dev.longboat.calls.CallResources;
 import dev.longboat.calls.Limits;
@@ -20,6 +21,7 @@ import dev.longboat.grpc.method.UnaryMethod;
 import dev.longboat.proto.internal.WriteBackMethods;
 import dev.longboat.proto.v1.ErrorReason;
 import io.grpc.BindableService;
+import io.grpc.Grpc;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServiceDescriptor;
 import java.util.function.BiFunction;
@@ -52,7 +54,10 @@ public final class WriteBackService implements BindableService {
                                 resources,
                                 (_, responder) -> responder.answer(Reply.of(BytesValue.getDefaultInstance()))))
                 .method(WriteBackMethods.CHECK, requests, inTurn(this::check))
-                .method(WriteBackMethods.TXN, requests, inTurn(this::transact))
+                .method(WriteBackMethods.TXN, requests, (call, headers) -> {
+                    Origin from = Origin.of(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
+                    return inTurn((by, request) -> transact(by, from, request)).startCall(call, headers);
+                })
                 .build();
     }
 
@@ -71,9 +76,9 @@ public final class WriteBackService implements BindableService {
         return ByteString.EMPTY;
     }
 
-    private ByteString transact(Principal by, ByteString request) {
+    private ByteString transact(Principal by, Origin from, ByteString request) {
         try {
-            TxnResponse response = etcd.transact(by, TxnRequest.parseFrom(request));
+            TxnResponse response = etcd.transact(by, from, TxnRequest.parseFrom(request));
             if (response.getSerializedSize() > RESPONSE_BYTES_MAX
                     && response.getResponsesList().stream()
                                     .mapToInt(it -> it.getResponseRange().getKvsCount())

@@ -7,12 +7,15 @@ import dev.longboat.certs.CertificateFileException;
 import dev.longboat.certs.Certificates;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.FileErrors;
+import dev.longboat.etcdproto.internal.connection.EtcdTls;
 import dev.longboat.peers.internal.CaSource;
+import dev.longboat.server.config.FollowConfig;
 import dev.longboat.server.config.ServerConfig;
 import dev.longboat.server.config.Setting;
 import dev.longboat.server.tls.ClientCertificates;
 import dev.longboat.server.tls.OwnCertificates;
 import dev.longboat.server.tls.Tls;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -26,16 +29,18 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// Says in good time when a certificate ends on which clients, nodes or the link to a broker
-/// depend. Immutable.
+/// or an etcd depend. Immutable.
 ///
 /// The notice is a quarter of the lifetime, because most tools renew when a third is left.
 ///
 /// @param caSource the CA of the cluster, if it has one
+/// @param etcd reads the certificates for the etcd that the server follows
 public record CertificateCheck(
         ServerConfig config,
         Optional<Tls> tls,
         Optional<OwnCertificates> own,
         Optional<CaSource> caSource,
+        Optional<EtcdTls.Reader> etcd,
         Access access,
         Clock clock)
         implements HealthCheck {
@@ -141,7 +146,27 @@ public record CertificateCheck(
         }
         all.addAll(chain("broker_client", Setting.MQTT_CERT, ofSite(Setting.MQTT_CERT, unreadable)));
         all.addAll(given("broker_ca", Setting.MQTT_CA, needed(ofSite(Setting.MQTT_CA, unreadable), List.of())));
+        etcd.ifPresent(files -> all.addAll(ofEtcd(files, unreadable)));
         return all;
+    }
+
+    private List<Watched> ofEtcd(EtcdTls.Reader files, Consumer<HealthFinding> unreadable) {
+        Optional<Setting> directory =
+                config.follow().flatMap(FollowConfig::directory).map(_ -> Setting.FOLLOW_CERTS);
+        try {
+            EtcdTls now = files.read();
+            List<Watched> all =
+                    new ArrayList<>(chain("etcd_client", directory.orElse(Setting.FOLLOW_CERT), now.chain()));
+            all.addAll(given("etcd_ca", directory.orElse(Setting.FOLLOW_CA), needed(now.authorities(), List.of())));
+            return all;
+        } catch (IOException e) {
+            unreadable.accept(new HealthFinding(
+                    ConditionType.CERTIFICATE_NOT_RENEWED,
+                    Setting.FOLLOW.option(),
+                    HealthFinding.sentence("the next connection to etcd will fail: " + FileErrors.describe(e)),
+                    "Correct the files. The server needs no restart."));
+            return List.of();
+        }
     }
 
     private static List<Watched> chain(String role, Setting setting, List<X509Certificate> file) {
@@ -167,7 +192,10 @@ public record CertificateCheck(
     }
 
     private static String replace(Setting setting) {
-        return "Put a new one into the file of " + setting.option() + ". The server needs no restart.";
+        String step = setting == Setting.FOLLOW_CERTS
+                ? "Renew it with the tool that made it, such as kubeadm or k3s"
+                : "Put a new one into the file of " + setting.option();
+        return step + ". The server needs no restart.";
     }
 
     /// The site reads these files for each new connection, so they count as they are now.

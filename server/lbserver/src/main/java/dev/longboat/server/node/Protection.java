@@ -3,6 +3,7 @@ package dev.longboat.server.node;
 import dev.longboat.access.Access;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.FileErrors;
+import dev.longboat.etcdproto.internal.connection.EtcdTls;
 import dev.longboat.peers.Member;
 import dev.longboat.peers.internal.CaSource;
 import dev.longboat.server.config.ConfigException;
@@ -208,9 +209,9 @@ public final class Protection implements AutoCloseable {
         return looking;
     }
 
-    CertificateCheck certificateCheck(ServerConfig config, Backing backing) {
+    CertificateCheck certificateCheck(ServerConfig config, Backing backing, Optional<EtcdTls.Reader> etcd) {
         return new CertificateCheck(
-                config, tls, own, backing.member().flatMap(Member::caSource), access, Clock.system());
+                config, tls, own, backing.member().flatMap(Member::caSource), etcd, access, Clock.system());
     }
 
     public Access access() {

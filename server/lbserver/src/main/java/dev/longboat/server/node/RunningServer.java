@@ -213,7 +213,7 @@ public final class RunningServer implements Running {
         watchPatience(config, resources);
         Listeners listeners = new Listeners();
         RunningBackups backups = RunningBackups.start(config, backing, resources.statistics());
-        CertificateCheck certificates = protection.certificateCheck(config, backing);
+        CertificateCheck certificates = protection.certificateCheck(config, backing, copy.map(it -> it::certificates));
         HealthMonitor health = HealthSetup.monitor(config, backing, resources, site, backups, certificates);
         CallTimer calls = new CallTimer(Clock.system());
         ServerMetrics metrics = new ServerMetrics(resources, store, calls, certificates);

@@ -5,9 +5,9 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
-import dev.longboat.client.FollowedEtcdCalls;
 import dev.longboat.client.Key;
 import dev.longboat.client.LongboatException;
+import dev.longboat.client.internal.WriteBackCalls;
 import dev.longboat.etcdproto.TxnRequest;
 import dev.longboat.etcdproto.TxnResponse;
 import dev.longboat.etcdproto.internal.connection.EtcdConnection;
@@ -67,12 +67,12 @@ public final class EtcdIntoOptions {
     /// Whether these keys are a live copy whose server writes to etcd for its callers.
     public static boolean isWrittenBack(Call call, Storage server) {
         return CopyState.isLive(server)
-                && call.client().cluster().followedEtcd().isWritable();
+                && WriteBackCalls.of(call.client().cluster()).isWritable();
     }
 
     /// Like [#run], for the etcd that the server follows.
     public static ExitCode runThroughServer(Call call, Storage source, Work work) throws IOException {
-        FollowedEtcdCalls server = call.client().cluster().followedEtcd();
+        WriteBackCalls server = WriteBackCalls.of(call.client().cluster());
         Target etcd = new KubeTarget(new EtcdEditor(request -> transact(server, request)), source.prefix());
         try {
             return work.run(etcd, () -> {
@@ -86,7 +86,7 @@ public final class EtcdIntoOptions {
         }
     }
 
-    private static TxnResponse transact(FollowedEtcdCalls server, TxnRequest request) {
+    private static TxnResponse transact(WriteBackCalls server, TxnRequest request) {
         try {
             return TxnResponse.parseFrom(server.transact(request.toByteArray()));
         } catch (InvalidProtocolBufferException | LongboatException.InvalidRequest e) {

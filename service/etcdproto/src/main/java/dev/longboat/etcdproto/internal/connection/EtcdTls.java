@@ -17,6 +17,8 @@ import javax.net.ssl.TrustManagerFactory;
 /// @param chain the certificates of the key
 /// @param authorities none for those of the machine
 public record EtcdTls(Optional<PrivateKey> key, List<X509Certificate> chain, List<X509Certificate> authorities) {
+    public static final EtcdTls NONE = new EtcdTls(Optional.empty(), List.of(), List.of());
+
     /// Reads the files as they are now. Safe for concurrent use.
     public interface Reader {
         EtcdTls read() throws IOException;

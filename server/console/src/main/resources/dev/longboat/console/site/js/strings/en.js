@@ -173,7 +173,7 @@ export default {
       GRANTS: '%s gives %s to: %s',
       ALLOWS: '%s allows: %s',
       WRITTEN_MEANWHILE: 'It, or an object that it needs, was written meanwhile; repeat the command for a new plan.',
-      HISTORY_ENDS: 'The live copy has had no change since %s; check that import --follow runs.',
+      HISTORY_ENDS: 'The live copy has had no change since %s; lbclient health says whether it keeps up.',
     },
   },
   revert: {

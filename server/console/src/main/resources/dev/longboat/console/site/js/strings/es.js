@@ -177,7 +177,7 @@ export default {
       GRANTS: '%s concede %s a: %s',
       ALLOWS: '%s permite: %s',
       WRITTEN_MEANWHILE: 'Este objeto, o uno que necesita, se escribió mientras tanto; repita el comando para obtener otro plan.',
-      HISTORY_ENDS: 'La copia en vivo no recibe cambios desde %s; compruebe que import --follow está en marcha.',
+      HISTORY_ENDS: 'La copia en vivo no recibe cambios desde %s; lbclient health dice si está al día.',
     },
   },
   revert: {

@@ -177,7 +177,7 @@ export default {
       GRANTS: '%s concede %s a: %s',
       ALLOWS: '%s permite: %s',
       WRITTEN_MEANWHILE: 'Este objeto, ou um de que precisa, foi escrito nesse meio-tempo; repita o comando para obter outro plano.',
-      HISTORY_ENDS: 'A cópia ao vivo não recebe alterações desde %s; verifique se import --follow está em execução.',
+      HISTORY_ENDS: 'A cópia ao vivo não recebe alterações desde %s; lbclient health diz se ela está em dia.',
     },
   },
   revert: {

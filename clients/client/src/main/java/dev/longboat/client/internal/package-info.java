@@ -1,0 +1,5 @@
+/// Internal calls: those of the client that only `lbclient` makes. The module does not export them.
+@NullMarked
+package dev.longboat.client.internal;
+
+import org.jspecify.annotations.NullMarked;
