@@ -19,6 +19,7 @@ import dev.longboat.etcdproto.internal.copy.EtcdSource;
 import dev.longboat.etcdproto.internal.copy.Sides;
 import dev.longboat.grpc.Failure;
 import dev.longboat.grpc.RefusedException;
+import dev.longboat.kube.EtcdObjects;
 import dev.longboat.kube.Target;
 import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.server.config.FollowConfig;

@@ -17,6 +17,7 @@ import dev.longboat.etcdproto.internal.copy.CopyCheck;
 import dev.longboat.etcdproto.internal.copy.EtcdEditor;
 import dev.longboat.etcdproto.internal.copy.EtcdSource;
 import dev.longboat.kube.CopyState;
+import dev.longboat.kube.EtcdObjects;
 import dev.longboat.kube.Storage;
 import dev.longboat.kube.Target;
 import java.io.IOException;
@@ -57,7 +58,7 @@ public final class EtcdIntoOptions {
         }
         try (EtcdConnection connection = target.access().connect(call, url)) {
             EtcdSource reader = new EtcdSource(connection);
-            Target etcd = new KubeTarget(EtcdEditor.of(connection, reader), copy.prefix());
+            Target etcd = new EtcdObjects(EtcdEditor.of(connection, reader), copy.prefix());
             return work.run(etcd, copy.isBackup() ? () -> {} : () -> check(call, reader, copy, etcd));
         } catch (EtcdException | CopyException e) {
             return CopyException.of(e).report(call);
@@ -73,7 +74,7 @@ public final class EtcdIntoOptions {
     /// Like [#run], for the etcd that the server follows.
     public static ExitCode runThroughServer(Call call, Storage source, Work work) throws IOException {
         WriteBackCalls server = WriteBackCalls.of(call.client().cluster());
-        Target etcd = new KubeTarget(new EtcdEditor(request -> transact(server, request)), source.prefix());
+        Target etcd = new EtcdObjects(new EtcdEditor(request -> transact(server, request)), source.prefix());
         try {
             return work.run(etcd, () -> {
                 if (!source.isBackup()) {

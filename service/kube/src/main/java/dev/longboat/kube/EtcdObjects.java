@@ -1,16 +1,14 @@
-package dev.longboat.cli.verbs.etcd;
+package dev.longboat.kube;
 
 import dev.longboat.etcdproto.KeyValue;
 import dev.longboat.etcdproto.internal.copy.EtcdEditor;
-import dev.longboat.kube.Target;
-import dev.longboat.kube.Version;
 import java.util.List;
 import java.util.stream.Stream;
 
 /// The keys of Kubernetes in a running etcd, as the target of a restore. Safe for concurrent use.
 ///
 /// @param prefix with a slash at the end
-record KubeTarget(EtcdEditor etcd, String prefix) implements Target {
+public record EtcdObjects(EtcdEditor etcd, String prefix) implements Target {
     @Override
     public List<Version> current(List<String> keys) {
         return etcd.read(keys.stream().map(prefix::concat).toList()).stream()
