@@ -11,6 +11,7 @@ import dev.longboat.bench.compare.EngineExperiment;
 import dev.longboat.bench.compare.LatencyExperiment;
 import dev.longboat.bench.compare.OverwriteExperiment;
 import dev.longboat.bench.compare.PrefixExperiment;
+import dev.longboat.bench.compare.RegressionExperiment;
 import dev.longboat.bench.compare.RestartExperiment;
 import dev.longboat.bench.compare.ScaleExperiment;
 import dev.longboat.bench.compare.SyncExperiment;
@@ -66,6 +67,7 @@ import picocli.CommandLine.Spec;
             FirstCallsExperiment.class,
             QuietExperiment.class,
             KubernetesExperiment.class,
+            RegressionExperiment.class,
             CorrectnessCommand.class,
             AllExperiments.class,
             ReportCommand.class,

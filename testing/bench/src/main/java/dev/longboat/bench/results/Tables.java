@@ -116,7 +116,7 @@ public final class Tables {
     /// Describes a workload, such as `4 KiB, 50 % reads, 8 clients`. For libraries it adds the
     /// number of pairs, such as `…, 40 k pairs`, because it matters whether all of them fit into
     /// the caches.
-    static String workload(Row row) {
+    public static String workload(Row row) {
         return Bytes.text(row.whole("value_bytes")) + ", " + row.text("read_percent") + " % reads, "
                 + clients(row)
                 + (row.has("distribution", Distribution.UNIFORM) ? "" : ", " + row.text("distribution"))
