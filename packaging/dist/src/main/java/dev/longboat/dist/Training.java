@@ -7,6 +7,9 @@ import dev.longboat.client.Multiplexing;
 import dev.longboat.client.Session;
 import dev.longboat.client.Value;
 import dev.longboat.console.ConsoleSites;
+import dev.longboat.server.node.EtcdTraining;
+import io.grpc.Grpc;
+import io.grpc.InsecureChannelCredentials;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -34,7 +37,10 @@ public final class Training {
         try (LongboatClient multiplexed =
                         LongboatClient.connect(endpoint, ClientOptions.DEFAULTS, Multiplexing.ALWAYS);
                 LongboatClient unary = LongboatClient.connect(endpoint, ClientOptions.DEFAULTS, Multiplexing.NEVER);
-                EtcdTraining etcd = new EtcdTraining(Integer.parseInt(arguments[1]))) {
+                EtcdTraining etcd = new EtcdTraining(
+                        Grpc.newChannelBuilder("127.0.0.1:" + arguments[1], InsecureChannelCredentials.create())
+                                .maxInboundMessageSize(Integer.MAX_VALUE)
+                                .build())) {
             fill(multiplexed, pairs);
             etcd.listPages("pairs");
             for (int round = 0; round < ROUNDS; round++) {

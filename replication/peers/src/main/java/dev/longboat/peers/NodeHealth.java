@@ -300,9 +300,12 @@ final class NodeHealth implements HealthExchange {
         if (isAdmitting.getAsBoolean()) {
             return Optional.empty();
         }
+        if (status.room() == NodeStatus.Room.NOT_FOR_ENTRIES) {
+            return Optional.of(shortage(0));
+        }
         return Optional.of(
-                status.room() == NodeStatus.Room.NOT_FOR_ENTRIES
-                        ? shortage(0)
+                clientAddress.isEmpty()
+                        ? "is starting, and takes no clients yet"
                         : "admits nobody until a leader has confirmed that it knows all users");
     }
 

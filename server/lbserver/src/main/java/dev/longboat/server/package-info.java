@@ -22,7 +22,8 @@
 /// - `lb-web-N` (virtual) handle one HTTP request each, and check passwords. They leave reads to
 ///   four `lb-web-read`, what may take seconds to two `lb-web-long`, and reverts and undos to
 ///   `lb-web-revert`.
-/// - `lb-priority` lowers the priority of the optimizing compiler for the first seconds.
+/// - `lb-priority` sets the priorities of the JIT compilers.
+/// - `lb-warm-up` serves the calls by which a restarted node warms up.
 /// - `lb-heap` gives unused heap back to the system.
 /// - `lb-timer` looks for stalled callers, and checks whether a node is ready. It never waits.
 /// - `lb-health` finds what needs a person, and `lb-measure` the share of history for it.

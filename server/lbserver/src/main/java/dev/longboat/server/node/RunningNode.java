@@ -110,6 +110,7 @@ public final class RunningNode implements Running {
             List<String> invitations = invite(member);
             TrimSetup trim = new TrimSetup(config);
             trim.begin(member.node().join().store());
+            WarmUp.run(config, member, stop);
             NodeServices services = NodeServices.openFirst(config, version, member, startup);
             isServing = true;
             return Optional.of(new RunningNode(member, version, invitations, startup, trim, services));

@@ -1,4 +1,4 @@
-package dev.longboat.dist;
+package dev.longboat.server.node;
 
 import com.google.protobuf.ByteString;
 import dev.longboat.etcdproto.Compare;
@@ -9,27 +9,25 @@ import dev.longboat.etcdproto.RangeRequest;
 import dev.longboat.etcdproto.RangeResponse;
 import dev.longboat.etcdproto.RequestOp;
 import dev.longboat.etcdproto.TxnRequest;
-import io.grpc.Grpc;
-import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import java.time.Duration;
 
-/// The part of the [Training] that uses the etcd API, as Kubernetes does. Confined to one thread.
-final class EtcdTraining implements AutoCloseable {
+/// Calls the etcd API as Kubernetes does, for a [WarmUp] and for the training of the AOT cache.
+/// Confined to one thread.
+public final class EtcdTraining implements AutoCloseable {
     private static final Duration DEADLINE = Duration.ofSeconds(30);
     private static final int PAGE_KEYS = 10_000;
 
     private final ManagedChannel channel;
 
-    EtcdTraining(int port) {
-        channel = Grpc.newChannelBuilderForAddress("127.0.0.1", port, InsecureChannelCredentials.create())
-                .maxInboundMessageSize(Integer.MAX_VALUE)
-                .build();
+    /// @param channel is closed with this
+    public EtcdTraining(ManagedChannel channel) {
+        this.channel = channel;
     }
 
     /// Reads an object, writes it unless it has changed, and lists its folder. Now and then it
     /// also takes a lock.
-    void call(int object, byte[] value) {
+    public void call(int object, byte[] value) {
         KVGrpc.KVBlockingStub kv = KVGrpc.newBlockingStub(channel).withDeadlineAfter(DEADLINE);
         ByteString key = ByteString.copyFromUtf8("/objects/" + object);
         RangeRequest get = RangeRequest.newBuilder().setKey(key).build();
@@ -72,7 +70,7 @@ final class EtcdTraining implements AutoCloseable {
     }
 
     /// Reads a long folder in pages, all at the revision of the first.
-    void listPages(String name) {
+    public void listPages(String name) {
         KVGrpc.KVBlockingStub kv = KVGrpc.newBlockingStub(channel).withDeadlineAfter(DEADLINE);
         RangeRequest.Builder request = folder(name).setLimit(PAGE_KEYS);
         RangeResponse page = kv.range(request.build());
