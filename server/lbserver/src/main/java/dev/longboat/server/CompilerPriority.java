@@ -10,18 +10,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/// Lets calls go before C2, the optimizing compiler, in the first seconds on a Linux machine with
-/// few cores. C2 would take most of a core while cold code needs it most. The JVM's own option
-/// would lower C1 too, for which calls do wait. Confined to the thread `lb-priority`.
+/// Orders the JIT compilers and the calls on a Linux machine with few cores. Cold calls wait for C1,
+/// so that goes first. C2 goes last in the first seconds, when it would take most of a core. The
+/// JVM's own option gives both compilers one priority. Confined to the thread `lb-priority`.
 ///
-/// A saturated server that kept the low priority would stay at half its speed for minutes. So this
-/// does nothing unless the process may raise a priority again, as root or by `RLIMIT_NICE`.
+/// A saturated server whose C2 kept the low priority would stay at half its speed for minutes. So
+/// this does nothing unless the process may raise a priority, as root or by `RLIMIT_NICE`.
 final class CompilerPriority {
     /// A tenth of the usual weight. Less will not do, because a safepoint may have to wait for C2.
     private static final int NICER_BY = 10;
 
+    /// C1 keeps this, because it has only some seconds of work in all.
+    private static final int C1_NICER_BY = -15;
+
     private static final Duration LENGTH = Duration.ofSeconds(12);
-    private static final String OWN_THREAD = "lb-priority";
+    private static final String C1_THREAD = "C1 Compiler";
     private static final String C2_THREAD = "C2 Compiler";
 
     /// With more cores, C2 is seldom in the way, and has several threads that come and go.
@@ -36,16 +39,16 @@ final class CompilerPriority {
 
     private CompilerPriority() {}
 
-    /// Lowers the priority in the background, because linking the system's function takes time.
+    /// Sets the priorities in the background, because linking the system's function takes time.
     static void start() {
         if (Runtime.getRuntime().availableProcessors() <= PROCESSORS_MAX
                 && CompilerPriority.class.getModule().isNativeAccessEnabled()) {
-            Thread.ofPlatform().daemon().name(OWN_THREAD).start(CompilerPriority::run);
+            Thread.ofPlatform().daemon().name("lb-priority").start(CompilerPriority::run);
         }
     }
 
     private static void run() {
-        boolean mayRaise = renice(OWN_THREAD, 1) && renice(OWN_THREAD, -1);
+        boolean mayRaise = renice(C1_THREAD, C1_NICER_BY);
         if (mayRaise && renice(C2_THREAD, NICER_BY)) {
             try {
                 Thread.sleep(LENGTH);
