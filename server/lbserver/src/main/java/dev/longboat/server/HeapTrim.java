@@ -14,9 +14,12 @@ import java.util.stream.Stream;
 final class HeapTrim {
     static final Duration LOOK = Duration.ofSeconds(15);
 
-    /// A quiet process has allocated less than this since the last look. Its processor time would
-    /// not tell: long values fill the heap with little work.
+    /// A quiet process has allocated less than this since the last look. Its processor time alone
+    /// would not tell: long values fill the heap with little work.
     private static final long QUIET_BYTES_MAX = 512 << 20;
+
+    /// A busier process would have to grow its heap again at once, while calls wait.
+    private static final Duration QUIET_CPU_MAX = LOOK.dividedBy(2);
 
     /// A cycle only finds some garbage, which later collections free. So one may gain nothing, and
     /// the next much.
@@ -40,9 +43,11 @@ final class HeapTrim {
             ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
             while (collectsConcurrently(java)) {
                 long before = threads.getTotalThreadAllocatedBytes();
+                Duration cpuBefore = cpu();
                 Thread.sleep(LOOK);
                 if (isDue(
                         threads.getTotalThreadAllocatedBytes() - before,
+                        cpu().minus(cpuBefore),
                         Runtime.getRuntime().totalMemory())) {
                     collect(java);
                 }
@@ -50,6 +55,10 @@ final class HeapTrim {
         } catch (InterruptedException | IllegalArgumentException _) {
             // A virtual machine that lacks these options keeps its heap.
         }
+    }
+
+    private static Duration cpu() {
+        return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
     }
 
     /// Without the launcher's options, a collection would stop all calls.
@@ -61,13 +70,14 @@ final class HeapTrim {
     /// Decides at each look whether to run a cycle.
     ///
     /// @param allocatedBytes how much has been allocated since the last look
+    /// @param cpu the processor time since then
     /// @param nowBytes how much heap the process has
-    boolean isDue(long allocatedBytes, long nowBytes) {
+    boolean isDue(long allocatedBytes, Duration cpu, long nowBytes) {
         if (Math.abs(nowBytes - heapBytes) > heapBytes / 4) {
             heapBytes = nowBytes;
             cyclesLeft = CYCLES_AFTER_CHANGE;
         }
-        if (cyclesLeft == 0 || allocatedBytes >= QUIET_BYTES_MAX) {
+        if (cyclesLeft == 0 || allocatedBytes >= QUIET_BYTES_MAX || cpu.compareTo(QUIET_CPU_MAX) > 0) {
             return false;
         }
         cyclesLeft--;

@@ -2,6 +2,7 @@ package dev.longboat.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -18,9 +19,15 @@ final class HeapTrimTest {
         assertThat(looks(1 << 20, 400)).containsOnly(true);
     }
 
+    @Test
+    void heap_isLeftAlone_whileTheProcessIsBusy() {
+        assertThat(trim.isDue(1 << 20, HeapTrim.LOOK, 900 << 20)).isFalse();
+        assertThat(trim.isDue(1 << 20, Duration.ofSeconds(1), 900 << 20)).isTrue();
+    }
+
     private List<Boolean> looks(long allocatedBytes, long... heapMib) {
         return Arrays.stream(heapMib)
-                .mapToObj(mib -> trim.isDue(allocatedBytes, mib << 20))
+                .mapToObj(mib -> trim.isDue(allocatedBytes, Duration.ZERO, mib << 20))
                 .toList();
     }
 }
