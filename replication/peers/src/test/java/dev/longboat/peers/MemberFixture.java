@@ -3,6 +3,7 @@ package dev.longboat.peers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longboat.api.NotLeadingException;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFullException;
@@ -141,16 +142,19 @@ abstract class MemberFixture {
                         () -> assertThat(asked.status().join().getVerdict()).isEqualTo(verdict));
     }
 
-    /// A stall of the machine can let a third node win the election of a transfer. That one is
-    /// then asked to hand over.
+    /// A stall of the machine can let a third node, or the old leader, win the election of a
+    /// hand-over. The change is then asked for again, as an operator would.
     static ClusterChanged change(Member asked, ClusterChange.Builder change) {
-        try {
-            return asked.change(change.build()).join();
-        } catch (CompletionException e) {
-            if (change.hasTransfer() && String.valueOf(e.getMessage()).contains("has been elected instead")) {
-                return change(asked, change);
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return asked.change(change.build()).join();
+            } catch (CompletionException e) {
+                boolean hasMissed = (e.getCause() instanceof NotLeadingException lost && lost.perhapsDone())
+                        || String.valueOf(e.getMessage()).contains("has been elected instead");
+                if (!hasMissed || attempt == 4) {
+                    throw e;
+                }
             }
-            throw e;
         }
     }
 
