@@ -361,6 +361,7 @@ final class BrokerConnection implements AutoCloseable {
             ousted = 0;
         }
         lastedMillis += hasLine ? nowMillis - watchedMillis.orElse(nowMillis) : 0;
+        heardMillis = watchedMillis.isEmpty() ? nowMillis : heardMillis;
         watchedMillis = OptionalLong.of(nowMillis);
         if ((hasHeard && isConnected) || !hasLine) {
             hasHeard = false;
