@@ -48,7 +48,7 @@ public record Notice(Reason reason, List<String> arguments) {
         HISTORY_BEGINS("history begins at %s, with revision %s; what happened before that is only in backups"),
         HISTORY_ENDS("the live copy has had no change since %s; lbclient health says whether it keeps up"),
         LIVE_COPY("this is a live copy, which Kubernetes does not read; write to the etcd that it"
-                + " follows with lbclient's option --into etcd://HOST"),
+                + " follows with lbclient's option --into etcd://HOST, or give the server --follow-write"),
         OTHER_CLUSTER("the target is not the same Kubernetes: kube-system has the UID %s there, and %s here"),
         OTHER_BACKUP(
                 "the backup is of another Kubernetes: kube-system has the UID %s in it, and %s in the target; --allow-other-cluster restores anyway"),

@@ -48,8 +48,9 @@ public final class CopyHealth implements HealthCheck {
         CopyStatus status = store.localStatus(prefix);
         String next;
         if (status.isStopped()) {
-            next =
-                    "Run `lbclient import etcd://HOST --follow --replace` until the copy is complete, and end it; the server takes over. The history stays, and an undo works again after that.";
+            next = "Run `lbclient import etcd://HOST --follow --replace"
+                    + (prefix.isEmpty() ? "" : " --prefix " + prefix.toStringUtf8())
+                    + "`, with --source-ca, --source-cert and --source-key if etcd has TLS. End it when the copy is complete; a server with --follow takes over. The history stays, and an undo works again after that.";
         } else if (followed.equals(Optional.of(prefix))) {
             next = "Check etcd and the settings of --follow. The server keeps trying.";
         } else {

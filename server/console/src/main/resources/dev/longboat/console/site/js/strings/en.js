@@ -130,7 +130,7 @@ export default {
       VOLUMES: 'No volume’s contents come back, only these objects: %s.',
       TOO_MANY: 'More than %s changes were made since then, which are too many to look at.',
       HISTORY_BEGINS: 'History begins at %s, with revision %s; what happened before that is only in backups.',
-      LIVE_COPY: 'This is a live copy, which Kubernetes does not read; write to the etcd that it follows with lbclient’s option --into etcd://HOST.',
+      LIVE_COPY: 'This is a live copy, which Kubernetes does not read; write to the etcd that it follows with lbclient’s option --into etcd://HOST, or give the server --follow-write.',
       MADE: 'It was made then, and stays.',
       DIFFERS: 'Another object of this name was made since, and differs; --replace overwrites it.',
       MAY_DIFFER: 'Another object of this name was made since, and cannot be compared; --replace overwrites it.',

@@ -134,7 +134,7 @@ export default {
       VOLUMES: 'No vuelve el contenido de ningún volumen, solo estos objetos: %s.',
       TOO_MANY: 'Desde entonces hubo más de %s cambios, demasiados para examinarlos.',
       HISTORY_BEGINS: 'El historial empieza en %s, con la revisión %s; lo anterior solo está en las copias de seguridad.',
-      LIVE_COPY: 'Esta es una copia en vivo, que Kubernetes no lee; escriba en el etcd al que sigue con la opción --into etcd://HOST de lbclient.',
+      LIVE_COPY: 'Esta es una copia en vivo, que Kubernetes no lee; escriba en el etcd al que sigue con la opción --into etcd://HOST de lbclient, o dé al servidor --follow-write.',
       MADE: 'Se creó entonces y se conserva.',
       DIFFERS: 'Desde entonces se creó otro objeto con este nombre, y difiere; --replace lo sobrescribe.',
       MAY_DIFFER: 'Desde entonces se creó otro objeto con este nombre, y no se puede comparar; --replace lo sobrescribe.',

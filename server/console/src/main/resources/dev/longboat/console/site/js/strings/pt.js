@@ -134,7 +134,7 @@ export default {
       VOLUMES: 'O conteúdo de nenhum volume volta, apenas estes objetos: %s.',
       TOO_MANY: 'Desde então houve mais de %s alterações, demais para examinar.',
       HISTORY_BEGINS: 'O histórico começa em %s, com a revisão %s; o que veio antes só está nos backups.',
-      LIVE_COPY: 'Esta é uma cópia ao vivo, que o Kubernetes não lê; escreva no etcd que ela segue com a opção --into etcd://HOST do lbclient.',
+      LIVE_COPY: 'Esta é uma cópia ao vivo, que o Kubernetes não lê; escreva no etcd que ela segue com a opção --into etcd://HOST do lbclient, ou dê ao servidor --follow-write.',
       MADE: 'Foi criado então e permanece.',
       DIFFERS: 'Desde então foi criado outro objeto com este nome, e ele difere; --replace o sobrescreve.',
       MAY_DIFFER: 'Desde então foi criado outro objeto com este nome, e não é possível compará-lo; --replace o sobrescreve.',
