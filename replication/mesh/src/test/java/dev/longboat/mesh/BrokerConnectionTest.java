@@ -215,6 +215,27 @@ final class BrokerConnectionTest {
         }
     }
 
+    @Test
+    @Tag("ci")
+    void firstLook_beforeTheSubscriptionIsGranted_findsNoDeafBroker() throws Exception {
+        try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                BrokerConnection oslo = BrokerConnection.open(
+                        new BrokerOptions(
+                                "127.0.0.1", listener.getLocalPort(), "longboat", Optional.empty(), Optional.empty()),
+                        "oslo",
+                        _ -> {});
+                Socket line = listener.accept()) {
+            InputStream in = line.getInputStream();
+            assertThat(in.read() >> 4).as("CONNECT").isEqualTo(1);
+            var _ = ScriptedBroker.body(in);
+            line.getOutputStream().write(new byte[] {0x20, 3, 0, 0, 0});
+            assertThat(in.read() >> 4).as("SUBSCRIBE").isEqualTo(8);
+
+            oslo.watch(TimeUnit.DAYS.toMillis(1));
+            assertThat(oslo.trouble().orElse("")).doesNotContain("delivers nothing");
+        }
+    }
+
     /// Plays the broker for one connection.
     private static void answer(ServerSocket listener, byte subscribed) {
         try (Socket line = listener.accept()) {

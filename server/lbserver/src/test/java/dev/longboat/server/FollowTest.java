@@ -133,6 +133,23 @@ final class FollowTest {
     }
 
     @Test
+    void adviceForAStoppedCopy_replacesOnlyItsPrefix() throws Exception {
+        settings.put(Setting.FOLLOW_PREFIX, "/a");
+        RunningServer server = servers.start(settings);
+        etcd.put("/a", "copied");
+        awaitValue(server, "/a", "copied");
+        etcd.put("/a", "followed");
+        awaitValue(server, "/a", "followed");
+        server.store().put("/a", "foreign");
+
+        CopyHealth health =
+                new CopyHealth(server.store(), servers.config(settings).follow(), System::currentTimeMillis);
+        await().atMost(Duration.ofSeconds(40))
+                .untilAsserted(() ->
+                        assertThat(health.check()).singleElement().asString().contains("--replace --prefix /a`"));
+    }
+
+    @Test
     void freshCheckpoint_withoutAnyHeartbeat_isNotHealthy() throws Exception {
         caughtUp().close();
         RunningServer plain = servers.start(Map.of());
