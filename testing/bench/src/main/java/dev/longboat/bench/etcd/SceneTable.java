@@ -23,21 +23,27 @@ public final class SceneTable {
         figures.by(row -> row.text("scene"))
                 .forEach((scene, all) -> all.by(row -> row.text("system")).forEach((system, own) -> {
                     Rows etcd = all.where("system", EtcdSystem.ETCD.name()).where(row -> !row.has("system", system));
-                    lines.add(line(scene + ": " + system, Stream.of(columns).map(column -> cell(column, own, etcd))));
+                    lines.add(line(
+                            scene + ": " + system, Stream.of(columns).map(column -> cell(column, own, column.unit()))));
+                    if (!etcd.isEmpty()) {
+                        lines.add(line(
+                                scene + ": " + system + " ÷ etcd",
+                                Stream.of(columns).map(column -> ratio(column, own, etcd))));
+                    }
                 }));
-        return new Grid(line("scene (× etcd)", Stream.of(columns).map(Column::title)), lines);
+        return new Grid(line("scene", Stream.of(columns).map(Column::title)), lines);
     }
 
     private static List<String> line(String name, Stream<String> cells) {
         return Stream.concat(Stream.of(name), cells).toList();
     }
 
-    private static String cell(Column column, Rows own, Rows etcd) {
-        if (own.first().text(column.name()).isEmpty()) {
-            return "";
-        }
-        double figure = own.median(column.name());
-        double other = etcd.median(column.name());
-        return Tables.number(figure / column.unit()) + (other > 0 ? " (" + Tables.number(figure / other) + ")" : "");
+    private static String ratio(Column column, Rows own, Rows etcd) {
+        return etcd.first().text(column.name()).isEmpty() ? "" : cell(column, own, etcd.median(column.name()));
+    }
+
+    private static String cell(Column column, Rows own, double unit) {
+        boolean isKnown = unit > 0 && !own.first().text(column.name()).isEmpty();
+        return isKnown ? Tables.number(own.median(column.name()) / unit) : "";
     }
 }

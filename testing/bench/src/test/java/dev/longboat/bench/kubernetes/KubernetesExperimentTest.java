@@ -127,7 +127,7 @@ final class KubernetesExperimentTest {
 
         assertThat(KubernetesExperiment.table(figures).rows())
                 .map(line -> String.join(" ", line).strip())
-                .containsExactly("a: longboat 6.00 (3.00)", "a: etcd 2.00", "b: longboat 5.00");
+                .containsExactly("a: longboat 6.00", "a: longboat ÷ etcd 3.00", "a: etcd 2.00", "b: longboat 5.00");
     }
 
     private static Row row(String scene, String system, double millis) {
