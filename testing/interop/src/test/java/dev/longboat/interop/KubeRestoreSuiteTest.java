@@ -56,11 +56,13 @@ final class KubeRestoreSuiteTest {
                 ControlPlane plane = new ControlPlane(directory.resolve("kubernetes"))) {
             Cluster cluster = start(servers, plane, nodes > 1);
             fill(cluster);
-            cluster.kubectl().run("delete", "configmap", "map-0", "-n", "shop");
             Map<String, String> shop = uids(cluster, "shop");
             Map<String, String> yard = uids(cluster, "yard");
             ConfigMapLoad neighbour = new ConfigMapLoad(cluster.api());
+            shop.remove("ConfigMap/map-0");
 
+            // With no pause between them, both deletions belong to one burst.
+            cluster.kubectl().run("delete", "configmap", "map-0", "-n", "shop");
             cluster.kubectl()
                     .run(
                             "delete",

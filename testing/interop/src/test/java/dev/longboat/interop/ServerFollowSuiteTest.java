@@ -109,9 +109,6 @@ final class ServerFollowSuiteTest {
                 Certificates.issue(files.directory());
                 etcd.first().restart();
                 takesBack(etcdctl, lbclient);
-                assertThat(lbclient.run("kube", "changes"))
-                        .contains("undo --burst")
-                        .doesNotContain("--into");
                 assertThat(lbclient.run("audit")).contains("etcd-write", MAP);
             }
         }
@@ -124,6 +121,7 @@ final class ServerFollowSuiteTest {
                 .toString();
         await().atMost(Duration.ofMinutes(1))
                 .until(() -> lbclient.run("get", CHECKPOINT).contains("revision=" + deleted + " "));
+        assertThat(lbclient.run("kube", "changes")).contains("undo --burst").doesNotContain("--into");
         assertThat(lbclient.run("kube", "restore", "cm", "a", "-n", "kube-system", "--yes"))
                 .contains("1 of 1");
         assertThat(etcdctl.run("get", MAP)).endsWith(object("map"));
