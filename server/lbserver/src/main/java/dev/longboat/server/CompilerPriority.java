@@ -10,9 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/// Orders the JIT compilers and the calls on a Linux machine with few cores. Cold calls wait for C1,
-/// so that goes first. C2 goes last in the first seconds, when it would take most of a core. The
-/// JVM's own option gives both compilers one priority. Confined to the thread `lb-priority`.
+/// Orders the JIT compilers and the calls on a Linux machine with few cores. Cold calls wait for
+/// C1, so that goes first. C2 goes last in the first seconds, when it would take most of a core.
+/// The JVM's own option gives both compilers one priority. Confined to the thread `lb-priority`.
 ///
 /// A saturated server whose C2 kept the low priority would stay at half its speed for minutes. So
 /// this does nothing unless the process may raise a priority, as root or by `RLIMIT_NICE`.
