@@ -124,10 +124,11 @@ final class SpringBootTest {
     private void compileTheClientAgainstTheFatJar() throws IOException {
         MavenProject.output(new ProcessBuilder(JDK + "/bin/jar", "-xf", FAT_JAR), directory);
         try (Stream<Path> jars = Files.list(directory.resolve("BOOT-INF/lib"));
-                Stream<Path> sources = Files.list(ROOT.resolve("clients/client/src/main/java/dev/longboat/client"))) {
+                Stream<Path> sources = Files.walk(ROOT.resolve("clients/client/src/main/java/dev/longboat/client"))) {
             String classPath = jars.map(Path::toString).collect(Collectors.joining(":"));
             Stream<String> options = Stream.of("-proc:none", "-d", directory + "/client", "-cp", classPath);
-            tool("javac", Stream.concat(options, sources.map(Path::toString)).toList());
+            Stream<String> files = sources.filter(Files::isRegularFile).map(Path::toString);
+            tool("javac", Stream.concat(options, files).toList());
         }
     }
 
