@@ -59,6 +59,19 @@ final class HealthAdviceTest {
         }
     }
 
+    @Test
+    void siteStartedWithoutItsName_needsAPerson_untilItHasItAgain() throws Exception {
+        try (EtcdServers servers = new EtcdServers(folder);
+                ServerSocket broker = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            servers.start(site(broker)).close();
+            try (RunningServer plain = servers.start(Map.of(Setting.ETCD_PORT, "off"))) {
+                assertThat(plain.health().report().join()).asString().contains("--site ship");
+            }
+            RunningServer again = servers.start(site(broker));
+            assertThat(again.health().report().join()).asString().doesNotContain("--site ship");
+        }
+    }
+
     private static Map<Setting, String> site(ServerSocket broker) {
         return Map.of(
                 Setting.QUOTA, "48MiB",

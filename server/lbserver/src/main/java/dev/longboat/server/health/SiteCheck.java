@@ -51,6 +51,14 @@ public record SiteCheck(SiteDriver driver) implements HealthCheck {
         return found;
     }
 
+    /// Returns the finding for a site's store that is served without `--site`.
+    public static HealthFinding notStarted(String name) {
+        return new HealthFinding(
+                ConditionType.SITE_STALLED,
+                "This is the store of the site " + name + ", but it exchanges nothing with other sites.",
+                "Start the server with --site " + name + ", unless this is a copy and the site runs elsewhere.");
+    }
+
     private static HealthFinding silent(PeerStatus peer) {
         return new HealthFinding(
                 ConditionType.SITE_SILENT,

@@ -1,6 +1,7 @@
 package dev.longboat.server.node;
 
 import dev.longboat.calls.CallResources;
+import dev.longboat.calls.NoSite;
 import dev.longboat.calls.Sites;
 import dev.longboat.disk.Clock;
 import dev.longboat.peers.Member;
@@ -10,9 +11,11 @@ import dev.longboat.server.config.ServerConfig;
 import dev.longboat.server.health.CertificateCheck;
 import dev.longboat.server.health.ClockCheck;
 import dev.longboat.server.health.HealthMonitor;
+import dev.longboat.server.health.SiteCheck;
 import dev.longboat.server.health.SpaceCheck;
 import dev.longboat.server.health.UsersCheck;
 import dev.longboat.server.listen.Backing;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -42,6 +45,9 @@ final class HealthSetup {
                 backing.store(), () -> peers.map(HealthExchange::clockOffsets).orElse(Map.of())));
         monitor.add(new UsersCheck(resources.access()));
         site.map(RunningSite::healthCheck).ifPresent(monitor::add);
+        if (resources.sites() instanceof NoSite(String name, String _) && !name.isEmpty()) {
+            monitor.add(() -> List.of(SiteCheck.notStarted(name)));
+        }
         backups.healthCheck(resources.statistics()).ifPresent(monitor::add);
         resources.statistics().reportConditionsBy(monitor::report);
         return monitor;
