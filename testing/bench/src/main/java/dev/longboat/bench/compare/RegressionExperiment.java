@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {
-            "This build beside another: quiet, busy and just restarted, in about 12 minutes.",
+            "This build beside another: quiet, busy and just restarted, in about 14 minutes.",
             "The exit code is 1 if a figure is worse by more than the noise."
         })
 public final class RegressionExperiment implements Callable<Integer> {
@@ -63,8 +63,7 @@ public final class RegressionExperiment implements Callable<Integer> {
         if (!(rounds >= 2 && scale >= 0.01)) {
             throw new IllegalArgumentException("--rounds must be 2 or more, and --scale 0.01 or more");
         }
-        requireAotCache(baseline);
-        requireAotCache(candidate);
+        String compared = aotCache(baseline) + "\n" + aotCache(candidate) + "\nscale " + scale + "\n";
         if (!resume) {
             for (int round = 1; Files.exists(directory(round)); round++) {
                 Files.deleteIfExists(finished(round));
@@ -81,7 +80,10 @@ public final class RegressionExperiment implements Callable<Integer> {
                 }
                 System.err.println("round " + round + " of " + rounds);
                 measure(round % 2 == 1 ? builds : builds.reversed(), directory(round));
-                Files.createFile(finished(round));
+                Files.writeString(finished(round), compared);
+            } else if (!Files.readString(finished(round)).equals(compared)) {
+                throw new IllegalArgumentException(
+                        "round " + round + " was measured with other builds or another --scale. Leave out --resume");
             }
             report.add(new Results(directory(round)));
         }
@@ -101,18 +103,22 @@ public final class RegressionExperiment implements Callable<Integer> {
         return directory(round).resolve("finished");
     }
 
-    /// Looks at a running server, because Java silently ignores a cache that does not fit its jars.
-    private static void requireAotCache(Path lbserver) throws IOException {
+    /// Returns the path and the time of a build's AOT cache, which every build makes anew. It looks
+    /// at a running server, because Java silently ignores a cache that it cannot use.
+    private static String aotCache(Path lbserver) throws IOException {
         if (!Files.isRegularFile(lbserver) || !Files.isExecutable(lbserver)) {
             throw new IllegalArgumentException(lbserver + " is no program");
         }
         try (Scratch scratch = new Scratch();
                 ServerProcess server = ServerProcess.start(
                         ServerSettings.below(scratch.directory()).launcher(lbserver), Key.of("absent"))) {
-            if (!Files.readString(Path.of("/proc/" + server.pid() + "/maps")).contains("/lbserver.aot")) {
-                throw new IllegalArgumentException(
-                        lbserver + " runs without its AOT cache. Run scripts/preload of that build");
-            }
+            Path cache = Files.readAllLines(Path.of("/proc/" + server.pid() + "/maps")).stream()
+                    .filter(mapping -> mapping.endsWith("/lbserver.aot"))
+                    .map(mapping -> Path.of(mapping.substring(mapping.indexOf('/'))))
+                    .findAny()
+                    .orElseThrow(() -> new IllegalArgumentException(
+                            lbserver + " runs without its AOT cache. Run scripts/preload of that build"));
+            return cache + " " + Files.getLastModifiedTime(cache);
         }
     }
 
@@ -122,7 +128,7 @@ public final class RegressionExperiment implements Callable<Integer> {
                 directory,
                 systems(builds, ""),
                 "--as=" + RegressionReport.QUIET
-                        + " --pairs=100 --clients=1 --rate=50 --reads=50 --settle=0 --slices=2 --warm-up=" + scale
+                        + " --pairs=100 --clients=1 --rate=50 --reads=50 --settle=0 --slices=2 --warm-up=" + 10 * scale
                         + " --seconds=" + 3 * scale);
         busy(builds, directory);
         run(
@@ -138,7 +144,8 @@ public final class RegressionExperiment implements Callable<Integer> {
                 directory,
                 systems(builds, "", "/session"),
                 "--as=busy --clients=1,32 --reads=100,50 --slices=2 --pairs=" + Math.round(10_000 * scale)
-                        + " --settle=" + 9 * scale + " --warm-up=" + 0.3 * scale + " --seconds=" + 0.6 * scale);
+                        + " --settle=0 --traffic=" + 15 * scale + " --warm-up=" + 0.3 * scale + " --seconds="
+                        + 0.6 * scale);
     }
 
     private List<String> systems(List<String> builds, String... doors) {

@@ -30,6 +30,9 @@ final class RegressionReport {
     /// A smaller factor does not count, however steady it is.
     private static final double NOISE_MIN = 1.05;
 
+    /// A loss of this factor counts, however scattered, if every round shows it.
+    private static final double LARGE_LOSS = 1.2;
+
     private static final String RATE = "calls a second";
     private static final String MEMORY = "memory, MiB";
     private static final String WORSE = "**WORSE**";
@@ -42,6 +45,14 @@ final class RegressionReport {
     private record Samples(boolean isMoreBetter, List<Double> before, List<Double> after) {
         double ratio() {
             return geometricMean(after) / geometricMean(before);
+        }
+
+        /// Returns the factor by which the new build is worse in its best round.
+        double leastLoss() {
+            return IntStream.range(0, before.size())
+                    .mapToDouble(i -> isMoreBetter ? before.get(i) / after.get(i) : after.get(i) / before.get(i))
+                    .min()
+                    .orElseThrow();
         }
 
         /// Returns the factor by which chance alone may move the ratio.
@@ -105,8 +116,11 @@ final class RegressionReport {
 
     private String verdict(String name, Samples samples) {
         double loss = samples.isMoreBetter() ? 1 / samples.ratio() : samples.ratio();
-        if (loss > samples.noise()) {
+        if (loss > samples.noise() || samples.leastLoss() > LARGE_LOSS) {
             return accepted.stream().anyMatch(name::startsWith) ? "worse, accepted" : WORSE;
+        }
+        if (loss > LARGE_LOSS) {
+            return "undecided";
         }
         return 1 / loss > samples.noise() ? "better" : "";
     }

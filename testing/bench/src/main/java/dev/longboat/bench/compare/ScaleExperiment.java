@@ -3,6 +3,7 @@ package dev.longboat.bench.compare;
 import dev.longboat.bench.load.Workload;
 import dev.longboat.bench.results.ExperimentNames;
 import dev.longboat.bench.results.Row;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -35,6 +36,12 @@ public final class ScaleExperiment implements Callable<Integer> {
             description = "Keep the results under this name, apart from others (default ${DEFAULT-VALUE}).")
     private String name = ExperimentNames.SCALE;
 
+    @Option(
+            names = "--traffic",
+            paramLabel = "SECONDS",
+            description = "Load for each store before it is measured, whatever its JIT does (default 0).")
+    private double trafficSeconds;
+
     @Override
     public Integer call() throws Exception {
         Experiment experiment = new Experiment(
@@ -50,6 +57,7 @@ public final class ScaleExperiment implements Callable<Integer> {
                 "echo");
         for (Workload store : stores.workloads("4k")) {
             try (StoresUnderTest started = experiment.start(load.applied(store))) {
+                started.work(experiment.contestants(), store, Duration.ofMillis(Math.round(1e3 * trafficSeconds)));
                 for (int percent : load.reads(100, 50)) {
                     climb(experiment, started, load.applied(store).withReadPercent(percent));
                 }

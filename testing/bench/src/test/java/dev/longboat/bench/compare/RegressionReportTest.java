@@ -36,6 +36,17 @@ final class RegressionReportTest {
     }
 
     @Test
+    void largeLossInEveryRound_isWorse_howeverScattered() throws IOException {
+        assertThat(report("p99_us", 1.3, 1.5, 2, 2, 3, 6).failures()).contains(BUSY + "p99, us");
+    }
+
+    @Test
+    void largeLossWithinTheNoise_isShownAsUndecided() throws IOException {
+        assertThat(report("per_second", 0.5, 1.1, 0.7, 1.05).table().markdown())
+                .anyMatch(line -> line.contains("calls a second") && line.endsWith("| undecided |"));
+    }
+
+    @Test
     void acceptedLoss_isStillShown() throws IOException {
         assertThat(report("server_rss_bytes", 2, 2).table().markdown())
                 .anyMatch(line ->
