@@ -187,8 +187,8 @@
           <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>netty-nio-client</artifactId></exclusion>
         </exclusions>
       </dependency>
-      <dependency><groupId>org.jline</groupId><artifactId>jline-reader</artifactId><version>4.7.1</version></dependency>
-      <dependency><groupId>org.jline</groupId><artifactId>jline-terminal-ffm</artifactId><version>4.7.1</version></dependency>
+      <dependency><groupId>org.jline</groupId><artifactId>jline-reader</artifactId><version>4.7.0</version></dependency>
+      <dependency><groupId>org.jline</groupId><artifactId>jline-terminal-ffm</artifactId><version>4.7.0</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-picocli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.github.java-diff-utils</groupId><artifactId>java-diff-utils</artifactId><version>4.18</version></dependency>
       <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><version>1.17.1</version></dependency>
