@@ -150,10 +150,10 @@ public final class LbClient {
 
     /// Runs the program and returns its exit code.
     public static int run(List<String> args, ProcessEnvironment here) {
-        if (!args.isEmpty() && args.getFirst().equals(ClassicClient.NAME)) {
-            return ClassicClient.run(args.subList(1, args.size()), here).number();
-        }
         try (Connections connections = new Connections()) {
+            if (!args.isEmpty() && args.getFirst().equals(ClassicClient.NAME)) {
+                return ClassicClient.run(args.subList(1, args.size()), here).number();
+            }
             return run(args, here, connections, false);
         }
     }

@@ -16,19 +16,23 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /// Implements `lbclient classic`: clients of the classic interfaces, with the command lines that
-/// their original clients had. The form of the command line decides which client runs:
-///
-///     classic [--porta N] VERB --chave K... [--valor V...] [--versao N...]       timestamp
-///     classic --op OP --key K... [--val V...] [--ver N...] [--port N]            timestamp
-///     classic [-a IP] -p N -o OP [-k K]... [-v V]... [-e N]...                   counter
-///     classic [HOST [PORT]]                                                      text, interactive
-///
-/// Confined to the main thread.
+/// their original clients had. The form of the command line decides which client runs. Confined to
+/// the main thread.
 public final class ClassicClient {
     /// The first argument that selects these clients.
     public static final String NAME = "classic";
 
     private static final Set<String> COUNTER_OPTIONS = Set.of("-o", "-p", "-a", "-k", "-v", "-e", "--address");
+
+    private static final String HELP = """
+            Example: lbclient classic put --chave fruta --valor banana
+
+            The clients of three classic APIs. The form of the command line decides which one runs:
+              [--porta N] VERB --chave K... [--valor V...] [--versao N...]   timestamp
+              --op OP --key K... [--val V...] [--ver N...] [--port N]        timestamp
+              [-a IP] -p N -o OP [-k K]... [-v V]... [-e N]...               counter
+              [HOST [PORT]]                                                  text, a command on each line
+            docs/classic.md has the verbs and operations.""";
 
     private ClassicClient() {}
 
@@ -55,6 +59,10 @@ public final class ClassicClient {
 
     private static ExitCode run(List<String> arguments, ProcessEnvironment here, StandardOutput stdout)
             throws IOException {
+        if (arguments.contains("--help") || arguments.contains("-h")) {
+            stdout.line(HELP);
+            return ExitCode.OK;
+        }
         if (arguments.stream().noneMatch(argument -> argument.startsWith("-"))
                 && (arguments.isEmpty() || !TimestampClient.VERBS.contains(arguments.getFirst()))) {
             return new TextClient(here, stdout).run(arguments);

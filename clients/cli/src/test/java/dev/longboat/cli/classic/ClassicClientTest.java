@@ -2,6 +2,7 @@ package dev.longboat.cli.classic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longboat.cli.LbClient;
 import dev.longboat.cli.language.Words;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.ProcessEnvironment;
@@ -16,7 +17,10 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Map;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 
 /// What the classic clients say when a call fails. The script `classic.txt` tries the rest.
@@ -35,11 +39,22 @@ final class ClassicClientTest {
                 .isEqualTo("Não foi possível contactar o servidor em localhost:1.");
     }
 
-    private static String complaintAbout(StatusRuntimeException failure) throws IOException {
-        ByteArrayOutputStream err = new ByteArrayOutputStream();
-        ProcessEnvironment here = new ProcessEnvironment(
+    /// Netty would warn on every call at a machine that has only the loopback.
+    @Test
+    void clients_haveHelp_andSilenceTheTransport() {
+        Logger netty = Logger.getLogger("io.netty");
+        netty.setLevel(Level.INFO);
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        assertThat(LbClient.run(List.of("classic", "--help"), writingTo(out, OutputStream.nullOutputStream())))
+                .isZero();
+        assertThat(out.toString(StandardCharsets.UTF_8)).contains("timestamp", "counter", "text");
+        assertThat(netty.isLoggable(Level.WARNING)).isFalse();
+    }
+
+    private static ProcessEnvironment writingTo(OutputStream out, OutputStream err) {
+        return new ProcessEnvironment(
                 InputStream.nullInputStream(),
-                OutputStream.nullOutputStream(),
+                out,
                 new PrintStream(err, true, StandardCharsets.UTF_8),
                 Map.of(),
                 false,
@@ -47,7 +62,11 @@ final class ClassicClientTest {
                 false,
                 ZoneOffset.UTC,
                 Words.ENGLISH);
-        ExitCode code = ClassicClient.connected(here, "localhost:1", _ -> {
+    }
+
+    private static String complaintAbout(StatusRuntimeException failure) throws IOException {
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        ExitCode code = ClassicClient.connected(writingTo(OutputStream.nullOutputStream(), err), "localhost:1", _ -> {
             throw failure;
         });
         assertThat(code).isEqualTo(ExitCode.UNAVAILABLE);
