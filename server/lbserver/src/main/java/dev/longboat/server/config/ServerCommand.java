@@ -68,7 +68,7 @@ public final class ServerCommand {
                         "Examples:",
                         "  lbserver                            (data in ./data, console at http://localhost:8080/)",
                         "  lbserver --etcd-port 2379           (also serves the clients of etcd)",
-                        "  lbserver --secure --listen 0.0.0.0  (open to the network, with TLS and a first user)",
+                        "  lbserver --secure --listen 0.0.0.0 --data secure-data  (with TLS and a first user)",
                         "  lbserver --backup-to /mnt/backups   (takes a backup every hour)")
                 .footer(
                         "",
