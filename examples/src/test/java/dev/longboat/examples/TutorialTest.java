@@ -9,10 +9,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The commands of the tutorial print what it shows, at a new server in a process of its own.
+@Tag("ci")
 final class TutorialTest {
     private static final String PROMPT = "$ bin/lbclient ";
 

@@ -121,6 +121,7 @@ final class ImportFileTest {
     }
 
     @Test
+    @Tag("ci")
     void interrupt_whileABatchIsCommitted_namesThatBatchToo() {
         served.afterTransaction(Thread.currentThread()::interrupt);
 
@@ -160,6 +161,7 @@ final class ImportFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"export", "getprefix"})
+    @Tag("ci")
     void whatIsWritten_isReadBackByteForByte(String verb) {
         served.lbclient("set", "--escapes", "a/\\xff\\x00", "\\xfe\\x1b");
         store.put("a/sum", "=1+1");

@@ -303,6 +303,7 @@ final class KeyVerbsTest {
     }
 
     @Test
+    @Tag("ci")
     void lock_thatIsLost_endsTheCommand() {
         CompletableFuture<Integer> code = CompletableFuture.supplyAsync(
                 () -> served.lbclient("lock", "l", "--ttl", "1s", "--", "sh", "-c", "sleep 600; true"));

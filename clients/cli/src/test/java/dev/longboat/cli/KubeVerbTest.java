@@ -14,10 +14,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `lbclient kube` against a real store: its output, its question and its exit codes.
+@Tag("ci")
 final class KubeVerbTest {
     private static final String MAP = "/registry/configmaps/default/shop";
 

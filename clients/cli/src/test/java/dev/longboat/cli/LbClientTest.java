@@ -39,6 +39,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
@@ -49,7 +50,17 @@ final class LbClientTest {
     /// (L3). A write whose answer is lost goes to no second server (L8).
     @TestFactory
     Stream<DynamicTest> scripts() throws IOException {
-        return GoldenScripts.in("cli", CliScript::new);
+        return GoldenScripts.in("cli", CliScript::new).filter(script -> !isSlow(script));
+    }
+
+    @TestFactory
+    @Tag("ci")
+    Stream<DynamicTest> slowScripts() throws IOException {
+        return GoldenScripts.in("cli", CliScript::new).filter(LbClientTest::isSlow);
+    }
+
+    private static boolean isSlow(DynamicTest script) {
+        return script.getDisplayName().matches("(access|certs|cluster|failures|past|portuguese|spanish)\\.txt");
     }
 
     @Test

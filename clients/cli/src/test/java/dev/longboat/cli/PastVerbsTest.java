@@ -11,12 +11,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// With the command line alone, a user can see the history of a key, go back to an earlier value,
 /// and remove old versions (L1, L2). The tests run the program in this process against a real store
 /// with the real doors.
+@Tag("ci")
 final class PastVerbsTest {
     private final ServedStore served;
 

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,6 +17,7 @@ final class VacuumVerbTest {
     private static final String SECRET = "LEAKED123";
 
     @Test
+    @Tag("ci")
     void purgedValue_isInNoFileAndNoNewBackup_afterAVacuum(@TempDir Path directory) throws Exception {
         String backup = directory.resolve("backup").toString();
         ServedStore served = new ServedStore(directory.resolve("data"), StoreOptions.tiny());

@@ -89,6 +89,7 @@ class SpreadTest {
     }
 
     @Test
+    @Tag("ci")
     void serversThatAreAlone_areNotSpreadOver() {
         try (MemoryServer stranger = MemoryServer.start();
                 LongboatClient both = LongboatClient.connect(leader.endpoint() + "," + stranger.endpoint())) {
@@ -102,6 +103,7 @@ class SpreadTest {
 
     /// K16.
     @Test
+    @Tag("ci")
     void addressWithAnotherServer_getsNoReads() {
         front.node().learn("another");
         leader.node().name(Map.of("f", front.endpoint(), "down", "127.0.0.1:1", "odd", "no_such^host:1", "mute", ""));

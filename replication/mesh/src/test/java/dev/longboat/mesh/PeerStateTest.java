@@ -53,6 +53,7 @@ final class PeerStateTest {
     }
 
     @Test
+    @Tag("ci")
     void newsFromBeforeAStartOfTheLender_hidesNoLaterUpdateFromAThirdSite() {
         SimulatedSite ship = station("ship");
         IntStream.range(0, 6).forEach(i -> oslo.alone(store -> store.put("k" + i, "")));
@@ -209,6 +210,7 @@ final class PeerStateTest {
 
     /// The ship keeps fewer versions, so its digests never tell what it has got already.
     @Test
+    @Tag("ci")
     void comparisonOnALineThatIsOftenCut_goesOnWhereItWas() {
         StoreOptions forgetful =
                 StoreOptions.tiny().toBuilder().retention(Retention.newest()).build();

@@ -128,6 +128,7 @@ final class RemovalTest {
     }
 
     @Test
+    @Tag("ci")
     void deleteBehindTheHorizon_isNotUndoneByAnErase() {
         SimulatedSite bergen = station("bergen", StoreOptions.tiny());
         SimulatedSite oslo = station("oslo", StoreOptions.tiny());

@@ -11,6 +11,7 @@ import dev.longboat.testkit.SimRandomness;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,6 +23,7 @@ final class RestoredHubTest {
 
     @ParameterizedTest
     @ValueSource(longs = {0, 2})
+    @Tag("ci")
     void hub_namesTheShopsThatHoldItsLostWrites_andRecoversOnlyThese(long seed) {
         try (Chain chain = new Chain(seed, 2, 60_000).confined().started()) {
             SimulatedSite shop = chain.shops.getFirst();

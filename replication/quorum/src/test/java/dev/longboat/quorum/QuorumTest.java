@@ -40,6 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs quorums in one process, with real sockets and directories.
+@Tag("ci")
 final class QuorumTest {
     private static final Duration LONG = Duration.ofHours(1);
     private static final StoreOptions STORE = StoreOptions.defaults().toBuilder()
@@ -137,7 +138,6 @@ final class QuorumTest {
 
     /// QU1.
     @Test
-    @Tag("ci")
     void lock_isLostWithTheMajority_andIsFreeWhenThatIsBack() throws Exception {
         List<Quorum> three = three();
         Lock lock = three.get(0).lock("lead", Duration.ofSeconds(2));
@@ -151,7 +151,6 @@ final class QuorumTest {
     }
 
     @Test
-    @Tag("ci")
     void closing_givesNoLockToAWaiterOfTheSameQuorum() throws Exception {
         List<Quorum> three = three();
         Quorum closing = three.get(0);
@@ -171,7 +170,6 @@ final class QuorumTest {
     }
 
     @Test
-    @Tag("ci")
     void closing_withoutALeader_doesNotWaitForEachLockInTurn() throws Exception {
         List<Quorum> three = three();
         Phaser releases = new Phaser(8);
@@ -197,7 +195,6 @@ final class QuorumTest {
 
     /// QU1.
     @Test
-    @Tag("ci")
     void lock_whoseKeyIsDeleted_isLostAtItsNextRenewal() {
         List<Quorum> three = three();
         Lock first = three.get(0).tryLock("lead", Duration.ofSeconds(10)).orElseThrow();
@@ -243,7 +240,6 @@ final class QuorumTest {
     }
 
     @Test
-    @Tag("ci")
     void holder_isTold_whileTheStoreIsExchangedForACopy() throws Exception {
         Quorum late = memberThatMustCopy(new ArrayList<>());
         Store old = late.store();
@@ -259,7 +255,6 @@ final class QuorumTest {
 
     /// QU2.
     @Test
-    @Tag("ci")
     void subscription_missesNothing_whenItsStoreIsExchangedForACopy() throws Exception {
         List<Long> written = new ArrayList<>();
         Quorum late = memberThatMustCopy(written);
@@ -280,7 +275,6 @@ final class QuorumTest {
     }
 
     @Test
-    @Tag("ci")
     void secureMembers_joinByTheInvitationsOfTheFirst_andAListenerThatThrowsEndsItsSubscription() throws Exception {
         Quorum first = open(new Entrance.Listed("a", plan, true));
         Quorum second =
@@ -297,7 +291,6 @@ final class QuorumTest {
 
     /// QU2. Both listeners are in the second event of a revision when the majority goes away.
     @Test
-    @Tag("ci")
     void subscription_outlastsAnOutage_andRepeatsOnlyACallThatHasWrittenNothing() throws Exception {
         List<Quorum> three = three();
         Quorum a = three.getFirst();
@@ -340,7 +333,6 @@ final class QuorumTest {
     }
 
     @Test
-    @Tag("ci")
     void listenerThatKeepsAClosedStore_endsItsSubscription() {
         Quorum a = three().getFirst();
         Subscription subscription = a.subscribe(WatchQuery.key("plan"), _ -> {

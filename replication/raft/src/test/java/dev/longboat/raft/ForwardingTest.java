@@ -83,6 +83,7 @@ final class ForwardingTest {
     }
 
     @Test
+    @Tag("ci")
     void everyRequest_isAnsweredAsByAStoreAlone() {
         try (Store alone = Store.open(root.resolve("alone"), OPTIONS)) {
             for (Function<Store, Object> request : requests()) {

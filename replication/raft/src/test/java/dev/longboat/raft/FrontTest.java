@@ -15,6 +15,7 @@ final class FrontTest {
     private static final NodeOptions OPTIONS = new NodeOptions(StoreOptions.tiny(), 16 << 10, 16 << 10);
 
     @Test
+    @Tag("ci")
     void front_isNeverPromoted() throws IOException {
         try (Trio trio = new Trio(OPTIONS)) {
             NodeId front = trio.addLearner(true);

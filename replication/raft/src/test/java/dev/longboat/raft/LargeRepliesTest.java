@@ -35,6 +35,7 @@ final class LargeRepliesTest {
     }
 
     @Test
+    @Tag("ci")
     void answersToManyGets_thatAreLostForAWhile_takeNoMoreThanTheWindow() {
         Store store = trio.store(trio.followers().getFirst());
         String author = "a".repeat(Transaction.AUTHOR_BYTES_MAX);

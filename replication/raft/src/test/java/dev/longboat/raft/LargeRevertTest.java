@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Shows that a follower goes on to answer while it looks up what a revert brings back. All
@@ -26,6 +27,7 @@ final class LargeRevertTest {
     private static final StoreOptions OPTIONS = StoreOptions.tiny().withMemoryBytes(2 << 20);
 
     @Test
+    @Tag("ci")
     void follower_spreadsItsWorkOverTheParts() throws IOException {
         try (Trio trio = new Trio(NodeOptions.of(OPTIONS))) {
             Store leader = trio.store(trio.leader());

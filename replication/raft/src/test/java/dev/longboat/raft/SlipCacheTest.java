@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAccumulator;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The leader dies while it has a transaction of a front, and has told the front nothing (RA10).
@@ -76,6 +77,7 @@ final class SlipCacheTest {
     }
 
     @Test
+    @Tag("ci")
     void slips_countTowardsTheSizeOfAMessage() {
         NodeId lagging = trio.followers().stream()
                 .filter(id -> !id.isFront())

@@ -21,12 +21,14 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Damaged values are fetched from other nodes, do not spread, and are named if they are lost
 /// (RA15, RA18).
+@Tag("ci")
 final class ValueRepairTest {
     private final Damage damage = Damage.withOldValues();
     private final Trio trio = damage.trio();

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Goal: a removal answers with exactly what it removed (C6), even while others write the same
@@ -23,6 +24,7 @@ final class RemovalsTest {
     private static final Key KEY = Key.of("key");
 
     @Test
+    @Tag("ci")
     void keyThatChangesMeanwhile_isRemovedWithTheValueThatIsAnswered() {
         try (ClassicServer server = new ClassicServer()) {
             ConnectionBudget connectionBudget = server.resources.budget().open();

@@ -31,6 +31,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Goal: the text protocol keeps its promises about connections (N1, N2, N3) with large commands,
@@ -87,6 +88,7 @@ final class TextServiceTest {
 
     /// N2.
     @Test
+    @Tag("ci")
     void tenThousandPipelinedCommands_areAnsweredInOrder() throws IOException {
         try (ClassicServer server = new ClassicServer();
                 Socket socket = open(server)) {
@@ -103,6 +105,7 @@ final class TextServiceTest {
 
     /// N2: a long value is brought into the store before it takes its place among the commits.
     @Test
+    @Tag("ci")
     void writeBehindALongOne_winsOverIt() throws IOException {
         String first = "B".repeat(3 << 20);
         try (ClassicServer server = new ClassicServer();

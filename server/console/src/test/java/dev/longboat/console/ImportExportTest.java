@@ -19,6 +19,7 @@ import java.util.concurrent.CancellationException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -226,6 +227,7 @@ final class ImportExportTest {
 
     /// Tests invariant I1.
     @Test
+    @Tag("ci")
     void rights_holdForEveryKey_andForAsLongAsAnExportLasts() {
         Caller root = console.root();
         console.access.putRole(

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Goal: a committed Txn gets its response even if its results find no memory. Method: two servers
@@ -46,6 +47,7 @@ final class TxnRereadingTest {
     private final OpenEtcd starved = new OpenEtcd();
 
     @Test
+    @Tag("ci")
     void overlappingDeletesAndReadsBetweenThem_areAnsweredAsWithMemory() {
         Transaction fill = Transaction.of(IntStream.range(100, 400)
                 .mapToObj(i -> Operation.put("k" + i, "old"))

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A watcher reports only what its caller may read at that moment.
@@ -64,6 +65,7 @@ final class WatchRightsTest {
     }
 
     @Test
+    @Tag("ci")
     void watcherWithoutTheRight_isRefused_andTheStreamGoesOn() {
         try (WatchCall call = call(login().token())) {
             assertThat(call.create(prefix('c')).getCancelReason()).isEqualTo(DENIED);

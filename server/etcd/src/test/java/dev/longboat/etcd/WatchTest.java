@@ -311,6 +311,7 @@ final class WatchTest {
     }
 
     @Test
+    @Tag("ci")
     void clientThatDoesNotRead_isSentLittle_andMissesNothing() {
         call.create(prefix('k'));
         int revisions = 40;

@@ -37,6 +37,7 @@ import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -374,6 +375,7 @@ final class BackupRepairTest {
     }
 
     @Test
+    @Tag("ci")
     void manualBackupWithDamage_keepsTheLastSoundOne_untilThereIsAnother(@TempDir Path folder) throws IOException {
         write(3);
         long revision = store.revision();

@@ -299,6 +299,7 @@ final class BackupScheduleTest {
     }
 
     @Test
+    @Tag("ci")
     void clusterWithAnOlderNode_writesFormat1_whosePiecesAreKeptAfterwards() throws IOException {
         write("old/", 1000);
         allKnowLines = false;
@@ -393,6 +394,7 @@ final class BackupScheduleTest {
     }
 
     @Test
+    @Tag("ci")
     void pinnedBackup_staysReadable_whileItIsPruned() throws IOException {
         change();
         schedule.step();
@@ -515,6 +517,7 @@ final class BackupScheduleTest {
     }
 
     @Test
+    @Tag("ci")
     void server_backsUpToADirectory_andReportsTheAgeAfterARestart(@TempDir Path folder) throws Exception {
         Map<Setting, String> settings =
                 Map.of(Setting.BACKUP_TO, folder + "/kept", Setting.HTTP_PORT, "0", Setting.BACKUP_ON_STOP, "5m");

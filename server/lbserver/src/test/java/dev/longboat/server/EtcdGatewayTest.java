@@ -136,6 +136,7 @@ final class EtcdGatewayTest {
     }
 
     @Test
+    @Tag("ci")
     void foreignPagesAndBadRequests_areRefused_andChangeNothing() throws Exception {
         RunningServer server = servers.start(Map.of());
 
@@ -202,6 +203,7 @@ final class EtcdGatewayTest {
     }
 
     @Test
+    @Tag("ci")
     void raisedAlarms_refuseWritesOverARestart_untilTheyAreDisarmed() throws Exception {
         String alarm = "/v3/maintenance/alarm";
         String noSpace = "{\"action\":\"ACTIVATE\",\"memberID\":7,\"alarm\":\"NOSPACE\"}";

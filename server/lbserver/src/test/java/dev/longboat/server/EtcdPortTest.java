@@ -156,6 +156,7 @@ final class EtcdPortTest {
     }
 
     @Test
+    @Tag("ci")
     void fullStore_thatKeepsAllHistory_namesTheOption() throws Exception {
         ManagedChannel channel = fillAndRemedy("all");
 
@@ -199,6 +200,7 @@ final class EtcdPortTest {
     }
 
     @Test
+    @Tag("ci")
     void snapshot_passesTheCheckOfEtcdctl_andIsRestoredUnlessDamaged() throws Exception {
         ManagedChannel channel = servers.connect(servers.start(Map.of()));
         put(channel, "long", new byte[700_000]);

@@ -26,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,6 +61,7 @@ final class LeaseListsTest {
     }
 
     @Test
+    @Tag("ci")
     void listsThatWaitForTheLeader_takeOneReaderAtMost() {
         ServedNode follower =
                 nodes.values().stream().filter(node -> !node.leads()).findAny().orElseThrow();

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +37,7 @@ final class RecoverCommandTest {
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
 
     @Test
+    @Tag("ci")
     void stoppedNode_isReadAndRecovered_andEveryRefusalSaysWhy() throws IOException {
         String target = directory.resolve("single").toString();
         try (Node node = openNode()) {
@@ -56,6 +58,7 @@ final class RecoverCommandTest {
     }
 
     @Test
+    @Tag("ci")
     void damagedSingleStore_isSalvaged_andOnlyALossMakesTheExitCode65() throws IOException {
         Path data = directory.resolve("node");
         Path whole = directory.resolve("whole");

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import dev.longboat.client.Key;
@@ -338,9 +339,7 @@ final class ServerProcessTest {
                         }
                     });
                 }
-                while (answered.size() < 1000) {
-                    Thread.onSpinWait();
-                }
+                await().until(() -> answered.size() >= 1000);
                 server.kill();
             });
         }

@@ -13,6 +13,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Random accidents among owners, namespaces, reused names, gaps and other writers are taken back.
@@ -21,6 +22,7 @@ final class RandomUndoTest {
     private static final List<String> NAMESPACES = List.of("a", "b", "c");
 
     @Test
+    @Tag("ci")
     void undo_bringsBackWhatTheModelExpects_andTouchesNothingElse() {
         for (int seed = 0; seed < 40; seed++) {
             new Run(seed).check();

@@ -9,6 +9,7 @@ import dev.longboat.kube.RestorePlan.Item;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -77,6 +78,7 @@ final class StoredObjectTest {
     }
 
     @Test
+    @Tag("ci")
     void damagedValues_stopNoListAndNoPlan() {
         byte[] whole = daemonSet(1, "good", "ready");
         Random random = new Random(3);

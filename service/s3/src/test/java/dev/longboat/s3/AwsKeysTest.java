@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -96,6 +97,7 @@ final class AwsKeysTest {
     }
 
     @Test
+    @Tag("ci")
     void keysThatEnd_areRenewedWithTheNewestToken() throws IOException {
         useWebIdentity();
         service.keysLifetime = Duration.ofSeconds(30);

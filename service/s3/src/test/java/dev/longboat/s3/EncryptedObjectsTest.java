@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,6 +51,7 @@ final class EncryptedObjectsTest {
     }
 
     @Test
+    @Tag("ci")
     void longPiece_isReadBack() throws IOException {
         byte[] bytes = Arrays.copyOf(SECRET, 1 << 20);
         Piece piece = Piece.of(1, bytes);
@@ -90,6 +92,7 @@ final class EncryptedObjectsTest {
     }
 
     @Test
+    @Tag("ci")
     void rotatedKey_readsOldObjects_whileTheOldFileReadsNoNewOne() throws IOException {
         Piece piece = Piece.of(1, SECRET);
         ObjectStore old = with("key");

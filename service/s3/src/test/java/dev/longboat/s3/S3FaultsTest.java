@@ -58,6 +58,7 @@ final class S3FaultsTest {
     }
 
     @Test
+    @Tag("ci")
     void downloadThatStopsOrIsCutShort_isFetchedAgain() throws IOException {
         try (S3Bucket bucket = openUsed(IMPATIENT)) {
             for (Runnable end : List.<Runnable>of(service::hang, () -> {})) {

@@ -27,6 +27,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Compares surveys of random stores with a simple model, for principals with all rights and with
@@ -36,6 +37,7 @@ final class SurveyModelTest {
     private static final int QUESTIONS = 30;
 
     @Test
+    @Tag("ci")
     void everyAnswer_isThatOfTheModel() {
         Seeds.of(SurveyModelTest.class).run(30, seed -> {
             Random random = new Random(seed);

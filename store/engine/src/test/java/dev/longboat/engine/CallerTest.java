@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -176,6 +177,7 @@ final class CallerTest {
     }
 
     @Test
+    @Tag("ci")
     void transactionThatIsALittleTooCostly_doesNotWaitForAllThatCostTheMost() throws Exception {
         SimDisk disk = new SimDisk();
         try (Store store =

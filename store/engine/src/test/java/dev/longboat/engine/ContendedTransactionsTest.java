@@ -61,6 +61,7 @@ final class ContendedTransactionsTest {
     }
 
     @Test
+    @Tag("ci")
     void transfers_keepTheirSum() {
         onAllThreads(40, random -> {
             store.transact(tx -> {

@@ -13,12 +13,14 @@ import dev.longboat.api.Transaction;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Shows that results which nobody holds any more do not keep a store full.
 final class KeptResultsTest {
     @Test
+    @Tag("ci")
     void roomOfDeletedValues_comesBack_whenTheirResultsAreOldGarbage(@TempDir Path directory) {
         StoreOptions options = StoreOptions.defaults().withMemoryBytes(32 << 20).toBuilder()
                 .retention(Retention.newest())

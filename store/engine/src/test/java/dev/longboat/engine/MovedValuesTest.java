@@ -12,6 +12,7 @@ import dev.longboat.testkit.Samples;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,6 +27,7 @@ final class MovedValuesTest {
     private final Samples samples = new Samples(99);
 
     @Test
+    @Tag("ci")
     void movedValueThatRotsAfterAClose_keepsNoStoreFromStarting() {
         byte[] value = samples.bytes(5000);
         try (Store store = open(DamagePassedByTest.OPTIONS)) {

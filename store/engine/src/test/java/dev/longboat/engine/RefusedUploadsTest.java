@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -41,6 +42,7 @@ final class RefusedUploadsTest {
     }
 
     @Test
+    @Tag("ci")
     void uploadsThatExceedTheQuota_giveTheirRoomBack() {
         options.quotaBytes(ROOM_BYTES);
         checkThatRoomComesBack();

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Damages, cuts and removes files of a store with a past, and compares the start and the salvage
@@ -28,6 +29,7 @@ final class SalvageModelTest {
             Set.of(SalvageLoss.Kind.LOST, SalvageLoss.Kind.OUTDATED, SalvageLoss.Kind.UNCERTAIN);
 
     @Test
+    @Tag("ci")
     void everyKey_isRightOrNamed() {
         Seeds.of(SalvageModelTest.class).run(40, seed -> {
             SplittableRandom random = new SplittableRandom(seed);

@@ -21,6 +21,7 @@ final class StoreDamageTest {
     private static final int PADDING_STRIDE = 64;
 
     @Test
+    @Tag("ci")
     void everyByte_flipped_isRefusedOrDoesNoHarm() {
         flipBytes(SmallStore.make(), Effort.of(37, 1));
     }

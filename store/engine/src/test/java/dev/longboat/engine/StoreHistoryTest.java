@@ -14,6 +14,7 @@ import dev.longboat.testkit.StoreCall;
 import dev.longboat.testkit.StoreCallModel;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Records what real threads see of one store across several power cuts, and compares it with a
@@ -25,6 +26,7 @@ final class StoreHistoryTest {
     private static final int HISTORIES = 8;
 
     @Test
+    @Tag("ci")
     void transactionsAndScans_areStrictlySerialisable() {
         AtomicLong calls = new AtomicLong();
         AtomicLong unknown = new AtomicLong();

@@ -93,6 +93,7 @@ final class StorePinsTest {
 
     /// An upload keeps the segments of its own bytes, but not all that were written since (E9).
     @Test
+    @Tag("ci")
     void uploadThatHangs_keepsItsOwnSegments_andNoOther() {
         try (Store store = open();
                 Upload upload = store.upload()) {
@@ -108,6 +109,7 @@ final class StorePinsTest {
     }
 
     @Test
+    @Tag("ci")
     void image_isReadWhole_whateverIsCollected() throws IOException {
         imageKeepsItsFiles();
     }

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Watches report every change that can be seen, once, in order, and in whole revisions (E12). This
@@ -396,6 +397,7 @@ final class StoreWatchTest {
     }
 
     @Test
+    @Tag("ci")
     void randomHistory_isToldLikeTheModel() {
         AtomicReference<ModelledWatches.Tally> all = new AtomicReference<>(new ModelledWatches.Tally(0, 0, 0, 0));
         Seeds.of(StoreWatchTest.class).run(HISTORIES, seed -> {

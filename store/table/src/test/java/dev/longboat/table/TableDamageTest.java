@@ -20,6 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Anything that is damaged, belongs to another table or is in the wrong place is refused, and
@@ -54,6 +55,7 @@ final class TableDamageTest {
     }
 
     @Test
+    @Tag("ci")
     void everyByteFlipped_isFoundByVerify_andNeverGivesAWrongRow() throws IOException {
         assertThat(sound.length).isGreaterThanOrEqualTo(3 * Disk.BLOCK_BYTES);
         int stride = Effort.of(7, 1);

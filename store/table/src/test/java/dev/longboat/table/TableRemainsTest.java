@@ -13,6 +13,7 @@ import java.util.BitSet;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A table with thousands of filters and several levels of index gives each row, or has a gap
@@ -33,6 +34,7 @@ final class TableRemainsTest {
     }
 
     @Test
+    @Tag("ci")
     void everyMissingRow_liesInAGap() throws IOException {
         SimDisk sound = written();
         int bytes = sound.atRest().bytes(NAME).length;

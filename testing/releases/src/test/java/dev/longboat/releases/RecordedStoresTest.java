@@ -117,6 +117,7 @@ final class RecordedStoresTest {
 
     @ParameterizedTest
     @MethodSource("backups")
+    @Tag("ci")
     void backup_ofARelease_isRestored(Recording recording, @TempDir Path directory) throws IOException {
         Path backup = recording.unpack(directory).resolve("backup");
         Path data = directory.resolve("data");

@@ -59,11 +59,13 @@ final class ReleasedInterfacesTest {
     }
 
     @Test
+    @Tag("ci")
     void protoFields_areKept() throws Exception {
         checkKept(Map.of("proto", Protos.of(Build.present())));
     }
 
     @Test
+    @Tag("ci")
     void optionsVariablesAndExitCodes_areKept() throws Exception {
         checkKept(Map.of("commands", Commands.of(Build.present(), ROOT)));
     }

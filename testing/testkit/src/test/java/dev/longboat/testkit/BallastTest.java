@@ -57,6 +57,7 @@ final class BallastTest {
     }
 
     @Test
+    @Tag("ci")
     void hold_onADiskThatIsFullAtAnySize_leavesNothingBehind() throws IOException {
         for (long capacity = 0; capacity < BYTES; capacity += 100_000) {
             SimDisk disk = new SimDisk();

@@ -13,7 +13,7 @@ final class TextTest {
     @ParameterizedTest
     @EnumSource
     void house_keepsTheRule(TextRule rule) {
-        assertThat(FILES.stream().flatMap(rule::violations))
+        assertThat(FILES.parallelStream().flatMap(rule::violations))
                 .describedAs(rule.why())
                 .isEmpty();
     }

@@ -31,6 +31,7 @@ import org.jline.terminal.Terminal;
 import org.jline.terminal.impl.DumbTerminal;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -147,6 +148,7 @@ final class ShellTest {
     }
 
     @Test
+    @Tag("ci")
     void wordAtTheCursor_isCompletedByItsPlace() {
         assertThat(completions("")).contains("get", "set", "help", "exit").doesNotContain("shell", "put");
         assertThat(completions("get f")).containsExactly("f-key");

@@ -200,6 +200,7 @@ final class AccessServiceTest {
 
     /// The timer is kept busy, so that no wait ends by itself.
     @Test
+    @Tag("ci")
     void loginsThatAreGivenUp_waitNoLonger() {
         var _ = root();
         CountDownLatch busy = new CountDownLatch(1);

@@ -42,6 +42,7 @@ final class GrowthExperimentTest {
     }
 
     @Test
+    @Tag("ci")
     void sizeThatLeavesNoKeysEvenlySpread_isWrongUsage() {
         assertThat(LbBench.program().execute("growth", "--changes=150", "--out=" + directory))
                 .isEqualTo(2);

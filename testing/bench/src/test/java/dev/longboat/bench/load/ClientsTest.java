@@ -18,6 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.HdrHistogram.Histogram;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,6 +53,7 @@ final class ClientsTest {
     }
 
     @Test
+    @Tag("ci")
     void run_again_orByMoreClients_choosesOtherPairs_theSameOfEachStore() throws Exception {
         HeapStore other = new HeapStore();
         for (HeapStore each : List.of(store, other)) {

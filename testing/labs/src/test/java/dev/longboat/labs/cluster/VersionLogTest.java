@@ -10,6 +10,7 @@ import dev.longboat.client.Value;
 import dev.longboat.labs.checking.Tally;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests that what a caller does to a sound store passes all checks, and that other bytes, a gap in
@@ -34,6 +35,7 @@ final class VersionLogTest {
     }
 
     @Test
+    @Tag("ci")
     void callsAtASoundStore_passTheAudit() {
         SplittableRandom random = new SplittableRandom(1);
         for (int i = 0; i < 200; i++) {

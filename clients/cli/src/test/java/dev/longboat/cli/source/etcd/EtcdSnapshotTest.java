@@ -28,6 +28,7 @@ import java.util.NavigableMap;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,6 +55,7 @@ final class EtcdSnapshotTest {
     }
 
     @Test
+    @Tag("ci")
     void everyRevision_agreesWithAMap() throws IOException {
         Random random = new Random(1);
         MadeSnapshot made = new MadeSnapshot();
@@ -143,6 +145,7 @@ final class EtcdSnapshotTest {
     }
 
     @Test
+    @Tag("ci")
     void corpusAndItsNeighbours_areReadOrRefused() throws IOException {
         Set<Boolean> outcomes = new HashSet<>();
         for (byte[] input : FuzzCorpus.neighbours(

@@ -16,6 +16,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Only an answer shows that a server speaks plaintext.
@@ -32,6 +33,7 @@ final class ServerChainTest {
     }
 
     @Test
+    @Tag("ci")
     void plaintextServer_hasNoCertificates() throws IOException {
         assertThat(chainAfter(PROTOCOL_VERSION)).isEmpty();
         assertThat(chainAfter(HTTP2_SETTINGS)).isEmpty();

@@ -7,6 +7,7 @@ import dev.longboat.client.MemoryServer;
 import dev.longboat.client.TestClients;
 import dev.longboat.labs.checking.Tally;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests that a follower accepts a server that reports every change, even if the follower is far
@@ -28,6 +29,7 @@ final class WatchCheckerTest {
     }
 
     @Test
+    @Tag("ci")
     void followerThatIsBehind_catchesUp_withoutALookAtAnythingElse() {
         watchChecker.act();
         try (LongboatClient client = TestClients.connect(server.endpoint())) {
