@@ -36,4 +36,12 @@
       </plugin>
     </plugins>
   </build>
+  <profiles>
+    <profile>
+      <!-- In make test, nearly all later modules wait for this one. -->
+      <id>both-cores</id>
+      <activation><property><name>longboat.javaOnly</name></property></activation>
+      <properties><forkCount>2</forkCount></properties>
+    </profile>
+  </profiles>
 </project>

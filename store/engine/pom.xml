@@ -30,4 +30,12 @@
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>
+  <profiles>
+    <profile>
+      <!-- In make test, nearly all later modules wait for this one. -->
+      <id>both-cores</id>
+      <activation><property><name>longboat.javaOnly</name></property></activation>
+      <properties><forkCount>2</forkCount></properties>
+    </profile>
+  </profiles>
 </project>

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ final class EmbeddedStoreTest {
     private Path directory;
 
     @Test
+    @Tag("ci")
     void example_saysWhatItPromises_andAgainOverWhatItLeft() throws IOException {
         assertThat(said()).containsExactly(Expected.lines(1, "the snapshot has 1000 numbers, the store 0"));
         assertThat(said()).containsExactly(Expected.lines(2, "the snapshot has 1000 numbers, the store 0"));

@@ -112,6 +112,7 @@ final class ImportFileTest {
     }
 
     @Test
+    @Tag("ci")
     void importThatStops_saysWhatItHasStored() {
         served.fullAfter(LongboatGrpc.getTransactMethod(), 1);
 

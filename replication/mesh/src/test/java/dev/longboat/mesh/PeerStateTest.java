@@ -154,6 +154,7 @@ final class PeerStateTest {
     /// creeps along its line.
     @ParameterizedTest
     @ValueSource(ints = {5000, 20_000})
+    @Tag("ci")
     void twoLendersThatAreSilentBeforeEachPage_bothGetThrough(int silentMillis) {
         SimulatedSite ship = station("ship");
         bergen.alone(store -> store.put("b", ""));
@@ -248,6 +249,7 @@ final class PeerStateTest {
     }
 
     @Test
+    @Tag("ci")
     void siteThatIsRemovedWhileItsUpdatesCome_isForgotten() {
         meet();
         store(bergen).put("a", "last words");

@@ -12,10 +12,12 @@ import dev.longboat.testkit.CrashChoice;
 import dev.longboat.testkit.SimDisk;
 import java.io.IOException;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Lets an old copy of a voter elect a leader that lacks acknowledged writes (RA20).
+@Tag("ci")
 final class DivergenceTest {
     private static final NodeOptions OPTIONS = new NodeOptions(StoreOptions.tiny(), 1 << 20, 16 << 10);
 

@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -84,6 +85,7 @@ final class CommittedWorkTest {
 
     /// Nobody could tell the caller what became of them.
     @Test
+    @Tag("ci")
     void insertsBehindOneThatIsRefused_areNotDone() {
         letGuestsUse("aaa");
         Gathered<Versao> answers = new Gathered<>();

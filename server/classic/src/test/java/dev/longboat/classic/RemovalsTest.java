@@ -73,6 +73,7 @@ final class RemovalsTest {
     /// Each version of a key needs a transaction of its own. Those that succeed do not count toward
     /// the limit of 100 attempts.
     @Test
+    @Tag("ci")
     void manyVersionsOfAKeyThatNobodyChanges_areAllRemoved() {
         try (ClassicServer server = new ClassicServer()) {
             List<Integer> versions = IntStream.rangeClosed(1, 120).boxed().toList();

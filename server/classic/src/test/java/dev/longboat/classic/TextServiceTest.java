@@ -268,6 +268,7 @@ final class TextServiceTest {
 
     /// N3.
     @Test
+    @Tag("ci")
     void silentConnection_isClosedAfterTheIdleTime() throws IOException {
         try (ClassicServer server = new ClassicServer(1, 64 << 20);
                 Socket socket = open(server)) {

@@ -15,6 +15,7 @@ import dev.longboat.engine.StoreOptions;
 import dev.longboat.etcdproto.Compare;
 import dev.longboat.etcdproto.DeleteRangeResponse;
 import dev.longboat.etcdproto.TxnResponse;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -52,6 +53,7 @@ final class LargeWritesTest {
     }
 
     @Test
+    @Tag("ci")
     void previousValuesThatCannotBeSent_keepTheKeys() {
         fill(30_000);
 

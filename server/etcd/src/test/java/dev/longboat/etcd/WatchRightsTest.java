@@ -107,6 +107,7 @@ final class WatchRightsTest {
     }
 
     @Test
+    @Tag("ci")
     void tokenThatEnds_endsTheStreamSoThatClientsLogInAndResume() {
         CreatedToken token = login();
         try (WatchCall call = call(token.token())) {

@@ -199,6 +199,7 @@ final class WatchTest {
 
     /// Each revision changes a key of both watchers.
     @Test
+    @Tag("ci")
     void progress_whileKeysChange_isNeitherAheadOfTheEventsNorBehindThem() {
         call.create(key("a"));
         call.create(key("b"));

@@ -119,6 +119,7 @@ final class EtcdGatewayTest {
     }
 
     @Test
+    @Tag("ci")
     void watch_goesOnAfterItsBody_andEndsWithAnErrorWhenTheServerStops() throws Exception {
         RunningServer server = servers.start(Map.of());
         try (Socket socket = send(server, request("/v3/watch", "", "{\"create_request\":" + GET + "}"))) {

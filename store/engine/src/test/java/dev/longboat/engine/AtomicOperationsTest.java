@@ -33,6 +33,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -144,6 +145,7 @@ final class AtomicOperationsTest {
     }
 
     @Test
+    @Tag("ci")
     void functionThatReadsTooMuch_mayNotWrite() {
         store.putAll(IntStream.range(0, 25_002)
                 .mapToObj(i -> Operation.put("k" + i, ""))

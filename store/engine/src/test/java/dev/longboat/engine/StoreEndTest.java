@@ -21,6 +21,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -103,6 +104,7 @@ final class StoreEndTest {
     }
 
     @Test
+    @Tag("ci")
     void powerCutInAnOrderlyEnd_losesNothing() {
         Map<Key, String> contents;
         try (Store store = open(disk, false)) {

@@ -50,6 +50,7 @@ final class RecordedStoresTest {
     }
 
     @Test
+    @Tag("ci")
     void recordings_ofEveryRelease_areAsTheyWereRecorded() throws IOException {
         for (String release : Recording.RELEASES.keySet()) {
             Path directory = Recording.directory(release);
@@ -136,6 +137,7 @@ final class RecordedStoresTest {
     }
 
     @Test
+    @Tag("ci")
     void readBack_ofAStoreThatDiffersInOneStamp_fails() throws IOException {
         Recording recording = new Recording("241a98a9", "clean");
         try (Store store = UpgradeTest.open(recording.disk())) {

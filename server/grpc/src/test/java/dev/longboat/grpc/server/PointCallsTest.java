@@ -214,6 +214,7 @@ final class PointCallsTest {
     }
 
     @Test
+    @Tag("ci")
     void values_ofEverySize_comeBackAsTheyWere() {
         int[] sizes = {1, 100, 511, 512, 513, 4096, 70_000, 1 << 20, (1 << 20) + 1, 5_000_000, (8 << 20) - 100};
         for (int size : sizes) {

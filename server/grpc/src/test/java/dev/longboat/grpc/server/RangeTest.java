@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -219,6 +220,7 @@ final class RangeTest {
     /// G3, G5. The caller takes one chunk of an answer of 32 MiB and goes away. Other callers are
     /// served meanwhile.
     @Test
+    @Tag("ci")
     void callerThatStopsReading_holdsLittle_andNothingOnceGone() {
         for (int i = 0; i < 32; i++) {
             service.set("big/" + i, pattern(1 << 20, i));

@@ -235,6 +235,7 @@ final class SessionTest {
     /// G3. The server stops reading from a caller that sends and does not read. Once the caller
     /// reads, everything is answered.
     @Test
+    @Tag("ci")
     void callerThatDoesNotRead_holdsLittle() {
         service.set("big", pattern(60_000, 1));
         Session session = new Session();

@@ -243,6 +243,7 @@ final class SitesServiceTest {
     }
 
     @Test
+    @Tag("ci")
     void readerOfAllKeys_seesEverything_andChangesNothing() {
         SitesGrpc.SitesBlockingStub ada = user(Right.READ, KeyRange.all());
 

@@ -24,6 +24,7 @@ import io.grpc.StatusRuntimeException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -241,6 +242,7 @@ final class TransactTest {
     }
 
     @Test
+    @Tag("ci")
     void bulk_allowsTenThousandSets_andNoOtherwise() {
         Transaction.Builder bulk = Transaction.newBuilder().setBulk(true);
         for (int i = 0; i < 10_000; i++) {
