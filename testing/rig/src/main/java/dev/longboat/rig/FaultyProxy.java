@@ -111,6 +111,12 @@ public final class FaultyProxy implements Closeable {
     private final class Passage<Q, R> extends ServerCall.Listener<Q> {
         private final ServerCall<Q, R> near;
         private final ClientCall<Q, R> far;
+        private final CompletableFuture<Status> farEnd = new CompletableFuture<>();
+        private boolean isMultiplexed;
+
+        /// Whether a request has passed that later ones must not overtake.
+        private boolean hasPredecessor;
+
         private boolean isClosed;
         private boolean isCut;
 
@@ -120,6 +126,7 @@ public final class FaultyProxy implements Closeable {
         }
 
         Passage<Q, R> start(Metadata headers) {
+            isMultiplexed = headers.keys().contains("longboat-session");
             far.start(
                     new ClientCall.Listener<>() {
                         @Override
@@ -135,6 +142,7 @@ public final class FaultyProxy implements Closeable {
                         @Override
                         public void onClose(Status status, Metadata trailers) {
                             end(status.getCause() == null ? status : Status.UNAVAILABLE, trailers);
+                            farEnd.complete(status);
                         }
                     },
                     headers);
@@ -160,6 +168,7 @@ public final class FaultyProxy implements Closeable {
                 return;
             }
             if (!hasId(request) || random.nextInt(odds) != 0) {
+                hasPredecessor = request instanceof SessionRequest && !isMultiplexed;
                 far.sendMessage(request);
                 return;
             }
@@ -172,7 +181,9 @@ public final class FaultyProxy implements Closeable {
                 late(() -> sendLast(far, request));
             }
             if (random.nextBoolean()) {
-                late(() -> duplicate(request));
+                // Only its stream orders a session, so a copy on another one could overtake.
+                CompletableFuture<?> turn = hasPredecessor ? farEnd : CompletableFuture.completedFuture(true);
+                var _ = turn.thenRun(() -> late(() -> duplicate(request)));
             }
         }
 
