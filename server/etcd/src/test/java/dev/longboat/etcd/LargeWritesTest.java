@@ -15,8 +15,8 @@ import dev.longboat.engine.StoreOptions;
 import dev.longboat.etcdproto.Compare;
 import dev.longboat.etcdproto.DeleteRangeResponse;
 import dev.longboat.etcdproto.TxnResponse;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Goal: a DeleteRange that is too large for a transaction takes one revision, or deletes nothing.
