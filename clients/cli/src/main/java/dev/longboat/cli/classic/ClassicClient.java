@@ -59,7 +59,7 @@ public final class ClassicClient {
 
     private static ExitCode run(List<String> arguments, ProcessEnvironment here, StandardOutput stdout)
             throws IOException {
-        if (arguments.contains("--help") || arguments.contains("-h")) {
+        if (arguments.equals(List.of("--help")) || arguments.equals(List.of("-h"))) {
             stdout.line(HELP);
             return ExitCode.OK;
         }

@@ -51,6 +51,13 @@ final class ClassicClientTest {
         assertThat(netty.isLoggable(Level.WARNING)).isFalse();
     }
 
+    @Test
+    void valueThatLooksLikeHelp_isNoSuccess() {
+        List<String> put = List.of("classic", "put", "--chave", "k", "--valor", "-h");
+        OutputStream nowhere = OutputStream.nullOutputStream();
+        assertThat(LbClient.run(put, writingTo(nowhere, nowhere))).isEqualTo(ExitCode.USAGE.number());
+    }
+
     private static ProcessEnvironment writingTo(OutputStream out, OutputStream err) {
         return new ProcessEnvironment(
                 InputStream.nullInputStream(),
