@@ -63,6 +63,7 @@ final class MutantsTest {
         loader.task(StoreProof.LINKS).run();
         loader.task(StoreProof.LEASES).run();
         if (Effort.isLong()) {
+            loader.task(StoreProof.DAMAGE).run();
             loader.task(StoreProof.MODEL).run();
             loader.task(StoreProof.MERGES).run();
             loader.task(StoreProof.PINS).run();

@@ -11,6 +11,7 @@ import dev.longboat.api.Order;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.StoreFailedException;
 import dev.longboat.api.Transaction;
+import dev.longboat.disk.DataDirectory;
 import dev.longboat.disk.Disk;
 import dev.longboat.testkit.CrashChoice;
 import dev.longboat.testkit.SimClock;
@@ -48,6 +49,14 @@ record SmallStore(SimDisk disk, long revision, TreeMap<Key, String> contents) {
     /// Makes a small store.
     static SmallStore make() {
         return make(OPTIONS, 1);
+    }
+
+    /// Makes a small store in which only the journal's own checks can notice lost commits. They
+    /// must not rely on the marker, which lags behind and which earlier releases did not write.
+    static SmallStore makeWithoutEndMarker() {
+        SmallStore store = make();
+        store.disk().atRest().remove(DataDirectory.END);
+        return store;
     }
 
     /// Makes a small store in which values are compressed: in rows, in one piece, and in several.

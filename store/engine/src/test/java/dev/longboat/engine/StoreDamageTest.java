@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.StoreException;
+import dev.longboat.disk.DataDirectory;
 import dev.longboat.testkit.Effort;
 import dev.longboat.testkit.Seeds;
 import dev.longboat.testkit.SimDisk;
@@ -77,7 +78,11 @@ final class StoreDamageTest {
         int sectors = (bytes.length + 511) / 512;
         int from = random.nextInt(sectors) * 512;
         int length = Math.min(512, bytes.length - from);
-        switch (random.nextInt(3)) {
+        // Without the marker, a last segment that is cut short looks like an unfinished write.
+        List<String> segments =
+                files.stream().filter(file -> file.startsWith("journal/")).toList();
+        boolean mayCut = files.contains(DataDirectory.END) || !name.equals(segments.getLast());
+        switch (random.nextInt(mayCut ? 3 : 2)) {
             case 0 -> harmed.atRest().overwrite(name, from, new byte[length]);
             case 1 -> {
                 int other = Math.min(random.nextInt(sectors) * 512, bytes.length - length);

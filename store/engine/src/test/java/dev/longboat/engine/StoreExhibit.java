@@ -94,7 +94,7 @@ enum StoreExhibit implements Exhibit {
             switch (simulation) {
                 case CRASHES -> StoreCrashTest.cutEverywhere(StoreBug.NONE, seed, 1, 100);
                 case WATCHES -> StoreWatchTest.run(seed, StoreWatchTest.options(seed));
-                case DAMAGE -> StoreDamageTest.harmSector(SmallStore.make(), seed);
+                case DAMAGE -> StoreDamageTest.harmSector(SmallStore.makeWithoutEndMarker(), seed);
             }
         } finally {
             Thread.currentThread().setContextClassLoader(before);

@@ -31,7 +31,7 @@ enum StoreProof implements Runnable {
     DAMAGE {
         @Override
         void prove() {
-            StoreDamageTest.flipBytes(SmallStore.make(), 13);
+            StoreDamageTest.flipBytes(SmallStore.makeWithoutEndMarker(), 13);
         }
     },
 
