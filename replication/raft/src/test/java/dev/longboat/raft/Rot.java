@@ -29,6 +29,9 @@ final class Rot {
     /// The damaged files that each machine has reported.
     private final Map<Machine, Set<String>> reported = new HashMap<>();
 
+    /// The machines that took their last snapshot while no other voter was sound.
+    private final Set<Machine> withoutChoice = new HashSet<>();
+
     private Optional<Machine> victim = Optional.empty();
     private boolean hasStruck;
 
@@ -168,8 +171,24 @@ final class Rot {
     }
 
     /// Forgets what a machine has reported of a store that it no longer has.
-    void exchanged(Machine machine) {
+    void exchanged(Machine machine, Optional<Machine> outvoted) {
         reported.remove(machine);
+        withoutChoice.remove(machine);
+        if (victim.isPresent() && outvoted.isPresent()) {
+            Set<NodeId> sound = new HashSet<>(simulation.ledger().members().voters());
+            List.of(machine, victim.get(), outvoted.get()).forEach(each -> sound.remove(each.id()));
+            if (sound.isEmpty()) {
+                withoutChoice.add(machine);
+            }
+        }
+    }
+
+    /// Whether a node has had to copy the victim's damaged table because the third voter differed,
+    /// and now asks for an operator.
+    boolean hasSpreadAsLastResort() {
+        return withoutChoice.stream()
+                .flatMap(machine -> machine.node().stream())
+                .anyMatch(node -> node.damage().state() == DamageReport.State.NO_SOUND_STORE);
     }
 
     /// Reads these files of a machine's store from a copy of its disk.

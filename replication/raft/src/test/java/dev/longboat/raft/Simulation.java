@@ -156,7 +156,7 @@ final class Simulation {
 
     /// Notes that a node has gone on with a snapshot, or has discarded one.
     void exchanged(Machine machine, Node node) {
-        rot.exchanged(machine);
+        rot.exchanged(machine, stateAudit.outvoted());
         if (!node.isSetBack()) {
             auditor.exchanged(node.id());
         }
@@ -221,7 +221,8 @@ final class Simulation {
 
     /// Waits until all damage has healed, also that of sectors which a power cut has garbled.
     ///
-    /// @return false if too few voters know what they have confirmed, and one cannot be asked
+    /// @return false if too few voters know what they have confirmed, and one cannot be asked;
+    ///     or if a damaged table was the last resort
     private boolean tryHeal() {
         long end = world.millis() + 100_000;
         while (!rot.tryEnd() || members().anyMatch(Machine::isMarked)) {
@@ -234,7 +235,7 @@ final class Simulation {
                 long sure =
                         present.stream().filter(member -> !member.isMarked()).count();
                 world.require(
-                        !canAllBeAsked && sure < ledger.members().majority(),
+                        (!canAllBeAsked && sure < ledger.members().majority()) || rot.hasSpreadAsLastResort(),
                         () -> "damage does not heal: "
                                 + members()
                                         .flatMap(member -> member.node().stream())

@@ -30,6 +30,10 @@ final class StateAudit {
         machine.ifPresent(it -> world.note("nodes outvoted", it));
     }
 
+    Optional<Machine> outvoted() {
+        return outvoted;
+    }
+
     void stepped(Machine machine, Node node) {
         boolean differs = outvoted.equals(Optional.of(machine));
         node.noteDiffers(differs);
