@@ -141,11 +141,7 @@ final class Machine implements NodeRunner, Clock {
     /// Returns whether a whole pass of the scrub could be made.
     boolean scrub() {
         long before = scrubPasses();
-        try {
-            look(store -> store.scrub().start());
-        } catch (SimulatedCrash _) {
-            // The next step finds the power off.
-        }
+        look(store -> store.scrub().start());
         return scrubPasses() > before;
     }
 
@@ -312,6 +308,8 @@ final class Machine implements NodeRunner, Clock {
         isInStep = true;
         try {
             node().map(Node::store).ifPresent(reading);
+        } catch (SimulatedCrash _) {
+            // A read can start housekeeping. The next step finds the power off.
         } catch (IllegalStateException e) {
             if (!String.valueOf(e.getMessage()).contains("would wait")) {
                 throw e;

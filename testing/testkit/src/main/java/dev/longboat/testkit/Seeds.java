@@ -84,7 +84,7 @@ public final class Seeds {
     private void run(long seed, Property property) {
         try {
             property.holds(seed);
-        } catch (Exception | AssertionError failure) {
+        } catch (Exception | AssertionError | SimulatedCrash failure) {
             throw new AssertionError(
                     "seed " + seed + " (again: -Dtest=" + test.getSimpleName() + " -Dlongboat.seed=" + seed
                             + (Effort.isLong() ? " -Dlongboat.long" : "") + "): " + failure,
