@@ -42,7 +42,7 @@ final class Ledger {
     ///
     /// @param value empty for a delete
     record Written(String site, Key key, long ordinal, long stampMs, Optional<String> value) {
-        boolean heartbeats(Written other) {
+        boolean beats(Written other) {
             return ordinal != other.ordinal ? ordinal > other.ordinal : stampMs > other.stampMs;
         }
     }
@@ -125,7 +125,7 @@ final class Ledger {
     /// Checks that the best of some changes of a key has won.
     void checkWinner(Key key, List<Written> kept, Optional<String> newest) {
         List<Written> best = kept.stream()
-                .filter(it -> kept.stream().noneMatch(other -> other.heartbeats(it)))
+                .filter(it -> kept.stream().noneMatch(other -> other.beats(it)))
                 .toList();
         world.require(
                 best.isEmpty()
@@ -139,7 +139,7 @@ final class Ledger {
     void checkUnbeaten(Written winner) {
         for (Written change : written) {
             world.require(
-                    !change.key().equals(winner.key()) || !change.heartbeats(winner) || mayBeRemoved(change),
+                    !change.key().equals(winner.key()) || !change.beats(winner) || mayBeRemoved(change),
                     () -> winner + " has won against " + change);
         }
     }
@@ -151,7 +151,7 @@ final class Ledger {
 
     private void checkKept(Written change, List<Written> kept, boolean keepsAll) {
         boolean mayBeRemoved = mayBeRemoved(change) || (!keepsAll && erasedKeys.contains(change.key()));
-        boolean isOutlived = !keepsAll && kept.stream().anyMatch(it -> !change.heartbeats(it));
+        boolean isOutlived = !keepsAll && kept.stream().anyMatch(it -> !change.beats(it));
         world.require(mayBeRemoved || isOutlived || kept.contains(change), () -> change + " is missing");
     }
 

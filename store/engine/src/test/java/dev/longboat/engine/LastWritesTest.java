@@ -96,6 +96,28 @@ final class LastWritesTest {
         return values;
     }
 
+    @Test
+    void loser_thatItsSiteHasDeletedAndPurged_doesNotComeBackWithTheNextPut() {
+        SiteStore hub = site("hub", false);
+        SiteStore shop = site("shop", false);
+        put(shop, "loser");
+        put(hub, "winner");
+        put(shop, "later");
+        shop.store().delete(KEY);
+        merge(updates(shop), hub);
+        shop.store().sweep(ONLY, new Sweep.Purge());
+        // A feed sends only what is new. The delete would settle the loser if it came again.
+        merge(
+                updates(shop).stream()
+                        .filter(it -> it.update().kind() == Update.Kind.TRIM)
+                        .toList(),
+                hub);
+
+        put(hub, "new");
+
+        assertThat(rivals(hub)).doesNotContain("loser");
+    }
+
     @ParameterizedTest
     @CsvSource({"trim, 1", "trim, 20000", "before, 1", "purge, 1", "horizon, 1", "retention, 1", "retention, 20000"})
     void unseenWrite_outlivesAShorterHistory_untilItIsTrimmed(String way, int times) {

@@ -493,8 +493,12 @@ final class SiteEvaluation {
                 keys.floor(),
                 NewValue.of(
                         history.tracksAt(Long.MAX_VALUE) ? SiteKeys.floorValue(floor, spared) : SiteKeys.bytes(floor)));
-        keepDelete(
-                key, history.topRow(key, View.NEWEST).filter(top -> top.rank().beats(floor)));
+        Optional<Held> top = history.topRow(key, View.NEWEST);
+        keepDelete(key, top.filter(row -> row.rank().beats(floor)));
+        if (top.filter(row -> !row.isPut() && row.rank().equals(floor)).isPresent()) {
+            // The next put sees only the removal, and so cannot settle the delete beneath it.
+            track(() -> lastWrites.settle(key, floor, false));
+        }
         tidyIfAny(keys, keys.beside());
         tidyIfAny(keys, keys.contested(0, floor.ordinal()));
     }
