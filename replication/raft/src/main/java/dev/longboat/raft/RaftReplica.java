@@ -265,6 +265,7 @@ final class RaftReplica implements Closeable {
                 snapshotSources.send(borrower, wanted);
             }
         } catch (CorruptionException | ResourceExhaustedException e) {
+            repairs.noteUnreadableSnapshot();
             LOGGER.log(System.Logger.Level.WARNING, "the store cannot be read for a snapshot: " + e.getMessage());
             repairs.suspectLog();
             leaderRole.giveWay();

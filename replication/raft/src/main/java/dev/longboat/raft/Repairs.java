@@ -57,6 +57,9 @@ final class Repairs implements Closeable {
 
     private long appliedAtLook;
 
+    /// Whether a snapshot could not be read while that entry has waited.
+    private boolean hasFailedToLend;
+
     /// The nodes of which a stand-in has heard. It does not know the members.
     private final Set<NodeId> heard = new ConcurrentSkipListSet<>();
 
@@ -172,6 +175,10 @@ final class Repairs implements Closeable {
         upkeep.suspectLog();
     }
 
+    void noteUnreadableSnapshot() {
+        hasFailedToLend = true;
+    }
+
     /// Does what is due. Nothing may be added to the log in the rest of the step.
     ///
     /// @param isFetching whether the node fetches a snapshot anyway
@@ -241,12 +248,13 @@ final class Repairs implements Closeable {
         long applied = log.applied().index();
         boolean isWaiting = applied == appliedAtLook && applied < log.last().index();
         appliedAtLook = applied;
-        if (!isWaiting || !leaderRole.isOn() || may(Action.LEND)) {
+        if (!isWaiting || !leaderRole.isOn() || (may(Action.LEND) && !hasFailedToLend)) {
+            hasFailedToLend = false;
             commit.restart();
         } else if (commit.tryRestart()) {
             LOGGER.log(
                     System.Logger.Level.WARNING,
-                    "the leader steps down, because its data differs and too few nodes take its entries");
+                    "the leader steps down, because it can send no snapshot and too few nodes take its entries");
             raft.fallSilent();
         }
     }
