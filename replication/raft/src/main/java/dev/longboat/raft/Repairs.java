@@ -248,7 +248,7 @@ final class Repairs implements Closeable {
         long applied = log.applied().index();
         boolean isWaiting = applied == appliedAtLook && applied < log.last().index();
         appliedAtLook = applied;
-        if (!isWaiting || !leaderRole.isOn() || (may(Action.LEND) && !hasFailedToLend)) {
+        if (!isWaiting || !leaderRole.isOn() || canSendSnapshot()) {
             hasFailedToLend = false;
             commit.restart();
         } else if (commit.tryRestart()) {
@@ -257,6 +257,13 @@ final class Repairs implements Closeable {
                     "the leader steps down, because it can send no snapshot and too few nodes take its entries");
             raft.fallSilent();
         }
+    }
+
+    /// No follower takes a damaged table while a sound voter could take over. The hand-over to that
+    /// voter does not help, because it waits behind the entry.
+    private boolean canSendSnapshot() {
+        boolean isRefused = state().isUnsound() && soundSuccessors().findAny().isPresent();
+        return may(Action.LEND) && !hasFailedToLend && !isRefused;
     }
 
     private void followUnsound(boolean isFetching) throws IOException {
