@@ -259,10 +259,10 @@ final class Repairs implements Closeable {
         }
     }
 
-    /// No follower takes a damaged table while a sound voter could take over. The hand-over to that
-    /// voter does not help, because it waits behind the entry.
+    /// No follower takes a damaged table while a sound voter is awaited. Even if that voter is
+    /// there, the hand-over does not help, because it waits behind the entry.
     private boolean canSendSnapshot() {
-        boolean isRefused = state().isUnsound() && soundSuccessors().findAny().isPresent();
+        boolean isRefused = state().isUnsound() && unsound.awaitsSoundVoter();
         return may(Action.LEND) && !hasFailedToLend && !isRefused;
     }
 
