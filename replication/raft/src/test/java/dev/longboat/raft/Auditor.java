@@ -1,6 +1,7 @@
 package dev.longboat.raft;
 
 import dev.longboat.disk.DiskFile;
+import dev.longboat.engine.ReplicaEntry;
 import dev.longboat.testkit.CrashChoice;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,6 +24,9 @@ final class Auditor {
     private final Map<NodeId, Long> terms = new HashMap<>();
     private final Set<NodeId> addressed = new HashSet<>();
 
+    /// The newest members that each term's leader has sent. They count before they are applied.
+    private final Map<Long, MembershipEntry> proposed = new HashMap<>();
+
     /// Whose answers wait in the inbox of each machine. A pause may come before its next step.
     private final Map<Machine, Set<Seat>> unread = new HashMap<>();
 
@@ -31,6 +35,9 @@ final class Auditor {
 
     /// Those of them that have been told so.
     private final Set<NodeId> setBack = new HashSet<>();
+
+    /// The nodes that knew of a loss before the last probe came, as after damage to their journal.
+    private final Set<NodeId> aware = new HashSet<>();
 
     /// A node in a term.
     private record Seat(NodeId node, long term) {}
@@ -72,13 +79,20 @@ final class Auditor {
             case Message.AppendEntries append -> {
                 NodeId first = leaders.putIfAbsent(append.term(), from);
                 world.require(first == null || first.equals(from), () -> "two leaders in term " + append.term());
+                append.entries().stream()
+                        .flatMap(entry -> ReplicaEntry.noteIn(entry.payload()).stream())
+                        .map(MembershipEntry::parse)
+                        .forEach(note -> proposed.merge(
+                                (long) append.term(), note, (old, next) -> next.since() > old.since() ? next : old));
             }
             case Message.AppendReply answer -> {
                 world.require(addressed.contains(from), () -> from + " answers for another node");
                 confirmed.merge(new Seat(from, answer.term()), answer.index(), Math::max);
             }
             case Message.RolledBack _ -> {
-                world.require(restored.contains(from), () -> from + " lacks an entry that was confirmed in its name");
+                world.require(
+                        restored.contains(from) || aware.contains(from),
+                        () -> from + " lacks an entry that was confirmed in its name");
                 setBack.add(from);
             }
             case Message.PartReply _ -> world.note("parts", from);
@@ -110,6 +124,9 @@ final class Auditor {
     void arrived(Machine receiver, Envelope envelope) {
         if (envelope.message() instanceof Message.AppendReply answer) {
             unread.computeIfAbsent(receiver, _ -> new HashSet<>()).add(new Seat(envelope.from(), answer.term()));
+        } else if (envelope.message() instanceof Message.RollbackProbe) {
+            aware.remove(receiver.id());
+            receiver.node().filter(Node::isSetBack).ifPresent(node -> aware.add(node.id()));
         }
     }
 
@@ -122,21 +139,27 @@ final class Auditor {
         world.require(before == null || before <= status.term(), () -> "the term of " + node + " has gone back");
         if (status.role() == NodeStatus.Role.LEADING) {
             world.require(
-                    isMajority(node, status, confirmed, status.appliedIndex()),
+                    isMajority(node, status.term(), status.members(), confirmed, status.appliedIndex()),
                     () -> "no majority has entry " + status.appliedIndex());
+            long lately = machine.monotonicMillis() - 4 * MessageSender.SILENCE_MILLIS;
+            Members newest = Optional.ofNullable(proposed.get(status.term()))
+                    .filter(note -> note.since() > status.appliedIndex())
+                    .map(MembershipEntry::members)
+                    .orElse(status.members());
             world.require(
-                    isMajority(node, status, heardMillis, machine.monotonicMillis() - 4 * MessageSender.SILENCE_MILLIS),
+                    isMajority(node, status.term(), status.members(), heardMillis, lately)
+                            || isMajority(node, status.term(), newest, heardMillis, lately),
                     () -> node + " goes on leading without a majority");
         }
     }
 
-    private static boolean isMajority(NodeId leader, NodeStatus status, Map<Seat, Long> numbers, long least) {
+    private static boolean isMajority(NodeId leader, long term, Members members, Map<Seat, Long> numbers, long least) {
         int count = 0;
-        for (NodeId voter : status.members().voters()) {
-            if (voter.equals(leader) || numbers.getOrDefault(new Seat(voter, status.term()), Long.MIN_VALUE) >= least) {
+        for (NodeId voter : members.voters()) {
+            if (voter.equals(leader) || numbers.getOrDefault(new Seat(voter, term), Long.MIN_VALUE) >= least) {
                 count++;
             }
         }
-        return count >= status.members().majority();
+        return count >= members.majority();
     }
 }
