@@ -409,7 +409,7 @@ public final class Node implements AutoCloseable {
     /// Goes on with a snapshot of another node's store. If its log is at least as recent as this
     /// node's, it has every entry that may have been committed with this node's help. Otherwise it
     /// is discarded, as is one that cannot be opened, is from a term of which this node has not
-    /// heard, or lacks what a node that was set back owes.
+    /// heard, lacks what a node that was set back owes, or has damage in an uncommitted entry.
     private void exchange() throws IOException {
         RaftReplica old = raftReplica;
         EntryId own = old.last();
@@ -469,7 +469,8 @@ public final class Node implements AutoCloseable {
         if (next.last().isBefore(own)
                 || !directory.isRepaidBy(next.last())
                 || !raftReplica.repairs().isSatisfiedBy(next.last())
-                || next.last().term() > directory.file().term()) {
+                || next.last().term() > directory.file().term()
+                || next.hasUncommittedDamage()) {
             next.close();
             return Optional.empty();
         }

@@ -4,6 +4,7 @@ import dev.longboat.disk.Disk;
 import dev.longboat.engine.Replica;
 import dev.longboat.engine.ReplicaEntry;
 import dev.longboat.engine.Slip;
+import dev.longboat.engine.internal.repair.ReplicaDamage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -132,6 +133,25 @@ final class RaftLog {
             }
             unreadableIndex = Math.max(unreadableIndex, entry.index());
             return Optional.empty();
+        }
+    }
+
+    /// Returns why a part of an entry that is not applied cannot be read, if the store is known to
+    /// be damaged. No snapshot may bring such an entry: its receiver would confirm it, and a write
+    /// would be acknowledged of which no node has a good copy.
+    Optional<IOException> findUncommittedDamage() {
+        if (replica.unwrap(ReplicaDamage.class).files().isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            for (ReplicaEntry entry : after(replica.appliedIndex())) {
+                for (int part = 0; part < entry.partCount(); part++) {
+                    var _ = entry.part(part);
+                }
+            }
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(e);
         }
     }
 

@@ -71,7 +71,7 @@ final class RaftReplica implements Closeable {
         this.leaderRole = new LeaderRole(sender, replica, log, raft);
         this.repairs = new Repairs(
                 sender, new Repairs.Parts(replica, log, raft, leaderRole, directory), context, options, facts);
-        this.snapshotSources = new SnapshotSources(sender, replica, options.messageBytes(), context.features());
+        this.snapshotSources = new SnapshotSources(sender, replica, log, options.messageBytes(), context.features());
         this.readIndexQueue = new ReadIndexQueue(sender);
         this.earlyElection = new EarlyElection(sender, log, raft);
         this.slowDiskCheck = new SlowDiskCheck(sender, log, syncTimes, leaderRole);
@@ -119,6 +119,10 @@ final class RaftReplica implements Closeable {
     /// The last entry of the log.
     EntryId last() {
         return log.last();
+    }
+
+    boolean hasUncommittedDamage() {
+        return log.findUncommittedDamage().isPresent();
     }
 
     /// The snapshot that is ready to take the place of the store.

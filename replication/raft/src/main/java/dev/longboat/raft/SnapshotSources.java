@@ -22,6 +22,7 @@ import java.util.TreeMap;
 final class SnapshotSources implements AutoCloseable {
     private final MessageSender sender;
     private final Replica replica;
+    private final RaftLog log;
     private final int rangeBytes;
     private final MemberFeatures features;
     private final Map<NodeId, PinnedSnapshot> snapshots = new TreeMap<>();
@@ -32,10 +33,11 @@ final class SnapshotSources implements AutoCloseable {
     /// @param isBegun whether the borrower has had the first range
     private record PinnedSnapshot(long number, Image image, List<ImageFile> files, boolean isBegun, long askedMillis) {}
 
-    SnapshotSources(MessageSender sender, Replica replica, int rangeBytes, MemberFeatures features) {
+    SnapshotSources(MessageSender sender, Replica replica, RaftLog log, int rangeBytes, MemberFeatures features) {
         this.features = features;
         this.sender = sender;
         this.replica = replica;
+        this.log = log;
         this.rangeBytes = rangeBytes;
     }
 
@@ -54,6 +56,9 @@ final class SnapshotSources implements AutoCloseable {
     }
 
     private PinnedSnapshot lend(NodeId borrower) throws IOException {
+        log.findUncommittedDamage().ifPresent(cause -> {
+            throw new CorruptionException("an entry that is not committed is damaged: " + cause.getMessage(), cause);
+        });
         Image image = replica.openImage();
         List<ImageFile> files = image.files().stream()
                 .filter(file -> !file.name().equals(DataDirectory.IDENTITY))

@@ -128,13 +128,39 @@ final class ValueRepairTest {
         damage.assertHeals(Damage.KEYS);
     }
 
-    @Test
-    void lastGoodCopy_inAStoreThatASnapshotReplaces_reachesAll() {
-        trio.cutOnly(one);
+    /// Cuts a node off until it needs a snapshot, with twelve more keys.
+    private void leaveBehind(NodeId node) {
+        trio.cutOnly(node);
         trio.pass(Duration.ofSeconds(6));
         for (int i = 0; i < 12; i++) {
             damage.put(Damage.KEYS + i);
         }
+    }
+
+    /// The leader finds damage in its newest segment itself, and the follower that in older ones.
+    @ParameterizedTest
+    @ValueSource(ints = {0, 300_000})
+    void uncommittedValue_whoseOnlyCopyIsDamaged_isNotAcknowledged_throughASnapshot(int padding) {
+        leaveBehind(one);
+        trio.cutOnly(one, other);
+        NewValue value = NewValue.of((Damage.value(100) + "x".repeat(padding)).getBytes(StandardCharsets.UTF_8));
+        CompletableFuture<Commit> write =
+                trio.store(leader).commitAsync(Transaction.of(new Operation.Put(Key.of("new"), value)), new Caller());
+        trio.pass(Duration.ofMillis(50));
+        damage.ofValue(leader, 100);
+
+        trio.cutOnly(other);
+        trio.runUntil(write::isDone);
+
+        assertThat(write).isCompletedExceptionally();
+        trio.cutOnly();
+        damage.assertHeals(Damage.KEYS + 12);
+        assertThat(trio.store(trio.leader()).get("new")).isEmpty();
+    }
+
+    @Test
+    void lastGoodCopy_inAStoreThatASnapshotReplaces_reachesAll() {
+        leaveBehind(one);
         damage.ofValue(leader, 1);
         damage.ofValue(other, 1);
 
