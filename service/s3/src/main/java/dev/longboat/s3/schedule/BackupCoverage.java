@@ -25,6 +25,11 @@ public record BackupCoverage(
                 newest.stream().allMatch(isOwn));
     }
 
+    /// Returns the coverage if no backup up to this number can be trusted.
+    BackupCoverage spoiltUpTo(long number) {
+        return new BackupCoverage(isKnown, newest, sound.filter(it -> it.number() > number), isSender);
+    }
+
     /// Says which revisions up to this one the backups lack; empty if a sound one has all.
     public Optional<String> gap(long revision) {
         if (newest.isEmpty()) {

@@ -22,11 +22,13 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /// Takes the backups of `--backup-to` when they are due and the store has changed. The repository
 /// alone says when the last one was taken, so that a restart or another sender keeps the rhythm,
@@ -65,6 +67,12 @@ public final class BackupSchedule {
 
     /// The index that was published or read last.
     private Optional<BackupIndex> lastIndex = Optional.empty();
+
+    /// The pieces that the place was found to lack at the stop.
+    private Set<Piece> missing = Set.of();
+
+    /// The backup that was found spoilt at the stop; 0 for none. Earlier ones may share its damage.
+    private long spoiltNumber;
 
     /// The number of the backup that the last attempt has published; 0 if it has failed.
     private long published;
@@ -255,7 +263,7 @@ public final class BackupSchedule {
     private boolean isSpoilt(Optional<BackupIndex> own) {
         return own.isEmpty()
                 || listing.damaged().higherKey(own.get().number()) != null
-                || own.get().storedPieces().anyMatch(upkeep::isLost);
+                || own.get().storedPieces().anyMatch(piece -> upkeep.isLost(piece) || missing.contains(piece));
     }
 
     private boolean hasChanged(IndexHeader last) {
@@ -263,7 +271,8 @@ public final class BackupSchedule {
     }
 
     private void reportAge() throws IOException {
-        coverage = BackupCoverage.of(listing.lines().of(lineage.series()), choice::continues);
+        coverage = BackupCoverage.of(listing.lines().of(lineage.series()), choice::continues)
+                .spoiltUpTo(spoiltNumber);
         log.protectedUntil(coverage.sound().stream()
                 .mapToLong(good -> Math.max(good.takenMillis(), confirmedMillis))
                 .findFirst());
@@ -394,6 +403,7 @@ public final class BackupSchedule {
                 listing.refresh(place);
                 failure = lastObjection();
                 if (failure.isEmpty()) {
+                    checkNewest();
                     var _ = look(clock.wallMillis());
                     if (!origin.store().isReplica()) {
                         images.settleForClose();
@@ -407,6 +417,31 @@ public final class BackupSchedule {
             }
         }
         return failure;
+    }
+
+    /// Reads the newest index and lists its pieces, because the last backup builds on them, and the
+    /// directory may be deleted after it. The upkeep would notice a loss only within a minute.
+    private void checkNewest() throws IOException {
+        Optional<IndexHeader> newest =
+                listing.lines().newestOf(lineage.series()).filter(choice::continues);
+        if (newest.isEmpty()) {
+            return;
+        }
+        lastIndex = Optional.empty();
+        Optional<BackupIndex> index = indexOf(newest.get());
+        Map<String, Long> present = place.list(Piece.FOLDER);
+        missing = index.stream()
+                .flatMap(BackupIndex::storedPieces)
+                .filter(piece -> !piece.isIn(present))
+                .collect(Collectors.toSet());
+        if (isSpoilt(index)) {
+            spoiltNumber = newest.get().number();
+            published = 0;
+            BackupLog.LOGGER.log(
+                    Level.WARNING,
+                    "backup " + spoiltNumber + " in " + place
+                            + " has lost objects, so the last backup sends them again");
+        }
     }
 
     /// Without a leader, a node may lag, and cannot judge the backups of others. So it only goes on
