@@ -16,6 +16,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -90,7 +91,9 @@ public final class LbServer {
                 case "verify" -> new ServerRun(config, out, err).verify();
                 case "doctor" ->
                     new ServerRun(config, out, err).doctor(last.matchedOptionValue(ServerCommand.REPAIR_OPTION, false));
-                case "recover" -> new RecoverCommand(config.data(), target(last), out, err).run();
+                case "recover" ->
+                    new RecoverCommand(config.data(), target(last), config.backups(), revisionBump(last), out, err)
+                            .run();
                 case "config" -> {
                     out.print(ServerHelp.of(chosen));
                     yield ExitCode.USAGE;
@@ -125,6 +128,18 @@ public final class LbServer {
                     "recover needs " + ServerCommand.TO_OPTION + " with a new or empty directory for the store"));
         }
         return new TypedPath(text, environment).path();
+    }
+
+    private static OptionalLong revisionBump(ParseResult recover) throws ConfigException {
+        if (!recover.hasMatchedOption(ServerCommand.REVISION_BUMP_OPTION)) {
+            return OptionalLong.empty();
+        }
+        String text = recover.matchedOptionValue(ServerCommand.REVISION_BUMP_OPTION, "");
+        if (!text.matches("\\d{1,15}")) {
+            throw new ConfigException(List.of(ServerCommand.REVISION_BUMP_OPTION + " is \"" + text
+                    + "\", not a number of up to 15 digits, such as 1000000000"));
+        }
+        return OptionalLong.of(Long.parseLong(text));
     }
 
     private static ParseResult lastOf(ParseResult parsed) {

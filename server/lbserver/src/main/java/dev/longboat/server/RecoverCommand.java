@@ -3,18 +3,29 @@ package dev.longboat.server;
 import dev.longboat.api.BackupException;
 import dev.longboat.api.CorruptionException;
 import dev.longboat.api.Finding;
+import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.StoreFailedException;
 import dev.longboat.api.StoreFormatException;
 import dev.longboat.api.StoreLockedException;
+import dev.longboat.backup.ObjectStore;
+import dev.longboat.backup.internal.IndexHeader;
+import dev.longboat.backup.internal.StoreBackups;
+import dev.longboat.disk.FileErrors;
 import dev.longboat.disk.ForeignFormatException;
+import dev.longboat.disk.LinuxDisk;
 import dev.longboat.disk.NodeLayout;
 import dev.longboat.engine.Recovered;
+import dev.longboat.engine.RecoveryOptions;
 import dev.longboat.engine.SalvageLoss;
 import dev.longboat.engine.SalvageReport;
 import dev.longboat.engine.StoreRecovery;
 import dev.longboat.raft.LogEnd;
+import dev.longboat.s3.BackupLocation;
+import dev.longboat.server.backup.RecoveryCommands;
+import dev.longboat.server.config.BackupConfig;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,12 +35,22 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.UUID;
 
 /// `lbserver recover`: makes a single store from a damaged one or from the directory of a stopped
 /// node, and says what may be missing from it. Confined to the main thread.
-record RecoverCommand(Path data, Path target, PrintStream out, PrintStream err) {
+record RecoverCommand(
+        Path data, Path target, BackupConfig backups, OptionalLong revisionBump, PrintStream out, PrintStream err) {
     /// So many losses of each kind are printed. A file has them all.
     private static final int LOSSES_SHOWN = 20;
+
+    /// So many lost keys are looked for in the last backup.
+    private static final int LOST_KEYS_MAX = 1000;
+
+    private static final String NO_BACKUP = "\nNo sound backup of the old store could be read. If there is one, correct"
+            + " --backup-to or --backup-key-file, and recover again into another directory.";
 
     ExitCode run() {
         boolean isNode = Files.exists(data.resolve(NodeLayout.NODE));
@@ -49,10 +70,15 @@ record RecoverCommand(Path data, Path target, PrintStream out, PrintStream err) 
         }
     }
 
+    private RecoveryOptions options() {
+        RecoveryOptions options = RecoveryOptions.defaults();
+        return revisionBump.isPresent() ? options.withRevisionBump(revisionBump.getAsLong()) : options;
+    }
+
     private ExitCode recoverNode() {
         Recovered recovered;
         try {
-            recovered = StoreRecovery.recover(data, target, out::println);
+            recovered = StoreRecovery.recover(data, target, options(), out::println);
         } catch (CorruptionException | StoreFormatException | StoreFailedException e) {
             if (e.getCause() instanceof ForeignFormatException foreign && !foreign.mayBeDamage()) {
                 throw e;
@@ -64,17 +90,47 @@ record RecoverCommand(Path data, Path target, PrintStream out, PrintStream err) 
         }
         report(recovered);
         if (recovered.damage().isEmpty()) {
+            readBack().ifPresent(this::adviseOnCopy);
             return ExitCode.STOPPED;
         }
-        out.println("        to leave the damage behind: lbserver recover --data " + target + " --to NEW");
+        out.println("        to leave the damage behind: " + new RecoveryCommands(backups).recover(target)
+                + (revisionBump.isPresent() ? " --revision-bump " + revisionBump.getAsLong() : ""));
         return ExitCode.DATA_DAMAGED;
     }
 
     private ExitCode salvage() {
+        Optional<ObjectStore> place = backups.to().flatMap(this::open);
+        try {
+            return salvage(place);
+        } finally {
+            place.ifPresent(ObjectStore::close);
+        }
+    }
+
+    /// The location may come from the server's configuration file, so its failure stops nothing.
+    private Optional<ObjectStore> open(BackupLocation location) {
+        try {
+            location.requireMounted();
+            return Optional.of(location.open(backups.s3()));
+        } catch (IOException | StoreException e) {
+            out.println("warning: the backups cannot be read: " + FileErrors.describe(e));
+            return Optional.empty();
+        }
+    }
+
+    private ExitCode salvage(Optional<ObjectStore> place) {
+        Map<Key, Long> created = new TreeMap<>();
+        RecoveryOptions options = place.map(options()::withBackups)
+                .orElseGet(this::options)
+                .withLostKeyListener((key, revision) -> {
+                    if (created.size() < LOST_KEYS_MAX) {
+                        created.put(key, revision);
+                    }
+                });
         Map<SalvageLoss.Kind, Long> counts = new EnumMap<>(SalvageLoss.Kind.class);
         List<SalvageLoss> shown = new ArrayList<>();
         List<SalvageLoss> ofAllKeys = new ArrayList<>();
-        SalvageReport report = StoreRecovery.salvage(data, target, out::println, loss -> {
+        SalvageReport report = StoreRecovery.salvage(data, target, options, out::println, loss -> {
             if (loss.keys().equals(Optional.of(KeyRange.all()))) {
                 ofAllKeys.add(loss); // No list of single keys may hide this one.
             } else if (counts.merge(loss.kind(), 1L, Long::sum) <= LOSSES_SHOWN) {
@@ -98,7 +154,66 @@ record RecoverCommand(Path data, Path target, PrintStream out, PrintStream err) 
                                 + " until you have checked that");
         made(report.revision());
         report.advice().forEach(advice -> out.println("\n" + advice));
+        readBack().ifPresent(store -> {
+            adviseOnCopy(store);
+            created.keySet().removeIf(store::isCopied);
+            if (report.losses() > 0 && place.isPresent()) {
+                lastBackup(place.get(), store.id(), report.lastRevision())
+                        .ifPresentOrElse(backup -> adviseOnBackup(backup, created), () -> out.println(NO_BACKUP));
+            }
+        });
         return report.losses() == 0 ? ExitCode.STOPPED : ExitCode.DATA_DAMAGED;
+    }
+
+    /// The store is made, even if a disk that is full by now does not let it open.
+    private Optional<RecoveredStore> readBack() {
+        try {
+            return Optional.of(RecoveredStore.read(target));
+        } catch (StoreException e) {
+            out.println("warning: the new store does not open now: " + e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    private void adviseOnCopy(RecoveredStore store) {
+        if (!store.copied().isEmpty()) {
+            out.println(
+                    "\nThis store is a live copy of an etcd. At its next start with --follow, it compares itself with etcd and"
+                            + "\nrepairs its keys. Do not write to the copied keys, because that would end the recording.");
+        }
+    }
+
+    /// Returns the last sound backup of the old store. Those of its successors have higher
+    /// revisions.
+    private Optional<IndexHeader> lastBackup(ObjectStore objects, UUID store, long lastRevision) {
+        try {
+            StoreBackups found = new StoreBackups(objects, LinuxDisk.at(data), store);
+            return found.headers().stream()
+                    .filter(backup -> backup.isSound() && (found.isOwn(backup) || backup.revision() <= lastRevision))
+                    .findFirst();
+        } catch (IOException | StoreException _) {
+            return Optional.empty(); // The salvage has named the failure.
+        }
+    }
+
+    /// Each command names one key, because a range would also bring back what was deleted on
+    /// purpose.
+    ///
+    /// @param created the lost keys, each with the revision that created it
+    private void adviseOnBackup(IndexHeader backup, Map<Key, Long> created) {
+        RecoveryCommands commands = new RecoveryCommands(backups);
+        out.println("\nThe last sound backup of the old store is " + backup.describe() + ".");
+        out.println("To have that state in a directory of its own, run:");
+        out.println("  " + commands.restore(backup.number(), data));
+        List<String> reverts = created.entrySet().stream()
+                .filter(key -> key.getValue() <= backup.revision())
+                .flatMap(key -> commands.revert(backup.number(), key.getKey()).stream())
+                .toList();
+        if (!reverts.isEmpty()) {
+            out.println(
+                    "It has values of these lost keys, which may be outdated. To take them, serve the new store, and run:");
+            reverts.forEach(command -> out.println("  " + command));
+        }
     }
 
     private static String of(long commitMillis) {

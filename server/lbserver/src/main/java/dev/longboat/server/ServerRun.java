@@ -15,6 +15,7 @@ import dev.longboat.api.StoreFormatException;
 import dev.longboat.api.StoreLockedException;
 import dev.longboat.api.StoreReport;
 import dev.longboat.disk.DamagedFileException;
+import dev.longboat.disk.DataDirectory;
 import dev.longboat.disk.FileErrors;
 import dev.longboat.disk.ForeignFormatException;
 import dev.longboat.disk.LinuxDisk;
@@ -24,6 +25,7 @@ import dev.longboat.engine.StoreDump;
 import dev.longboat.engine.StoreVerifier;
 import dev.longboat.peers.EntranceException;
 import dev.longboat.raft.Node;
+import dev.longboat.server.backup.RecoveryCommands;
 import dev.longboat.server.config.ConfigException;
 import dev.longboat.server.config.ServerConfig;
 import dev.longboat.server.listen.Port;
@@ -36,6 +38,7 @@ import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.net.BindException;
+import java.nio.file.Files;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -43,6 +46,7 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// One run of the server: from a configuration to an exit code. Confined to the main thread.
 final class ServerRun {
@@ -244,11 +248,14 @@ final class ServerRun {
                 yield ExitCode.DATA_FOREIGN;
             }
             case StoreFormatException _ -> {
-                tell(data + "cannot be used: " + e.getMessage() + ". Nothing was changed; give another with --data");
+                tell(data + "cannot be used: " + problem(e) + ". Nothing was changed; give another with --data");
+                if (e.getCause() instanceof ForeignFormatException foreign && foreign.mayBeDamage()) {
+                    adviseSalvage("if it is a damaged store, this copies what is left into a new one: ");
+                }
                 yield ExitCode.DATA_FOREIGN;
             }
             case CorruptionException _ -> {
-                tell(data + "is damaged: " + e.getMessage()
+                tell(data + "is damaged: " + problem(e)
                         + ". Nothing was changed"
                         + (config.node().isEmpty() && config.backups().to().isPresent()
                                 ? " but for the repairs that the log names"
@@ -258,6 +265,7 @@ final class ServerRun {
                                 ? "start the node with an empty one only if lbclient cluster status shows a leader and no"
                                         + " damage at another node. Otherwise this may be the last good copy: see lbserver recover"
                                 : "salvage it or bring it back from a backup"));
+                adviseSalvage("to copy what is left into a new store, run: ");
                 yield ExitCode.DATA_DAMAGED;
             }
             case CompressionException _ -> {
@@ -274,6 +282,28 @@ final class ServerRun {
                     BackupException _,
                     NotLeadingException _ -> throw e;
         };
+    }
+
+    /// Leaves out the engine's advice to salvage, which knows nothing of the server's backups.
+    private String problem(StoreException e) {
+        String message = String.valueOf(e.getMessage());
+        return isSalvageable() && message.contains("StoreRecovery.salvage") && e.getCause() instanceof IOException cause
+                ? String.valueOf(cause.getMessage())
+                : message;
+    }
+
+    private void adviseSalvage(String preface) {
+        if (isSalvageable()) {
+            tell(preface + new RecoveryCommands(config.backups()).recover(config.data()));
+        }
+    }
+
+    /// The damage may also be in the source of `--found-from`, and the directory empty.
+    private boolean isSalvageable() {
+        return config.node().isEmpty()
+                && Stream.of(DataDirectory.IDENTITY, "journal", "tables")
+                        .map(config.data()::resolve)
+                        .anyMatch(Files::exists);
     }
 
     private String ports() {

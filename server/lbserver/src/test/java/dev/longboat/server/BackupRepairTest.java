@@ -11,7 +11,9 @@ import dev.longboat.backup.BackupRepository;
 import dev.longboat.backup.BackupSource;
 import dev.longboat.backup.FinishedBackup;
 import dev.longboat.backup.ObjectStore;
+import dev.longboat.backup.internal.BackupIndex;
 import dev.longboat.backup.internal.BackupListing;
+import dev.longboat.backup.internal.IndexCodec;
 import dev.longboat.backup.internal.IndexHeader;
 import dev.longboat.backup.internal.KeepPolicy;
 import dev.longboat.backup.internal.Piece;
@@ -52,6 +54,7 @@ final class BackupRepairTest {
     private final ObjectStore objects = ObjectStore.on(new SimDisk());
     private SimDisk disk = new SimDisk();
     private Runnable duringNextPiece = () -> {};
+    private boolean isReadOnly;
     private Store store = open();
     private BackupSchedule schedule = schedule();
 
@@ -75,6 +78,9 @@ final class BackupRepairTest {
 
         @Override
         public boolean create(String name, byte[] bytes) throws IOException {
+            if (isReadOnly) {
+                throw new IOException("no right to write");
+            }
             return objects.create(name, bytes);
         }
 
@@ -291,6 +297,55 @@ final class BackupRepairTest {
 
         start();
         assertWhole();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void lastBackup_sendsALostPieceAgain(int laterWrites) throws IOException {
+        loseAPiece();
+        write(laterWrites);
+        long revision = store.revision();
+        stop();
+
+        assertThat(schedule.coverage().gap(revision)).isEmpty();
+        assertThat(FinishedBackup.on(new BackupRepository(objects)
+                                .open(backups().getLast().number()))
+                        .verify()
+                        .revision())
+                .isEqualTo(revision);
+    }
+
+    @Test
+    void lastBackup_thatCannotReplaceALostPiece_isNotCalledComplete() throws IOException {
+        loseAPiece();
+        isReadOnly = true;
+        schedule.beginStop();
+
+        assertThat(schedule.finish()).isPresent();
+        assertThat(schedule.coverage().gap(store.revision())).isPresent();
+    }
+
+    private void loseAPiece() throws IOException {
+        write(60);
+        backUp();
+        BackupIndex index = new IndexCodec(objects).read(backups().getLast().number());
+        objects.delete(index.pieces()
+                .getOrDefault(files("journal").getFirst(), List.of())
+                .getFirst()
+                .place());
+    }
+
+    @Test
+    void outlook_saysToWait_untilNoBackupHasACopy() {
+        write(60);
+        damage(files("journal").getFirst(), "body");
+        store.scrub().start();
+
+        try (BackupRepair repair = BackupRepair.of(store, "data", Bucket::new, clock)) {
+            assertThat(repair.outlook()).isEqualTo(BackupRepair.Outlook.PENDING);
+            assertThat(repair.step()).isEmpty();
+            assertThat(repair.outlook()).isEqualTo(BackupRepair.Outlook.NO_COPY);
+        }
     }
 
     @Test

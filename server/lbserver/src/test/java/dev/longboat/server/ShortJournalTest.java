@@ -28,7 +28,11 @@ final class ShortJournalTest {
         Files.write(segment, Arrays.copyOf(Files.readAllBytes(segment), 8192));
         try (ServerChild server = ServerChild.launch(data)) {
             assertThat(server.exitStatus()).isEqualTo(65);
-            assertThat(server.log()).contains("lbserver recover --data " + data, "--accept-short-journal");
+            assertThat(server.log())
+                    .contains(
+                            "lbserver recover --data " + data + " --to " + data + ".recovered\n",
+                            "A copy of a running store",
+                            "--accept-short-journal");
         }
         try (ServerChild server = ServerChild.start(data, "--accept-short-journal");
                 LongboatClient client = TestClients.connect(server.endpoint())) {

@@ -4,6 +4,7 @@ import dev.longboat.api.BackupException;
 import dev.longboat.disk.DataDirectory;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
+import dev.longboat.disk.SealedText;
 import dev.longboat.disk.Subtree;
 import dev.longboat.disk.SyncKind;
 import dev.longboat.disk.WriteMode;
@@ -40,7 +41,10 @@ public final class StagedDirectory implements Closeable {
     /// Where a store that is restored from a backup of an older format is upgraded.
     private static final String UPGRADING = ".upgrading";
 
-    private static final Set<String> DIRECTORIES = Set.of("journal", "tables", "manifest", UPGRADING);
+    /// Where a salvage keeps the files that it has mended from backups.
+    private static final String MENDING = ".mending";
+
+    private static final Set<String> DIRECTORIES = Set.of("journal", "tables", "manifest", UPGRADING, MENDING);
 
     /// The names that an attempt which was cut short may have left in a directory.
     private static final Set<String> OURS = Set.of(
@@ -49,9 +53,12 @@ public final class StagedDirectory implements Closeable {
             "manifest",
             WITHIN,
             UPGRADING,
+            MENDING,
             DataDirectory.LOSSES,
             DataDirectory.LOCK,
             DataDirectory.END,
+            DataDirectory.DAMAGE,
+            SealedText.beingMade(DataDirectory.DAMAGE),
             DataDirectory.IDENTITY,
             DataDirectory.IDENTITY + ".new");
 

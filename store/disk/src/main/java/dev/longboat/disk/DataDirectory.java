@@ -48,6 +48,9 @@ public final class DataDirectory implements Closeable {
     /// The name of the file that says how far the journal was synced.
     public static final String END = "END";
 
+    /// The list of the files that are known to be damaged.
+    public static final String DAMAGE = "DAMAGE";
+
     static final String IDENTITY_BEING_MADE = SealedText.beingMade(IdentityFile.NAME);
 
     private static final Set<String> IN_NO_STORE = Set.of(LOCK, IDENTITY_BEING_MADE, TLS);

@@ -251,6 +251,7 @@ record OpenStore(
         writer.close();
         background.close();
         endRecorder.ifPresent(EndRecorder::close);
+        damaged.close();
         try (DataDirectory _ = directory;
                 SlabCache _ = valueCache;
                 BlockCache _ = blockCache;

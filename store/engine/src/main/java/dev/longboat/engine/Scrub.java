@@ -5,12 +5,15 @@ import dev.longboat.api.ScrubFinding;
 import dev.longboat.api.ScrubStatus;
 import dev.longboat.api.StoreClosedException;
 import dev.longboat.disk.Clock;
+import dev.longboat.engine.internal.check.DamageRecorder;
 import dev.longboat.engine.internal.check.ScrubFile;
 import dev.longboat.engine.internal.check.ScrubPass;
 import dev.longboat.engine.internal.check.StoreFiles;
+import dev.longboat.engine.internal.commit.SoloReplicator;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -18,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 /// Searches for damaged files in a running store. It reads every file and checks it against its
 /// checksums, no faster than the given rate, so that damage is known before the data is needed. It
 /// changes no data. A read of a damaged value is refused, whether the scrub has found the damage or
-/// not.
+/// not. Findings outlast a restart.
 ///
 /// ```java
 /// store.scrub().bytesPerSecond(8 << 20);
@@ -36,9 +39,18 @@ public final class Scrub {
     /// A pass that is overdue begins this long after it was asked for, so that a start comes first.
     private static final long OVERDUE_WAIT_MILLIS = 10_000;
 
+    /// A store up to this size is read at full speed if its findings may have been forgotten.
+    private static final long RECHECK_BYTES_MAX = 256L << 20;
+
     private final StoreFiles store;
     private final Clock clock;
     private final boolean threads;
+
+    /// Empty in a replica, whose node records the findings.
+    private final Optional<DamageRecorder> recorder;
+
+    @GuardedBy("this")
+    private boolean isRecheckDue;
 
     @GuardedBy("this")
     private ScrubStatus.State state = ScrubStatus.State.IDLE;
@@ -86,8 +98,11 @@ public final class Scrub {
 
     /// @param threads whether the scrub works on a thread of its own; if not, `start` returns only
     ///     after a whole pass
-    Scrub(StoreFiles store, Clock clock, boolean threads) {
-        this.store = store;
+    Scrub(OpenStore parts, Clock clock, boolean threads) {
+        this.store = parts.files();
+        this.recorder = parts.replicator() instanceof SoloReplicator
+                ? Optional.of(DamageRecorder.attach(parts.directory().disk(), parts.damaged(), parts.health()))
+                : Optional.empty();
         this.clock = clock;
         this.threads = threads;
         this.driver = new ScrubDriver(this);
@@ -127,13 +142,29 @@ public final class Scrub {
         notifyAll();
     }
 
-    /// Makes the scrub begin passes by itself, again and again.
+    /// Makes the scrub begin passes by itself, again and again. A single store also checks the
+    /// findings of earlier runs at once, and all files if it has no complete list of those.
     ///
     /// @param hours the time from the end of one pass to the next, also across restarts, and from
     ///     the making of the store to the first; 0 for never
     public void repeatAfterHours(long hours) {
         repeatAfter(
                 TimeUnit.HOURS.toMillis(hours), ScrubFile.read(store.directory().disk()));
+        if (recorder.isEmpty() || (!mayHaveForgotten() && store.damaged().isEmpty())) {
+            return;
+        }
+        synchronized (this) {
+            isRecheckDue = true;
+            drive();
+            notifyAll();
+        }
+        if (!threads) {
+            step();
+        }
+    }
+
+    private boolean mayHaveForgotten() {
+        return recorder.filter(it -> !it.isComplete()).isPresent();
     }
 
     /// Only the wall clock knows how long ago an earlier run made a pass. If it is wrong, one pass
@@ -189,11 +220,11 @@ public final class Scrub {
         }
     }
 
-    /// Waits until a pass should begin. For the driver.
+    /// Waits until a pass or a recheck should begin. For the driver.
     ///
     /// @return false when the thread should end
     synchronized boolean await() throws InterruptedException {
-        while (state == ScrubStatus.State.IDLE && !closing) {
+        while (state == ScrubStatus.State.IDLE && !isRecheckDue && !closing) {
             OptionalLong millis = untilNextPassMillis();
             if (millis.orElse(1) == 0) {
                 state = ScrubStatus.State.RUNNING;
@@ -204,8 +235,46 @@ public final class Scrub {
         return !closing;
     }
 
-    /// Does one pass over all files. For the driver.
-    void pass() {
+    /// Does the recheck if that is due, and otherwise a pass. For the driver.
+    void step() {
+        boolean isRecheck;
+        synchronized (this) {
+            isRecheck = isRecheckDue;
+            isRecheckDue = false;
+        }
+        if (isRecheck) {
+            recheck();
+        } else {
+            pass();
+        }
+    }
+
+    /// Reads the listed files at full speed, to name their keys or to find them sound again. If
+    /// findings may have been forgotten, it reads all files, or leaves a large store to a pass.
+    private void recheck() {
+        boolean readsAll = mayHaveForgotten() && ScrubPass.bytes(store) <= RECHECK_BYTES_MAX;
+        try {
+            new ScrubPass(store, _ -> checkOpen(), new Listening())
+                    .check(name -> readsAll || store.damaged().of(name).isPresent());
+            recorder.filter(_ -> readsAll).ifPresent(DamageRecorder::complete);
+        } catch (IOException | RuntimeException _) {
+            // The findings stay, and the next pass reports a failure that lasts.
+        }
+        if (mayHaveForgotten()) {
+            synchronized (this) {
+                schedule(0);
+            }
+        }
+    }
+
+    private synchronized void checkOpen() throws IOException {
+        if (closing) {
+            throw new IOException("the store is closing");
+        }
+    }
+
+    /// Does one pass over all files.
+    private void pass() {
         long total = ScrubPass.bytes(store);
         synchronized (this) {
             passBytes = 0;
@@ -217,6 +286,7 @@ public final class Scrub {
         try {
             new ScrubPass(store, this::beforeRead, listening).run();
             store.damaged().retain(listening.met);
+            recorder.ifPresent(DamageRecorder::complete);
             ScrubFile.write(store.directory().disk(), clock.wallMillis());
             whole = true;
         } catch (IOException | RuntimeException e) {
@@ -265,9 +335,7 @@ public final class Scrub {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
         }
-        if (closing) {
-            throw new IOException("the store is closing");
-        }
+        checkOpen();
     }
 
     @GuardedBy("this")
@@ -294,7 +362,7 @@ public final class Scrub {
         @Override
         public void begins(String name) {
             synchronized (Scrub.this) {
-                file = name;
+                file = state == ScrubStatus.State.IDLE ? "" : name;
             }
         }
 

@@ -21,7 +21,7 @@ final class ScrubDriver {
     private void run() {
         try {
             while (scrub.await()) {
-                scrub.pass();
+                scrub.step();
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt(); // Not done by our code. Only the scrub would end.

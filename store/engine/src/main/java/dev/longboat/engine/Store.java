@@ -137,7 +137,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
         this.parts = parts;
         this.openedRevision = openedRevision;
         this.space = new StoreSpace(parts);
-        this.scrub = new Scrub(parts.files(), ports.clock(), ports.threads());
+        this.scrub = new Scrub(parts, ports.clock(), ports.threads());
         this.intake = new Intake(
                 parts.writer(),
                 parts.prefetcher(),

@@ -12,6 +12,8 @@ import dev.longboat.disk.Identity;
 import dev.longboat.disk.SyncKind;
 import dev.longboat.disk.WriteMode;
 import dev.longboat.engine.internal.base.ReadingDisk;
+import dev.longboat.engine.internal.check.DamageFile;
+import dev.longboat.engine.internal.check.DamageRecorder;
 import dev.longboat.engine.internal.check.StoreExamination;
 import dev.longboat.engine.internal.commit.RecoveryReplicator;
 import dev.longboat.engine.internal.lsm.AppliedState;
@@ -26,6 +28,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -123,7 +126,8 @@ final class StoreCopy {
     /// Makes a store of its own from the copied files, and checks it against its checksums.
     ///
     /// @param note if present, the store becomes a replica whose last entry is this note of term 1
-    Recovered detach(Optional<String> note) throws IOException {
+    /// @param revisionBump how far the revision moves on; empty for as far as after a restore
+    Recovered detach(Optional<String> note, OptionalLong revisionBump) throws IOException {
         UUID id = renewIdentity();
         StoreOpening.upgrade(id, ports, StoreRestore.OPTIONS, progress);
         rewriteManifest(id, state -> state.without(ManifestState.REPLICATED));
@@ -135,7 +139,8 @@ final class StoreCopy {
             settle(store.parts, note);
         }
         long lastRevision = reached.revision();
-        long bump = StoreRestore.bumpBeyondAll(lastRevision, ports.clock(), ports.randomness());
+        long bump = revisionBump.orElseGet(
+                () -> StoreRestore.bumpBeyondAll(lastRevision, ports.clock(), ports.randomness()));
         long features = note.isPresent() ? ManifestState.REPLICATED | ManifestState.SEEDED : 0;
         rewriteManifest(id, state -> state.movedOn(bump, ports.clock().wallMillis()));
         try (Manifest manifest = Manifest.open(disk, id)) {
@@ -143,6 +148,13 @@ final class StoreCopy {
                 throw new IOException("the tables of the copy do not reach entry " + reached.index());
             }
             manifest.require(features);
+        }
+        List<Finding> damage = damage();
+        List<String> files = damage.stream().map(Finding::file).distinct().toList();
+        if (note.isPresent()) {
+            DamageFile.write(disk, files);
+        } else {
+            DamageRecorder.inherit(disk, files);
         }
         return new Recovered(
                 id,
@@ -152,7 +164,7 @@ final class StoreCopy {
                 lastRevision + bump,
                 reached.index(),
                 reached.note(),
-                damage());
+                damage);
     }
 
     private UUID renewIdentity() throws IOException {

@@ -36,11 +36,16 @@ public final class StoreRecovery {
     ///     [#salvage] then gets what is left
     /// @throws dev.longboat.api.ResourceExhaustedException when the disk is full
     public static Recovered recover(Path node, Path target, Consumer<String> progress) {
+        return recover(node, target, RecoveryOptions.defaults(), progress);
+    }
+
+    /// Like [#recover(Path, Path, Consumer)], with the revision bump of the options.
+    public static Recovered recover(Path node, Path target, RecoveryOptions options, Consumer<String> progress) {
         try {
             Disk source = LinuxDisk.at(node);
             checkIsNode(source);
             Path place = resolved(target.toAbsolutePath().normalize());
-            return recover(source, portsAround(place, node), place.getFileName().toString(), progress);
+            return recover(source, portsAround(place, node), place.getFileName().toString(), options, progress);
         } catch (IOException e) {
             throw Failures.ofOpen(e);
         }
@@ -63,13 +68,19 @@ public final class StoreRecovery {
     /// @throws dev.longboat.api.ResourceExhaustedException when the disk is full; nothing was made
     public static SalvageReport salvage(
             Path data, Path target, Consumer<String> progress, Consumer<SalvageLoss> losses) {
+        return salvage(data, target, RecoveryOptions.defaults(), progress, losses);
+    }
+
+    /// Like [#salvage(Path, Path, Consumer, Consumer)], with backups or another revision bump.
+    public static SalvageReport salvage(
+            Path data, Path target, RecoveryOptions options, Consumer<String> progress, Consumer<SalvageLoss> losses) {
         try {
             LinuxDisk source = LinuxDisk.at(data);
             if (!source.exists()) {
                 throw new ForeignFormatException(data + ": there is no such directory");
             }
             Path place = resolved(target.toAbsolutePath().normalize());
-            return new StoreSalvage(source, portsAround(place, data), StoreRestore.OPTIONS, progress)
+            return new StoreSalvage(source, portsAround(place, data), StoreRestore.OPTIONS, options, progress)
                     .into(place.getFileName().toString(), losses);
         } catch (IOException e) {
             throw Failures.ofOpen(e);
@@ -101,13 +112,19 @@ public final class StoreRecovery {
     /// @param ports its disk gets the directory `name`
     public static Recovered recover(Disk node, StorePorts ports, String name, Consumer<String> progress)
             throws IOException {
+        return recover(node, ports, name, RecoveryOptions.defaults(), progress);
+    }
+
+    private static Recovered recover(
+            Disk node, StorePorts ports, String name, RecoveryOptions options, Consumer<String> progress)
+            throws IOException {
         checkIsNode(node);
         try (Closeable _ = StoreVerifier.lock(node)) {
             Disk store = new Subtree(node, NodeLayout.storeOn(node));
             try (StagedDirectory staged = StagedDirectory.begin(ports.disk(), name)) {
                 StoreCopy copy = new StoreCopy(staged, ports, progress);
                 copy.copyFrom(store);
-                Recovered recovered = copy.detach(Optional.empty());
+                Recovered recovered = copy.detach(Optional.empty(), options.revisionBump);
                 if (recovered.index() == 0) {
                     throw new ForeignFormatException(node + " belongs to a node that has not received any data");
                 }

@@ -17,6 +17,7 @@ import dev.longboat.disk.DiskFullException;
 import dev.longboat.disk.Identity;
 import dev.longboat.disk.LinuxDisk;
 import dev.longboat.disk.Randomness;
+import dev.longboat.engine.internal.check.DamageRecorder;
 import dev.longboat.engine.internal.check.OlderFormat;
 import dev.longboat.manifest.Manifest;
 import dev.longboat.manifest.ManifestEdit;
@@ -27,6 +28,7 @@ import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -245,7 +247,7 @@ public final class StoreRestore {
         }
     }
 
-    private static void checkBump(long revisionBump) {
+    static void checkBump(long revisionBump) {
         if (revisionBump < 0) {
             throw new BackupException("the revision moves on by " + revisionBump + ": it never goes back");
         }
@@ -258,7 +260,9 @@ public final class StoreRestore {
                 .orElseThrow(() -> new DamagedFileException(BackupCatalogue.NAME, 0, "it lists no IDENTITY"));
         staged.disk().delete(DataDirectory.IDENTITY);
         DataDirectory.settle(staged.disk(), ports.renewed(old));
+        boolean keepsFiles = !OlderFormat.isOn(staged.disk());
         StoreOpening.upgrade(old.store(), ports, options, progress);
+        DamageRecorder.inherit(staged.disk(), keepsFiles ? catalogue.damaged() : List.of());
         long moment = settle(time);
         long revision = moveOn(revisionBump);
         long leftOut = 0;

@@ -13,8 +13,10 @@ import dev.longboat.engine.internal.base.ReadingDisk;
 import dev.longboat.engine.internal.check.EndMarker;
 import dev.longboat.engine.internal.check.StoreExamination;
 import dev.longboat.engine.internal.lsm.TableFiles;
+import dev.longboat.engine.internal.repair.MendedFiles;
 import dev.longboat.engine.internal.salvage.LossFile;
 import dev.longboat.engine.internal.salvage.Losses;
+import dev.longboat.engine.internal.salvage.Mending;
 import dev.longboat.engine.internal.salvage.SalvageJob;
 import dev.longboat.engine.internal.salvage.SalvageProgress;
 import dev.longboat.manifest.Applied;
@@ -41,15 +43,17 @@ import java.util.function.Consumer;
 ///
 /// @param source the directory of a single store or of a node
 /// @param ports its disk gets the new directory
-record StoreSalvage(Disk source, StorePorts ports, StoreOptions options, Consumer<String> out) {
+record StoreSalvage(
+        Disk source, StorePorts ports, StoreOptions options, RecoveryOptions recovery, Consumer<String> out) {
     SalvageReport into(String name, Consumer<SalvageLoss> listener) throws IOException {
         boolean isNode = NodeLayout.isOn(source);
         try (Closeable _ = StoreVerifier.lock(source);
                 StagedDirectory staged = StagedDirectory.begin(ports.disk(), name)) {
             Disk store = isNode ? new Subtree(source, NodeLayout.storeOn(source)) : source;
             SalvageReport report;
-            try (LossFile file = new LossFile(staged.disk())) {
-                report = fill(store, staged.disk(), new Losses(file.andThen(listener)));
+            try (LossFile file = new LossFile(staged.disk());
+                    MendedFiles mended = new MendedFiles(store, staged.disk(), out)) {
+                report = fill(store, mended, staged.disk(), new Losses(file.andThen(listener), recovery.lostKeys));
                 file.finish();
             } catch (UncheckedIOException e) {
                 throw e.getCause();
@@ -62,10 +66,10 @@ record StoreSalvage(Disk source, StorePorts ports, StoreOptions options, Consume
         }
     }
 
-    private SalvageReport fill(Disk store, Disk target, Losses losses) throws IOException {
+    private SalvageReport fill(Disk store, MendedFiles mended, Disk target, Losses losses) throws IOException {
         SalvageProgress progress = new SalvageProgress(ports.clock(), out);
         SalvageJob job = new SalvageJob(
-                store,
+                new Mending(mended, recovery.backups, out),
                 new SalvageJob.Options(
                         options.journal(),
                         options.tables(),
@@ -77,7 +81,9 @@ record StoreSalvage(Disk source, StorePorts ports, StoreOptions options, Consume
         ManifestState state = job.writeTo(target);
         Applied found = state.applied();
         long used = Math.max(found.revision(), EndMarker.provenRevision(store));
-        long revision = used + StoreRestore.bumpBeyondAll(used, ports.clock(), ports.randomness());
+        long revision = used
+                + recovery.revisionBump.orElseGet(
+                        () -> StoreRestore.bumpBeyondAll(used, ports.clock(), ports.randomness()));
         long now = ports.clock().wallMillis();
         try (Manifest manifest = Manifest.open(target, job.store())) {
             manifest.append(new ManifestEdit.Whole(state.movedOn(revision - found.revision(), now)));
@@ -93,10 +99,11 @@ record StoreSalvage(Disk source, StorePorts ports, StoreOptions options, Consume
         verify(ReadingDisk.pastBadBlocks(target, progress::read));
         List<String> advice = new ArrayList<>();
         long backedUp = EndMarker.backedUpRevision(store);
-        if (losses.count() > 0 && backedUp > 0) {
+        if (losses.count() > 0 && backedUp > 0 && recovery.backups.isEmpty()) {
             advice.add("A backup of revision " + backedUp
-                    + " was begun from this store, so a restore may lose less. See lbclient backups."
-                    + "\nOr fill the gaps of the new store with lbclient revert --backup PLACE --only-missing.");
+                    + " was begun from this store, but no backup was read, so less may be lost."
+                    + "\nRecover again into another directory, with the server's --backup-to and --backup-key-file, or its --config."
+                    + "\nFor a manual backup, see \"One folder from a backup\" in docs/recovery.md.");
         }
         if (losses.touchUsers()) {
             advice.add(Quarantine.USERS_ADVICE);

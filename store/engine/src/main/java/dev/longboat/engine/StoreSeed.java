@@ -14,6 +14,7 @@ import dev.longboat.manifest.ManifestFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.Consumer;
 
@@ -51,7 +52,7 @@ public final class StoreSeed {
                     copy.copyFrom(source);
                 }
             }
-            Recovered made = copy.detach(Optional.of(note));
+            Recovered made = copy.detach(Optional.of(note), OptionalLong.empty());
             staged.finish();
             return made;
         }

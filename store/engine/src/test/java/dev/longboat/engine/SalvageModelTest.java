@@ -109,8 +109,9 @@ final class SalvageModelTest {
         long before = disk.atRest().fingerprint();
         SimDisk target = new SimDisk();
         List<SalvageLoss> losses = new ArrayList<>();
-        SalvageReport report =
-                new StoreSalvage(disk, model.ports(target), model.options, _ -> {}).into("new", losses::add);
+        SalvageReport report = new StoreSalvage(
+                        disk, model.ports(target), model.options, RecoveryOptions.defaults(), _ -> {})
+                .into("new", losses::add);
         disk.requireAllClosed();
         target.requireAllClosed();
         assertThat(disk.atRest().fingerprint()).isEqualTo(before);

@@ -319,7 +319,8 @@ final class SalvageTest {
 
     private void salvage(SimDisk disk, SimDisk target) throws IOException {
         losses.clear();
-        SalvageReport report = new StoreSalvage(disk, ports(target), OPTIONS, _ -> {}).into("new", losses::add);
+        SalvageReport report = new StoreSalvage(disk, ports(target), OPTIONS, RecoveryOptions.defaults(), _ -> {})
+                .into("new", losses::add);
         assertThat(report.losses()).isEqualTo(losses.size());
     }
 

@@ -54,6 +54,23 @@ public final class ManifestRemains {
         return remains;
     }
 
+    /// Reads it like [#read(Disk, UUID)], for a store that is known to have had a certain state, as
+    /// from a backup. That stands in for the records up to it, and those after it count as lost.
+    public static ManifestRemains read(Disk disk, UUID store, ManifestState known) throws IOException {
+        ManifestRemains remains = read(disk, store);
+        remains.state = Optional.of(known);
+        remains.isWhole = false;
+        remains.claimedTables = Optional.empty();
+        if (known.applied().revision() >= remains.applied().revision()
+                && known.applied().index() >= remains.applied().index()) {
+            remains.applied = Optional.of(known.applied());
+        }
+        known.tables().forEach(table -> remains.entries.put(table.id(), table));
+        remains.lastSegment =
+                Math.max(remains.lastSegment, known.segments().getLast().id());
+        return remains;
+    }
+
     /// Returns the store that the newest manifest names; empty if none does.
     public static Optional<UUID> storeOf(Disk disk) throws IOException {
         try {

@@ -123,6 +123,19 @@ public final class RunningBackups implements AutoCloseable {
                 config.to().orElseThrow().toString()));
     }
 
+    /// Returns the next step for a single server with damage.
+    public String afterDamage(Path data) {
+        return switch (repair.map(BackupRepair::outlook).orElse(BackupRepair.Outlook.NO_COPY)) {
+            case PENDING -> "Check the disk, and wait: the server is repairing the damage from its backups.";
+            case HINDERED ->
+                "Check the disk. The repair from the backups fails for now, and the log says why. Remove that cause, and wait: the server tries again within a minute.";
+            case NO_COPY ->
+                "Check the disk. Write or delete the keys that `lbclient scrub` lists, trim them, and run `lbclient vacuum`."
+                        + " For a damaged table, restore a backup, or stop the server and serve the store that this makes: "
+                        + new RecoveryCommands(config).recover(data);
+        };
+    }
+
     /// Nothing else shows that a volume is missing if it is mounted by hand.
     private static void warnIfLocal(BackupLocation location, Path data) {
         location.path().ifPresent(path -> LinuxDisk.at(path).warnIfInMemory());

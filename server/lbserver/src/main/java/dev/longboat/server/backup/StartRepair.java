@@ -2,7 +2,6 @@ package dev.longboat.server.backup;
 
 import dev.longboat.access.Access;
 import dev.longboat.api.CorruptionException;
-import dev.longboat.api.ScrubFinding;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.StoreFailedException;
 import dev.longboat.api.StoreFormatException;
@@ -57,7 +56,8 @@ public final class StartRepair {
     }
 
     /// Opens the store. Leases, authors and users are read once, past any damage. So if there is
-    /// some, the store is repaired and opened again.
+    /// some, the store is repaired and opened again. Other known damage is repaired while it
+    /// serves.
     public Store open(StoreOptions options) {
         Store store = Store.open(config.data(), options);
         for (boolean mayHelp = config.backups().to().isPresent(); mayHelp; ) {
@@ -76,9 +76,7 @@ public final class StartRepair {
     private static List<String> damageOf(Store store) {
         try {
             Access.open(store, Clock.system()).close();
-            return store.scrub().status().findings().stream()
-                    .map(ScrubFinding::file)
-                    .toList();
+            return BackupRepair.metBy(store);
         } catch (RuntimeException e) {
             store.close();
             throw e;

@@ -13,6 +13,7 @@ public final class ServerCommand {
     public static final String CONFIG_OPTION = "--config";
     public static final String REPAIR_OPTION = "--repair";
     public static final String TO_OPTION = "--to";
+    public static final String REVISION_BUMP_OPTION = "--revision-bump";
 
     private static final String SUMMARY = "A durable key-value store that remembers.";
 
@@ -54,6 +55,15 @@ public final class ServerCommand {
                 .type(String.class)
                 .description("where the store is made: a new or empty directory")
                 .build());
+        recover.addOption(OptionSpec.builder(REVISION_BUMP_OPTION)
+                .paramLabel("N")
+                .arity("1")
+                .type(String.class)
+                .description(
+                        "move the revision on by N, which must exceed the number of lost changes (without it: to the microseconds since 1970)")
+                .build());
+        recover.usageMessage()
+                .footer("", "With --backup-to, it takes good bytes from those backups. More in docs/damage.md.");
         server.addSubcommand("recover", recover);
         server.usageMessage()
                 .customSynopsis(
@@ -61,7 +71,7 @@ public final class ServerCommand {
                         "lbserver config check|print [OPTION]...",
                         "lbserver dump|verify [--data DIR]",
                         "lbserver doctor [--data DIR] [--repair]",
-                        "lbserver recover --data DIR --to NEW_DIR")
+                        "lbserver recover --data DIR --to NEW_DIR [--backup-to PLACE]")
                 .description(
                         SUMMARY,
                         "",

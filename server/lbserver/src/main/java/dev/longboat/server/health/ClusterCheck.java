@@ -13,7 +13,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /// Finds the conditions in the status of a cluster, or of a single server. Immutable.
-record ClusterCheck(Supplier<ClusterStatus> source) implements HealthCheck {
+///
+/// @param afterDamageAlone gives the next step for a single server with damage
+record ClusterCheck(Supplier<ClusterStatus> source, Supplier<String> afterDamageAlone) implements HealthCheck {
     @Override
     public List<HealthFinding> check() {
         ClusterStatus status = source.get();
@@ -89,7 +91,7 @@ record ClusterCheck(Supplier<ClusterStatus> source) implements HealthCheck {
                 "Wait if it is catching up. Otherwise read its log, and check its disk and its network.");
     }
 
-    private static List<HealthFinding> ofThisNode(NodeState node) {
+    private List<HealthFinding> ofThisNode(NodeState node) {
         List<HealthFinding> found = new ArrayList<>();
         if (node.getDamage().getState() != NodeDamage.State.NONE) {
             found.add(new HealthFinding(
@@ -127,9 +129,9 @@ record ClusterCheck(Supplier<ClusterStatus> source) implements HealthCheck {
         return found;
     }
 
-    private static String afterDamage(NodeState node) {
+    private String afterDamage(NodeState node) {
         if (node.getRole() == NodeState.Role.ALONE) {
-            return "Check the disk. Write or delete the keys that `lbclient scrub` lists, trim them, and run `lbclient vacuum`. For a damaged table, restore a backup or use `lbserver recover`.";
+            return afterDamageAlone.get();
         }
         return switch (node.getDamage().getState()) {
             case DISK_FAILING -> "Replace its disk, and start it with an empty directory.";

@@ -20,6 +20,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +60,7 @@ public final class HealthMonitor implements AutoCloseable {
     private @Nullable CompletableFuture<?> requested;
 
     private volatile Round last;
+    private volatile Supplier<String> afterDamage = () -> "Check the disk.";
 
     private record Round(long nanos, ClusterStatus cluster, List<HealthFinding> findings) {}
 
@@ -74,6 +76,11 @@ public final class HealthMonitor implements AutoCloseable {
     /// Runs a check from now on.
     public void add(HealthCheck check) {
         checks.add(check);
+    }
+
+    /// Sets what gives the next step for a single server with damage.
+    public void adviseOnDamageBy(Supplier<String> nextStep) {
+        afterDamage = nextStep;
     }
 
     /// Begins to run the checks unasked.
@@ -121,7 +128,8 @@ public final class HealthMonitor implements AutoCloseable {
 
     private void runChecks() {
         CompletableFuture<ClusterStatus> asked = membership.status();
-        List<HealthFinding> findings = Stream.concat(checks.stream(), Stream.of(new ClusterCheck(asked::join)))
+        List<HealthFinding> findings = Stream.concat(
+                        checks.stream(), Stream.of(new ClusterCheck(asked::join, afterDamage)))
                 .flatMap(check -> run(check).stream())
                 .toList();
         ClusterStatus cluster =

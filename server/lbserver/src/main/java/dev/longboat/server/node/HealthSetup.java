@@ -35,6 +35,7 @@ final class HealthSetup {
         Optional<HealthExchange> peers = backing.member().map(Member::healthExchange);
         HealthMonitor monitor =
                 new HealthMonitor(clock, resources.membership(), found -> peers.ifPresent(it -> it.announce(found)));
+        monitor.adviseOnDamageBy(() -> backups.afterDamage(config.data()));
         monitor.add(certificates);
         boolean isHistoryShared = !resources.sites().equals(Sites.NONE)
                 || config.etcd().isPresent()

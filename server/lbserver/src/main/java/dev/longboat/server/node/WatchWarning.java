@@ -19,7 +19,7 @@ public final class WatchWarning {
         }
         return servesEtcd && store.revision() >= ROUNDED_REVISION_MIN
                 ? Optional.of(
-                        "revisions have more than 14 digits, as after a restore. etcd clients in Lua, such as APISIX, round them and miss changes; for those, restore with --revision-bump 1000000000")
+                        "revisions have more than 14 digits, as after a restore. etcd clients in Lua, such as APISIX, round them and miss changes; for those, recover or restore with --revision-bump 1000000000")
                 : Optional.empty();
     }
 }

@@ -204,7 +204,7 @@ final class HealthChecksTest {
                                 .setCritical(true)))
                 .build();
 
-        assertThat(new ClusterCheck(() -> status).check())
+        assertThat(new ClusterCheck(() -> status, () -> "").check())
                 .extracting(HealthFinding::subject)
                 .containsExactly("old");
     }

@@ -1,5 +1,6 @@
 package dev.longboat.s3.schedule;
 
+import dev.longboat.api.ScrubFinding;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.FileErrors;
@@ -9,15 +10,16 @@ import dev.longboat.engine.internal.repair.FileRepair;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /// Repairs the damaged files of a single server from its backups, and logs the outcome. Nodes have
-/// different files, and repair each other. Confined to one thread, but for [#close].
+/// different files, and repair each other. Confined to one thread, but for [#close] and
+/// [#outlook].
 public final class BackupRepair implements AutoCloseable {
     /// The pause after an attempt. It doubles with each further one for the same file.
     private static final long PAUSE_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
@@ -26,8 +28,20 @@ public final class BackupRepair implements AutoCloseable {
     private final BackupConnection place;
     private final Clock clock;
     private final String data;
-    private final Map<String, Attempt> attempts = new HashMap<>();
+    private final Map<String, Attempt> attempts = new ConcurrentHashMap<>();
     private volatile boolean isClosed;
+
+    /// What the backups can do about the known damage.
+    public enum Outlook {
+        /// A repair is due or under way.
+        PENDING,
+
+        /// The backups or the disk have failed, and the repair is tried again.
+        HINDERED,
+
+        /// No backup has good bytes of any damaged file.
+        NO_COPY
+    }
 
     /// How an attempt has ended, and the longest pause after it.
     private enum Outcome {
@@ -65,6 +79,31 @@ public final class BackupRepair implements AutoCloseable {
     public static BackupRepair open(Disk data, List<String> met, BackupConnection.Opener opener, Clock clock)
             throws IOException {
         return new BackupRepair(FileRepair.open(data, met), opener, clock, data.toString());
+    }
+
+    /// Returns the damaged files that a store has met since it was opened.
+    public static List<String> metBy(Store store) {
+        return store.scrub().status().findings().stream()
+                .filter(finding -> !FileRepair.isRemembered(finding))
+                .map(ScrubFinding::file)
+                .toList();
+    }
+
+    /// Says whether to wait for a repair.
+    public Outlook outlook() {
+        try {
+            List<Outcome> outcomes = files.suspects().stream()
+                    .map(file -> Optional.ofNullable(attempts.get(file))
+                            .map(Attempt::outcome)
+                            .orElse(Outcome.SOUND))
+                    .toList();
+            if (outcomes.contains(Outcome.FAILED)) {
+                return Outlook.HINDERED;
+            }
+            return outcomes.stream().allMatch(Outcome.NO_COPY::equals) ? Outlook.NO_COPY : Outlook.PENDING;
+        } catch (IOException _) {
+            return Outlook.HINDERED;
+        }
     }
 
     /// Tries the repairs that are due. This may wait for the bucket.
@@ -114,9 +153,9 @@ public final class BackupRepair implements AutoCloseable {
             logFailure(
                     before != Outcome.NO_COPY,
                     file + " cannot be repaired: no backup in " + place
-                            + " has a good and complete copy of it. To save all that is left, stop the server and run: lbserver recover --data "
+                            + " has a good and complete copy of it. Once the server is stopped, lbserver recover saves all that is left of "
                             + data
-                            + " --to NEW. If lbclient backups shows a sound backup that is new enough, restore that instead");
+                            + ". If lbclient backups shows a sound backup that is new enough, restore that instead");
             return Outcome.NO_COPY;
         } catch (IOException | RuntimeException e) {
             logFailure(

@@ -143,7 +143,12 @@ public final class ImageUpload {
     private String fingerprint(ImageFile file) {
         long bytes = file.kind() == ImageFile.Kind.MADE ? file.bytes() : Math.min(Disk.BLOCK_BYTES, file.bytes());
         long offset = file.kind() == ImageFile.Kind.TABLE ? file.bytes() - bytes : 0;
-        return Checksums.sha256(read(image, file, offset, bytes)).substring(0, FINGERPRINT_CHARS);
+        return fingerprintOf(read(image, file, offset, bytes));
+    }
+
+    /// Returns the fingerprint of the segment that begins, or the table that ends, with a block.
+    public static String fingerprintOf(byte[] block) {
+        return Checksums.sha256(block).substring(0, FINGERPRINT_CHARS);
     }
 
     private boolean wasDamaged(String name) {

@@ -12,6 +12,9 @@ import java.nio.channels.ClosedChannelException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /// A disk that can only be read, and that asks a [Throttle] before each read. With it, a store can
 /// be examined slowly and without any change. Safe for concurrent use.
@@ -22,6 +25,7 @@ public final class ReadingDisk implements Disk {
     private final Throttle throttle;
     private final boolean isSalvage;
     private final Map<String, String> standIns;
+    private final Disk standInDisk;
 
     /// Decides when a read may go on.
     @FunctionalInterface
@@ -36,21 +40,30 @@ public final class ReadingDisk implements Disk {
     }
 
     public ReadingDisk(Disk disk, Throttle throttle) {
-        this(disk, throttle, false, Map.of());
+        this(disk, throttle, false, disk, Map.of());
     }
 
     /// Returns a disk for a salvage. It reads through the page cache, and a block that the device
     /// cannot read gives bytes that fail every checksum, so the others can still be used.
     public static ReadingDisk pastBadBlocks(Disk disk, Throttle throttle) {
-        return new ReadingDisk(disk, throttle, true, Map.of());
+        return new ReadingDisk(disk, throttle, true, disk, Map.of());
     }
 
     /// Returns a disk that opens a copy whenever it is asked for a certain file.
     public static ReadingDisk withCopy(Disk disk, String file, String copy) {
-        return new ReadingDisk(disk, Throttle.NONE, false, Map.of(file, copy));
+        return new ReadingDisk(disk, Throttle.NONE, false, disk, Map.of(file, copy));
     }
 
-    private ReadingDisk(Disk disk, Throttle throttle, boolean isSalvage, Map<String, String> standIns) {
+    /// Returns a disk like [#pastBadBlocks], on which copies replace damaged or missing files.
+    ///
+    /// @param copies the name of each copy on `other`, by the name of its file
+    public static ReadingDisk withCopies(Disk disk, Throttle throttle, Disk other, Map<String, String> copies) {
+        return new ReadingDisk(disk, throttle, true, other, Map.copyOf(copies));
+    }
+
+    private ReadingDisk(
+            Disk disk, Throttle throttle, boolean isSalvage, Disk standInDisk, Map<String, String> standIns) {
+        this.standInDisk = standInDisk;
         this.standIns = standIns;
         this.isSalvage = isSalvage;
         this.disk = disk;
@@ -60,17 +73,31 @@ public final class ReadingDisk implements Disk {
     @Override
     public DiskFile openToRead(String name) throws IOException {
         String opened = standIns.getOrDefault(name, name);
-        return new ReadFile(isSalvage ? disk.openToReadCached(opened) : disk.openToRead(opened));
+        Disk from = standIns.containsKey(name) ? standInDisk : disk;
+        return new ReadFile(isSalvage ? from.openToReadCached(opened) : from.openToRead(opened));
     }
 
     @Override
     public boolean exists(String name) throws IOException {
-        return disk.exists(name);
+        return disk.exists(name)
+                || standIns.containsKey(name)
+                || !standInsOf(name).isEmpty();
     }
 
     @Override
     public List<String> list(String directory) throws IOException {
-        return disk.list(directory);
+        Set<String> names = standInsOf(directory);
+        if (names.isEmpty() || disk.exists(directory)) {
+            names.addAll(disk.list(directory));
+        }
+        return List.copyOf(names);
+    }
+
+    private Set<String> standInsOf(String directory) {
+        return standIns.keySet().stream()
+                .filter(name -> name.startsWith(directory + "/"))
+                .map(name -> name.substring(directory.length() + 1))
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     @Override

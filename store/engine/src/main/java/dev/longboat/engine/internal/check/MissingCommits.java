@@ -46,7 +46,9 @@ public record MissingCommits(Disk disk, UUID store, ManifestState live) {
             return new DamagedFileException(
                     JournalFiles.nameOf(end.segment()),
                     end.offset(),
-                    problem + ". If this is a copy, complete it. To go on without those commits, start once with"
+                    problem
+                            + ". If this is a copy of a stopped store, complete it. A copy of a running store, as by tar,"
+                            + " cannot be completed. To go on without those commits, start once with"
                             + " --accept-short-journal (in a program: StoreOptions.Builder.acceptShortJournal)");
         }
     }
@@ -89,7 +91,7 @@ public record MissingCommits(Disk disk, UUID store, ManifestState live) {
                 throw new DamagedFileException(
                         JournalFiles.nameOf(found.getKey()),
                         0,
-                        "commits are missing: this file has values, and is missing or cut. If this is a copy, complete it."
+                        "commits are missing: this file has values, and is missing or cut. If this is a copy of a stopped store, complete it."
                                 + " To serve the other values, start with --accept-short-journal");
             }
         }

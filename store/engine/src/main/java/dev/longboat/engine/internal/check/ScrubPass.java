@@ -17,6 +17,7 @@ import dev.longboat.table.Table;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// One pass over the files of a running store. It reads each file to its end, without any cache,
 /// and checks it against its checksums. It pins nothing in the store and only keeps the file open
@@ -77,18 +78,27 @@ public final class ScrubPass {
     /// @throws IOException when the throttle ended the pass, no more files can be opened now, or a
     ///     file could not be written anew
     public void run() throws IOException {
+        check(_ -> true);
+        scrubWhatIsKnown(); // It comes last, because a full disk may end the pass here.
+    }
+
+    /// Reads the chosen tables and segments.
+    public void check(Predicate<String> isChosen) throws IOException {
         ManifestState live = store.manifest().state();
         Position durable = store.journal().durable();
         FileCheck check = new FileCheck(disk, store.directory().identity().store());
         for (ChainedSegment segment : live.segments()) {
-            if (!segment.isOpen() || segment.id() == durable.segment()) {
-                scrub(JournalFiles.nameOf(segment.id()), () -> check.verify(segment, durable));
+            String name = JournalFiles.nameOf(segment.id());
+            if (isChosen.test(name) && (!segment.isOpen() || segment.id() == durable.segment())) {
+                scrub(name, () -> check.verify(segment, durable));
             }
         }
         for (ManifestState.TableEntry table : live.tables()) {
-            scrub(Table.nameOf(table.id()), () -> check.verify(table));
+            String name = Table.nameOf(table.id());
+            if (isChosen.test(name)) {
+                scrub(name, () -> check.verify(table));
+            }
         }
-        scrubWhatIsKnown(); // It comes last, because a full disk may end the pass here.
     }
 
     /// Checks one file against its checksums.

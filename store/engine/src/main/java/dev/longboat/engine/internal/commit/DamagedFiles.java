@@ -41,6 +41,8 @@ import java.util.function.Predicate;
 public final class DamagedFiles implements Salvage.Listener, ReadFailures {
     private static final System.Logger LOGGER = System.getLogger("dev.longboat.engine");
 
+    private static final String REMEMBERED = "or further on, as was found before this start";
+
     private final Manifest manifest;
     private final Writer writer;
     private final Clock clock;
@@ -62,10 +64,40 @@ public final class DamagedFiles implements Salvage.Listener, ReadFailures {
     /// See [#replacementStamp].
     private final Map<String, Integer> stamps = new ConcurrentHashMap<>();
 
+    private volatile Runnable onChange = () -> {};
+
     public DamagedFiles(Manifest manifest, Writer writer, Clock clock) {
         this.manifest = manifest;
         this.writer = writer;
         this.clock = clock;
+    }
+
+    /// Sets what runs after a file has been found damaged or sound, on the thread that found it.
+    public void onChange(Runnable listener) {
+        onChange = listener;
+    }
+
+    /// Runs the listener a last time, before the store gives up its directory.
+    public void close() {
+        Runnable last = onChange;
+        onChange = () -> {};
+        last.run();
+    }
+
+    /// Lists a table or a segment that an earlier run has found damaged, if it is still needed.
+    public void remember(String file) {
+        if (liveFiles().contains(file) && of(file).isEmpty()) {
+            var _ = enter(file, 0, REMEMBERED, "a scrub names them");
+        }
+    }
+
+    /// Whether nothing has met this damage since the store was opened.
+    public static boolean isRemembered(ScrubFinding finding) {
+        return finding.problem().equals(REMEMBERED);
+    }
+
+    private Optional<ScrubFinding> met(String file) {
+        return of(file).filter(finding -> !isRemembered(finding));
     }
 
     @Override
@@ -97,7 +129,7 @@ public final class DamagedFiles implements Salvage.Listener, ReadFailures {
         boolean isOfTheProcess = failure instanceof ExhaustedException
                 || failure instanceof ClosedChannelException
                 || failure instanceof InterruptedIOException;
-        if (isOfTheProcess || !isNeeded(file) || of(file).isPresent()) {
+        if (isOfTheProcess || !isNeeded(file) || met(file).isPresent()) {
             return;
         }
         var _ = failure instanceof DamagedFileException damaged
@@ -111,6 +143,7 @@ public final class DamagedFiles implements Salvage.Listener, ReadFailures {
         synchronized (this) {
             known = findings.put(file, finding) != null;
         }
+        onChange.run();
         if (!known) {
             LOGGER.log(
                     System.Logger.Level.ERROR,
@@ -147,7 +180,7 @@ public final class DamagedFiles implements Salvage.Listener, ReadFailures {
     ///
     /// @return what is known of the file now
     public ScrubFinding addIfNew(String file, Exception met, String keys) {
-        Optional<ScrubFinding> known = of(file);
+        Optional<ScrubFinding> known = met(file);
         return known.isPresent() ? known.get() : add(file, met, keys);
     }
 
@@ -177,8 +210,11 @@ public final class DamagedFiles implements Salvage.Listener, ReadFailures {
     }
 
     /// Removes a file, because it is whole or gone.
-    public synchronized void remove(String file) {
-        remove(file::equals);
+    public void remove(String file) {
+        synchronized (this) {
+            remove(file::equals);
+        }
+        onChange.run();
     }
 
     /// Ends a pass that has read every file, and has found these damaged. Other tables and segments

@@ -1,5 +1,6 @@
 package dev.longboat.engine.internal.repair;
 
+import dev.longboat.api.ScrubFinding;
 import dev.longboat.backup.ObjectStore;
 import dev.longboat.backup.internal.BackupIndex;
 import dev.longboat.backup.internal.BackupListing;
@@ -13,6 +14,7 @@ import dev.longboat.disk.DiskFullException;
 import dev.longboat.disk.DurableDirectory;
 import dev.longboat.disk.WriteMode;
 import dev.longboat.engine.internal.check.StoreFiles;
+import dev.longboat.engine.internal.commit.DamagedFiles;
 import dev.longboat.engine.internal.commit.Writer;
 import dev.longboat.engine.internal.lsm.SegmentPins;
 import dev.longboat.engine.internal.lsm.TableFiles;
@@ -60,6 +62,11 @@ public final class FileRepair implements Closeable {
                 .orElseThrow(() -> new NoSuchFileException(DataDirectory.IDENTITY))
                 .store();
         return new FileRepair(disk, store, new StoppedTarget(disk, store, disk.lock(DataDirectory.LOCK), met));
+    }
+
+    /// Whether a finding is one of an earlier run, which nothing has met since the opening.
+    public static boolean isRemembered(ScrubFinding finding) {
+        return DamagedFiles.isRemembered(finding);
     }
 
     /// Returns the tables and segments that are known or suspected to be damaged.

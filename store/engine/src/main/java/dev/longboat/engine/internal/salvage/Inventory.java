@@ -66,8 +66,9 @@ final class Inventory {
     /// The revision up to which the listed tables have all rows, but for the holes.
     private long reach;
 
+    /// @param backedUp the state that stands in for a damaged manifest
     /// @throws ForeignFormatException when no file is that of a store
-    Inventory(Disk disk, Losses losses) throws IOException {
+    Inventory(Disk disk, Optional<ManifestState> backedUp, Losses losses) throws IOException {
         this.disk = disk;
         this.losses = losses;
         list(JournalFiles.DIRECTORY).forEach(name -> JournalFiles.idOf(name).ifPresent(segments::add));
@@ -76,7 +77,9 @@ final class Inventory {
                 .filter(Matcher::matches)
                 .forEach(name -> tables.add(Long.parseLong(name.group(1))));
         this.store = findStore();
-        this.manifest = ManifestRemains.read(disk, store);
+        this.manifest = backedUp.isPresent()
+                ? ManifestRemains.read(disk, store, backedUp.get())
+                : ManifestRemains.read(disk, store);
         manifest.faults().forEach(losses::damage);
     }
 

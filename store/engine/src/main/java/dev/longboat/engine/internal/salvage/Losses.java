@@ -7,6 +7,7 @@ import dev.longboat.api.Keyspace;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.engine.SalvageLoss;
 import dev.longboat.engine.internal.read.SiteKeys;
+import dev.longboat.rows.Change;
 import dev.longboat.rows.StoredKeys;
 import java.util.Arrays;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 
 /// Puts the losses of a salvage into words, and passes each on at once, because there may be
 /// millions. Confined to one thread.
@@ -23,6 +25,7 @@ public final class Losses {
     private static final Set<Key> MARKS = Set.of(SiteKeys.QUARANTINE, SiteKeys.DISOWNED);
 
     private final Consumer<SalvageLoss> listener;
+    private final ObjLongConsumer<Key> lostKeys;
     private final Map<String, Finding> damage = new TreeMap<>();
     private long count;
 
@@ -31,7 +34,9 @@ public final class Losses {
     private boolean hasUsers;
     private boolean isSite;
 
-    public Losses(Consumer<SalvageLoss> listener) {
+    /// @param lostKeys is told of each lost key without a lease, and the revision that created it
+    public Losses(Consumer<SalvageLoss> listener, ObjLongConsumer<Key> lostKeys) {
+        this.lostKeys = lostKeys;
         this.listener = listener;
     }
 
@@ -82,6 +87,14 @@ public final class Losses {
             add(kind, Optional.of(Hole.between(key, key)), StoredKeys.shownWhole(key) + ": " + what);
         } else {
             touch(key[0]);
+        }
+    }
+
+    /// Names a key that the new store lacks.
+    void lostKey(byte[] key, Change.Put newest, String what) {
+        key(SalvageLoss.Kind.LOST, key, what);
+        if (StoredKeys.isData(key) && newest.lease() == 0) {
+            lostKeys.accept(Key.ofStored(key), newest.createRevision());
         }
     }
 

@@ -6,8 +6,9 @@ import dev.longboat.disk.Disk;
 import dev.longboat.disk.ForeignFormatException;
 import dev.longboat.disk.Randomness;
 import dev.longboat.engine.SalvageLoss;
-import dev.longboat.engine.internal.base.ReadingDisk;
 import dev.longboat.engine.internal.check.EndMarker;
+import dev.longboat.engine.internal.repair.MendedFiles;
+import dev.longboat.journal.JournalFiles;
 import dev.longboat.journal.JournalOptions;
 import dev.longboat.journal.JournalReader;
 import dev.longboat.manifest.Applied;
@@ -32,6 +33,7 @@ import java.util.UUID;
 /// Salvages a store by one merge of all rows that pass their checksums.
 ///
 /// ```
+///     Mending        good bytes from backups replace damaged ones
 ///     Inventory      the manifest and the tables: which keys and revisions may lack rows?
 ///     JournalScan    entries fill these holes, and add what no table has yet
 ///     RowMerge       → KeyChain → HistoryFilter → VersionCopy → StoreBuilder
@@ -61,19 +63,23 @@ public final class SalvageJob {
     private final Losses losses;
     private final SalvageProgress progress;
     private final Inventory files;
+    private final MendedFiles mended;
 
-    /// @param source the root of the damaged store
+    /// @param mending has the files of the damaged store
     /// @throws ForeignFormatException when it has no store that this build can salvage
-    public SalvageJob(Disk source, Options options, Losses losses, SalvageProgress progress) throws IOException {
-        this.source = ReadingDisk.pastBadBlocks(source, progress::read);
+    public SalvageJob(Mending mending, Options options, Losses losses, SalvageProgress progress) throws IOException {
+        this.mended = mending.files();
         this.options = options;
         this.losses = losses;
         this.progress = progress;
-        if (ManifestRemains.storeOf(this.source).isPresent() && Upgrade.isNeeded(this.source)) {
-            throw new ForeignFormatException(source + " has the format of the first release, which cannot be salvaged."
+        Disk found = mended.view(progress::read);
+        if (ManifestRemains.storeOf(found).isPresent() && Upgrade.isNeeded(found)) {
+            throw new ForeignFormatException(found + " has the format of the first release, which cannot be salvaged."
                     + " Start a server on a copy of it, which upgrades it, or restore a backup");
         }
-        this.files = new Inventory(this.source, losses);
+        Optional<ManifestState> backedUp = mending.run(progress);
+        this.source = mended.view(progress::read);
+        this.files = new Inventory(source, backedUp, losses);
     }
 
     /// The id of the store.
@@ -94,11 +100,8 @@ public final class SalvageJob {
             Applied replayed = replay.end();
             long revision = Math.max(Math.max(replayed.revision(), replayed.horizon()), files.lastRevision());
             Optional<EndMarker> marker = EndMarker.read(source);
-            boolean mayLackEnd = endIsDamaged
-                    || EndMarker.provenRevision(source) > revision
-                    || (marker.isEmpty()
-                            && !files.manifest.isWhole()
-                            && !files.manifest.endsWithLastOf(files.segments));
+            boolean mayLackEnd =
+                    endIsDamaged || EndMarker.provenRevision(source) > revision || (marker.isEmpty() && isEndInDoubt());
             boolean mayLackEntries = mayLackEnd
                     || replay.lacksEntries()
                     || replayed.revision() < revision
@@ -124,6 +127,12 @@ public final class SalvageJob {
             losses.end(source.exists(DataDirectory.TLS), (features & ManifestState.LAST_WRITES) != 0);
             return builder.finish(replayed, revision, totals, replay.past(), features);
         }
+    }
+
+    /// Whether only the end marker could tell that the journal did not go on.
+    private boolean isEndInDoubt() {
+        return (!files.manifest.isWhole() && !files.manifest.endsWithLastOf(files.segments))
+                || (!files.segments.isEmpty() && mended.mayHideEndOf(JournalFiles.nameOf(files.segments.getLast())));
     }
 
     private void nameHoles(EntryReplay replay, long revision, boolean mayLackEnd) {

@@ -19,6 +19,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// Writes the rows that can be seen to the new store, each with its value. A version whose value
 /// fails its checksum is left out and named. Confined to one thread.
@@ -37,7 +38,9 @@ final class VersionCopy implements HistoryFilter.Sink {
     private long liveRevision;
     private long lostNewest;
     private long lostVersions;
-    private boolean lostPresent;
+
+    /// The put that says what the key is now, if its value is lost.
+    private Optional<Change.Put> lostPresent = Optional.empty();
 
     VersionCopy(JournalReader journal, StoreBuilder target, OwnRowCopy own, Losses losses) {
         this.journal = journal;
@@ -105,7 +108,9 @@ final class VersionCopy implements HistoryFilter.Sink {
                     this::read,
                     pointer -> bytesPerSegment.merge(pointer.segment(), (long) pointer.length(), Long::sum));
         } catch (DamagedFileException _) {
-            lostPresent |= !isDecided;
+            if (!isDecided && lostPresent.isEmpty()) {
+                lostPresent = Optional.of(put);
+            }
             lostNewest = Math.max(lostNewest, put.at().revision());
             lostVersions++;
             return;
@@ -135,10 +140,10 @@ final class VersionCopy implements HistoryFilter.Sink {
             String lost = lostVersions == 1
                     ? "the value of revision " + lostNewest + " is lost"
                     : lostVersions + " values up to revision " + lostNewest + " are lost";
-            if (!lostPresent) {
+            if (lostPresent.isEmpty()) {
                 losses.key(SalvageLoss.Kind.HISTORY, key, lost);
             } else if (liveRevision == 0) {
-                losses.key(SalvageLoss.Kind.LOST, key, lost);
+                losses.lostKey(key, lostPresent.get(), lost);
             } else {
                 losses.key(SalvageLoss.Kind.OUTDATED, key, lost + ", and it has that of revision " + liveRevision);
             }
@@ -147,7 +152,7 @@ final class VersionCopy implements HistoryFilter.Sink {
         liveRevision = 0;
         lostNewest = 0;
         lostVersions = 0;
-        lostPresent = false;
+        lostPresent = Optional.empty();
     }
 
     /// Ends the last key, and returns how many keys of programs exist.
