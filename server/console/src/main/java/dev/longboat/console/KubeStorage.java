@@ -77,6 +77,8 @@ record KubeStorage(Question question, String prefix) implements Storage, Target 
         } catch (RevisionException e) {
             if (e.reason() == RevisionException.Reason.TRIMMED) {
                 return OptionalLong.empty();
+            } else if (e.asked() == e.limit()) {
+                return OptionalLong.of(e.limit()); // It lies between a backup and its restore.
             }
             throw e;
         }

@@ -92,6 +92,7 @@ final class ChangeScan {
             storage.forEachWrite(from, to, moment, until, (previous, version) -> {
                 observer.read(++writes);
                 ObjectKey.parse(version.key())
+                        .filter(_ -> !gaps.isRepair(version.revision()))
                         .filter(key -> !DERIVED.contains(key.folder()) && !isPassedOver(key, previous, version))
                         .ifPresent(key -> accept(new Write(key, previous, version)));
             });

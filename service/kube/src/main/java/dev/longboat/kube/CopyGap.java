@@ -14,17 +14,20 @@ import java.util.stream.Stream;
 ///
 /// Each gap is a key, `.longboat/import/gap/NUMBER[:PREFIX]`. It is created as `open since=MILLIS`
 /// before the copy is made equal to etcd again, and put as `closed since=MILLIS` when that is done.
+/// If the line ends with `repair=REVISION`, the writes after that revision are not etcd's at all.
 ///
 /// @param prefix that of the copied keys
 /// @param after the last revision before the net result
 /// @param until the last revision of the net result; [Long#MAX_VALUE] while it is being written
 /// @param from when the copy was last known to be current
 /// @param to when it was complete again, or began to catch up if it is not yet
-public record CopyGap(String prefix, long after, long until, Instant from, Instant to) {
+/// @param isRepair whether its writes only correct what a restore or a salvage did to the copy
+public record CopyGap(String prefix, long after, long until, Instant from, Instant to, boolean isRepair) {
     /// The folder of all gaps.
     public static final String FOLDER = ".longboat/import/gap/";
 
-    private static final Pattern LINE = Pattern.compile("(open|closed) since=(\\d{1,15})( .*)?");
+    private static final Pattern LINE =
+            Pattern.compile("(open|closed) since=(\\d{1,15})(?: repair=(\\d{1,18}))?( .*)?");
 
     /// Returns the gaps that concern these keys, oldest first; none if they may not be read.
     public static List<CopyGap> of(Storage storage) {
@@ -48,10 +51,11 @@ public record CopyGap(String prefix, long after, long until, Instant from, Insta
         int colon = stored.key().indexOf(':');
         return Optional.of(new CopyGap(
                 colon < 0 ? "" : stored.key().substring(colon + 1),
-                stored.createRevision(),
+                line.group(3) == null ? stored.createRevision() : Long.parseLong(line.group(3)),
                 line.group(1).equals("open") ? Long.MAX_VALUE : stored.revision(),
                 Instant.ofEpochSecond(Long.parseLong(line.group(2)) / 1000),
-                Instant.ofEpochSecond(Math.ceilDiv(stored.stampMs(), 1000))));
+                Instant.ofEpochSecond(Math.ceilDiv(stored.stampMs(), 1000)),
+                line.group(3) != null));
     }
 
     /// Whether some keys of a folder are among the copied ones.

@@ -61,16 +61,16 @@ public final class CopyState {
         return storage.root().mayRead(CHECKPOINT) ? checkpoint(storage) : Optional.empty();
     }
 
-    /// Returns the first revision from `oldest` on at which an import had copied all keys.
+    /// Returns the first revision from `oldest` on at which an import had copied all keys. It
+    /// reads the history, because a read at a revision that a restore has skipped is refused.
     static long completeSince(Storage storage, long oldest) {
         Storage root = storage.root();
         return readableCheckpoint(storage)
                 .map(last -> Reach.first(
                         Math.max(oldest, last.createRevision()),
                         last.revision(),
-                        revision -> root.get(last.key(), revision)
-                                .filter(it -> !says(it, "stage=copying revision=0 "))
-                                .isPresent()))
+                        revision -> root.historyPage(last.key(), revision + 1, 1).stream()
+                                .anyMatch(it -> !it.isDelete() && !says(it, "stage=copying revision=0 "))))
                 .orElse(oldest);
     }
 

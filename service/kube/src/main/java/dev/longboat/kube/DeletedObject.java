@@ -23,13 +23,14 @@ public record DeletedObject(ObjectKey key, long revision, Instant time, Change.T
                         change.key(), new DeletedObject(change.key(), change.revision(), change.time(), change.type()));
             }
         }
+        Gaps gaps = Gaps.of(storage);
         List<String> folders =
                 selection.kinds().stream().map(kind -> kind.folder() + "/").toList();
         for (String folder : folders.isEmpty() ? List.of("") : folders) {
             storage.forEachLastChange(
                     folder, key -> !folders.isEmpty() || !key.startsWith(ObjectKey.EVENTS + "/"), last -> {
                         Instant time = Instant.ofEpochMilli(last.stampMs());
-                        if (last.isDelete() && !time.isBefore(since)) {
+                        if (last.isDelete() && !time.isBefore(since) && !gaps.isRepair(last.revision())) {
                             ObjectKey.parse(last.key())
                                     .filter(selection::has)
                                     .ifPresent(key -> found.put(

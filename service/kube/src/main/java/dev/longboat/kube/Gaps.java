@@ -34,6 +34,11 @@ public record Gaps(List<CopyGap> all) {
         return all.stream().filter(gap -> gap.contains(revision)).findFirst();
     }
 
+    /// Whether a revision has only corrected the copy, and so is nothing that could be undone.
+    boolean isRepair(long revision) {
+        return all.stream().anyMatch(gap -> gap.isRepair() && gap.contains(revision));
+    }
+
     /// Whether a gap hides what became of a version: afterwards, the object was gone or going.
     boolean hideEndOf(Storage storage, Candidate object) {
         return !between(object.revision(), Long.MAX_VALUE).isEmpty()

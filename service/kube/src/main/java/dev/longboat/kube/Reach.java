@@ -25,6 +25,9 @@ public record Reach(long after, Optional<Notice> limit) {
         long asked = Math.max(1, revision);
         long oldest = CopyState.completeSince(storage, Math.max(asked, storage.oldestRevision()));
         if (oldest == asked) {
+            if (storage.mayRead("")) {
+                var _ = storage.get("", asked); // Refuses a revision whose meaning a restore has lost.
+            }
             return new Reach(asked, Optional.empty());
         }
         if (storage.isBackup()) {

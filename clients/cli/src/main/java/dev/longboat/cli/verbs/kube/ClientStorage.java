@@ -57,8 +57,13 @@ final class ClientStorage extends SourceStorage implements Target {
 
     @Override
     public long oldestRevision() {
+        return firstReadable(1);
+    }
+
+    /// Returns the first revision from this one on that is neither trimmed nor lost.
+    private long firstReadable(long revision) {
         try {
-            return probe(KeyRange.only(Key.of(prefix)), 1);
+            return probe(KeyRange.only(Key.of(prefix)), revision);
         } catch (LongboatException.InvalidRequest e) {
             String oldest = e.details().get(e.reason().equals(TRIMMED) ? "oldest" : "resumed");
             if (oldest == null) {
@@ -75,6 +80,10 @@ final class ClientStorage extends SourceStorage implements Target {
         } catch (LongboatException e) {
             if (e.reason().equals(TRIMMED)) {
                 return OptionalLong.empty();
+            }
+            String resumed = e.details().get("resumed");
+            if (resumed != null && resumed.equals(e.details().get("revision"))) {
+                return OptionalLong.of(Long.parseLong(resumed)); // It lies between a backup and its restore.
             }
             throw e;
         }
@@ -123,7 +132,8 @@ final class ClientStorage extends SourceStorage implements Target {
     public void forEachWrite(
             String from, String to, long after, long until, BiConsumer<Optional<Version>, Version> visitor) {
         KeyRange keys = new KeyRange.Between(Key.of(prefix + from), Key.of(prefix + to));
-        try (Watch watch = client.watch(WatchQuery.of(keys).from(after + 1).withPrevious())) {
+        long start = after < oldestRevision() ? after : firstReadable(after); // Lost revisions have no writes.
+        try (Watch watch = client.watch(WatchQuery.of(keys).from(start + 1).withPrevious())) {
             while (watch.revision() < until) {
                 for (WatchEvent event : watch.next().events()) {
                     if (event.revision() <= until && event.key().isText()) {
