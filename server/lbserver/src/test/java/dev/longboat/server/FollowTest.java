@@ -19,6 +19,7 @@ import dev.longboat.client.LongboatException;
 import dev.longboat.client.internal.WriteBackCalls;
 import dev.longboat.engine.RangeCursor;
 import dev.longboat.engine.Store;
+import dev.longboat.engine.StoreRestore;
 import dev.longboat.etcdproto.TxnRequest;
 import dev.longboat.server.config.ConfigException;
 import dev.longboat.server.config.Setting;
@@ -145,8 +146,61 @@ final class FollowTest {
         CopyHealth health =
                 new CopyHealth(server.store(), servers.config(settings).follow(), System::currentTimeMillis);
         await().atMost(Duration.ofSeconds(40))
-                .untilAsserted(() ->
-                        assertThat(health.check()).singleElement().asString().contains("--replace --prefix /a`"));
+                .untilAsserted(() -> assertThat(health.check())
+                        .singleElement()
+                        .asString()
+                        .contains("`lbclient import " + settings.get(Setting.FOLLOW)
+                                + " --follow --replace --prefix /a`"));
+    }
+
+    @Test
+    void restoredCopy_isNotHealthy_untilItIsCompared() throws Exception {
+        try (RunningServer first = caughtUp()) {
+            first.store().backup(folder.resolve("backup"));
+        }
+        String restored = folder.resolve("restored").toString();
+        StoreRestore.restore(folder.resolve("backup"), Path.of(restored));
+        try (RunningServer plain = servers.start(Map.of(Setting.DATA, restored))) {
+            assertThat(findings(plain, Duration.ZERO))
+                    .singleElement()
+                    .asString()
+                    .contains("not yet compared");
+        }
+
+        settings.put(Setting.DATA, restored);
+        etcd.put("/a", "two");
+        RunningServer server = caughtUp();
+
+        assertThat(findings(server, Duration.ofHours(-1))).isEmpty();
+        assertThat(value(server.store(), "/a")).isEqualTo("two");
+    }
+
+    @Test
+    void copyOfAPrefix_isNotReported_onceAWiderOneHasItsKeys() throws Exception {
+        settings.put(Setting.FOLLOW_PREFIX, "/b");
+        try (RunningServer narrow = servers.start(settings)) {
+            awaitValue(narrow, CHECKPOINT + ":/b", "stage=following");
+        }
+        settings.remove(Setting.FOLLOW_PREFIX);
+
+        assertThat(findings(caughtUp(), Duration.ofMinutes(1)))
+                .singleElement()
+                .asString()
+                .doesNotContain("/b");
+    }
+
+    @Test
+    void k3sWithoutAnEtcd_isToldOfClusterInit() throws Exception {
+        Authority ca = Authority.create("etcd", Instant.now());
+        ca.own().write(folder.resolve("server-ca.crt"), folder.resolve("server-ca.key"));
+        ca.client("copy", Instant.now()).write(folder.resolve("client.crt"), folder.resolve("client.key"));
+        settings.putAll(Map.of(Setting.FOLLOW_CERTS, folder.toString(), Setting.FOLLOW_OPEN, "true"));
+        servers.close();
+
+        RunningServer server = servers.start(settings);
+
+        awaitValue(server, ".longboat/import/trouble", "waiting: no answer");
+        assertThat(findings(server, Duration.ZERO)).singleElement().asString().contains("--cluster-init");
     }
 
     @Test

@@ -6,6 +6,9 @@ import dev.longboat.calls.ConditionType;
 import dev.longboat.engine.Store;
 import dev.longboat.etcdproto.internal.copy.Checkpoint;
 import dev.longboat.etcdproto.internal.copy.CopyStatus;
+import dev.longboat.etcdproto.internal.copy.Jumps;
+import dev.longboat.etcdproto.internal.copy.StoredKey;
+import dev.longboat.kube.Notice;
 import dev.longboat.server.config.FollowConfig;
 import dev.longboat.server.health.HealthCheck;
 import dev.longboat.server.health.HealthFinding;
@@ -23,11 +26,13 @@ public final class CopyHealth implements HealthCheck {
     private static final Duration AGE_MAX = Duration.ofSeconds(30);
 
     private final EngineStore store;
+    private final Optional<FollowConfig> config;
     private final Optional<ByteString> followed;
     private final LongSupplier wallMillis;
 
     public CopyHealth(Store store, Optional<FollowConfig> config, LongSupplier wallMillis) {
         this.store = new EngineStore(store);
+        this.config = config;
         this.followed = config.map(FollowConfig::prefix).map(ByteString::copyFromUtf8);
         this.wallMillis = wallMillis;
     }
@@ -35,7 +40,8 @@ public final class CopyHealth implements HealthCheck {
     @Override
     public List<HealthFinding> check() {
         try {
-            return Stream.concat(followed.stream(), store.localPrefixes().stream())
+            List<ByteString> prefixes = store.localPrefixes();
+            return Stream.concat(followed.stream(), prefixes.stream().filter(prefix -> !isSuperseded(prefix, prefixes)))
                     .distinct()
                     .flatMap(prefix -> finding(prefix).stream())
                     .toList();
@@ -44,36 +50,57 @@ public final class CopyHealth implements HealthCheck {
         }
     }
 
+    /// Whether a later copy has all keys of this one, as after `--follow-prefix` was dropped.
+    private boolean isSuperseded(ByteString prefix, List<ByteString> all) {
+        return all.stream()
+                .anyMatch(wider ->
+                        !wider.equals(prefix) && prefix.startsWith(wider) && writtenAt(wider) > writtenAt(prefix));
+    }
+
+    private long writtenAt(ByteString prefix) {
+        return store.localStatus(prefix).stored().map(StoredKey::revision).orElse(0L);
+    }
+
     private Optional<HealthFinding> finding(ByteString prefix) {
         CopyStatus status = store.localStatus(prefix);
-        String next;
-        if (status.isStopped()) {
-            next = "Run `lbclient import etcd://HOST --follow --replace"
-                    + (prefix.isEmpty() ? "" : " --prefix " + prefix.toStringUtf8())
-                    + "`, with --source-ca, --source-cert and --source-key if etcd has TLS. End it when the copy is complete; a server with --follow takes over. The history stays, and an undo works again after that.";
-        } else if (followed.equals(Optional.of(prefix))) {
-            next = "Check etcd and the settings of --follow. The server keeps trying.";
-        } else {
-            next =
-                    "Start `lbclient import --follow` again, or give the server --follow. If the copy is given up, delete the keys below .longboat/import/.";
-        }
         String why =
                 status.trouble().map(it -> " " + HealthFinding.sentence(it)).orElse("");
-        return state(status)
+        return state(prefix, status)
                 .map(it -> new HealthFinding(
                         ConditionType.ETCD_COPY_STALLED,
                         prefix.toStringUtf8(),
-                        "The live copy of etcd " + it + "." + why,
-                        next));
+                        "The live copy of etcd "
+                                + (prefix.isEmpty() ? "" : "with the prefix " + prefix.toStringUtf8() + " ") + it + "."
+                                + why,
+                        nextStep(prefix, status)));
     }
 
-    private Optional<String> state(CopyStatus status) {
+    private String nextStep(ByteString prefix, CopyStatus status) {
+        if (!followed.equals(Optional.of(prefix))) {
+            String checkpoint =
+                    CopyStatus.CHECKPOINTS.toStringUtf8() + (prefix.isEmpty() ? "" : ":" + prefix.toStringUtf8());
+            return "Let lbclient import follow it again"
+                    + (status.isStopped()
+                            ? ", with --replace"
+                            : followed.isEmpty() ? ", or give the server --follow" : "")
+                    + ". If this copy is given up, run `lbclient del " + Notice.quoted(checkpoint) + "`.";
+        } else if (status.trouble().filter(it -> it.contains("--replace")).isPresent()) {
+            return "To make the keys equal to etcd's, run `"
+                    + new EtcdFiles(config.orElseThrow()).importCommand("--replace")
+                    + "`. End it when the copy is complete; the server then takes over. The history stays, and an undo works again after that.";
+        }
+        return "Check etcd and the settings of --follow. The server keeps trying.";
+    }
+
+    private Optional<String> state(ByteString prefix, CopyStatus status) {
         if (status.isAt(Checkpoint.Stage.FINISHED)) {
             return Optional.empty();
         } else if (status.stored().isEmpty()) {
             return Optional.of("has not begun");
         } else if (status.checkpoint().filter(it -> it.revision() == 0).isPresent()) {
             return Optional.of("is not complete yet");
+        } else if (new Jumps(store, prefix).needRepair(status)) {
+            return Optional.of("was restored or salvaged, and is not yet compared with etcd");
         } else if (status.lacksHeartbeat()) {
             return Optional.of("has not caught up yet");
         }

@@ -81,9 +81,24 @@ record EngineStore(Store store) implements CopyStore {
         }
     }
 
+    /// The past is read locally, so that a health check waits for no other node.
     @Override
-    public Optional<StoredKey> get(ByteString key) {
-        return store.get(key(key)).map(pair -> stored(pair, true));
+    public Optional<StoredKey> get(ByteString key, long revision) {
+        if (revision == 0) {
+            return store.get(key(key)).map(pair -> stored(pair, true));
+        }
+        try (Snapshot then = store.localSnapshot(View.at(revision))) {
+            return then.get(key(key)).map(pair -> stored(pair, true));
+        }
+    }
+
+    @Override
+    public long firstReadable(ByteString key, long revision) {
+        try (Snapshot then = store.localSnapshot(View.at(revision))) {
+            return then.revision();
+        } catch (RevisionException e) {
+            return e.limit();
+        }
     }
 
     @Override

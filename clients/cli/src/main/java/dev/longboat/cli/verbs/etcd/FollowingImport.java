@@ -1,6 +1,5 @@
 package dev.longboat.cli.verbs.etcd;
 
-import com.google.protobuf.ByteString;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
@@ -8,8 +7,10 @@ import dev.longboat.client.LongboatException;
 import dev.longboat.etcdproto.internal.connection.EtcdException;
 import dev.longboat.etcdproto.internal.copy.Checkpoint;
 import dev.longboat.etcdproto.internal.copy.CopyGuard;
+import dev.longboat.etcdproto.internal.copy.CopyStatus;
 import dev.longboat.etcdproto.internal.copy.Follower;
 import dev.longboat.etcdproto.internal.copy.ImportLock;
+import dev.longboat.etcdproto.internal.copy.Jumps;
 import dev.longboat.etcdproto.internal.copy.LiveCopy;
 import dev.longboat.etcdproto.internal.copy.Sides;
 import java.time.Duration;
@@ -68,14 +69,12 @@ final class FollowingImport {
     /// Returns false if the import is finished.
     private boolean resume() {
         Optional<ImportLock.Purpose> rival = lock.rival();
-        ByteString key = Checkpoint.key(sides);
+        CopyStatus status = CopyStatus.read(sides.server()::get, sides.prefix());
         if (rival.equals(Optional.of(ImportLock.Purpose.FOLLOW))) {
             throw CopyException.refused(Phrase.of("another import has taken over the copy"));
-        } else if (sides.server()
-                .get(key)
-                .flatMap(Checkpoint::decode)
-                .orElseThrow(() -> CopyGuard.changed(key))
-                .isFinished()) {
+        } else if (status.checkpoint().isEmpty() && !new Jumps(sides.server(), sides.prefix()).needRepair(status)) {
+            throw CopyGuard.changed(Checkpoint.key(sides));
+        } else if (status.isAt(Checkpoint.Stage.FINISHED)) {
             return false;
         } else if (rival.isPresent()) {
             pause(Phrase.of("waiting for --finish"), TICK);

@@ -68,8 +68,24 @@ record ServerStore(LongboatClient client) implements CopyStore {
     }
 
     @Override
-    public Optional<StoredKey> get(ByteString key) {
-        return client.get(key(key)).map(ServerStore::stored);
+    public Optional<StoredKey> get(ByteString key, long revision) {
+        return client.get(key(key), View.at(revision)).map(ServerStore::stored);
+    }
+
+    /// It reads, because the statistics of a node may lag.
+    @Override
+    public long firstReadable(ByteString key, long revision) {
+        try (RangeCursor read = client.range(
+                RangeQuery.of(KeyRange.only(key(key))).in(View.at(revision)).withoutValues())) {
+            read.forEachRemaining(_ -> {});
+            return read.revision();
+        } catch (LongboatException e) {
+            String next = e.details().getOrDefault("resumed", e.details().get("oldest"));
+            if (next == null) {
+                throw e;
+            }
+            return Long.parseLong(next);
+        }
     }
 
     @Override

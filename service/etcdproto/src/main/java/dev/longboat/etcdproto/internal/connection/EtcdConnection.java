@@ -13,6 +13,7 @@ import io.grpc.stub.BlockingClientCall;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +38,7 @@ public final class EtcdConnection implements AutoCloseable {
     private final EtcdDialer dialer;
     private final Optional<AuthenticateRequest> login;
     private final String flag;
+    private final String hint;
     private final AtomicInteger failovers = new AtomicInteger();
     private volatile boolean loggedIn;
     private volatile String token = "";
@@ -47,6 +49,12 @@ public final class EtcdConnection implements AutoCloseable {
     /// @param tls empty for clear text
     /// @param flag what the names of the options for TLS begin with, such as `--source`
     public EtcdConnection(EtcdUrl url, String password, Optional<EtcdTls.Reader> tls, String flag) throws IOException {
+        this(url, password, tls, flag, "");
+    }
+
+    /// @param hint ends the message if nothing listens at the address
+    public EtcdConnection(EtcdUrl url, String password, Optional<EtcdTls.Reader> tls, String flag, String hint)
+            throws IOException {
         this.members = url.members();
         this.dialer = new EtcdDialer(members, tls);
         this.login = url.user()
@@ -55,6 +63,7 @@ public final class EtcdConnection implements AutoCloseable {
                         .setPassword(password)
                         .build());
         this.flag = flag;
+        this.hint = hint;
     }
 
     /// How often a member was given up. A stream from before that may be dead.
@@ -162,7 +171,10 @@ public final class EtcdConnection implements AutoCloseable {
                     EtcdException.Kind.UNAVAILABLE,
                     Sentence.of(
                             "no answer from etcd at %s; check the address, and for TLS %s-ca and %s-cert: %s",
-                            address(), flag, flag, said(status)));
+                            address(),
+                            flag,
+                            flag,
+                            said(status) + (status.getCause() instanceof ConnectException ? hint : "")));
         }
         boolean isDenied = status.getCode() == Status.Code.UNAUTHENTICATED
                 || status.getCode() == Status.Code.PERMISSION_DENIED

@@ -48,6 +48,13 @@ public record EtcdUrl(List<String> members, Optional<String> user, boolean isSec
                 Sentence.of("an etcd is written as etcd://[USER@]HOST[:PORT][,HOST[:PORT]...]"));
     }
 
+    /// Returns it as [#parse] reads it.
+    public String text() {
+        return (isSecure ? "etcds://" : "etcd://")
+                + user.map(name -> name + "@").orElse("")
+                + String.join(",", members);
+    }
+
     /// Whether somebody has written a password into it, where others can see it.
     public boolean hasPassword() {
         return user.filter(name -> name.contains(":")).isPresent();

@@ -41,8 +41,12 @@ public record Checkpoint(Stage stage, long revision, long events, long cluster, 
 
     /// Returns the checkpoint in a key; empty if no import has put that version.
     public static Optional<Checkpoint> decode(StoredKey stored) {
-        Matcher line = LINE.matcher(stored.text());
-        if (!line.matches() || Long.parseLong(line.group(6)) != stored.version()) {
+        return parse(stored.text()).filter(it -> it.version == stored.version());
+    }
+
+    static Optional<Checkpoint> parse(String text) {
+        Matcher line = LINE.matcher(text);
+        if (!line.matches()) {
             return Optional.empty();
         }
         return Optional.of(new Checkpoint(
@@ -51,7 +55,7 @@ public record Checkpoint(Stage stage, long revision, long events, long cluster, 
                 Long.parseLong(line.group(3)),
                 Long.parseUnsignedLong(line.group(4), 16),
                 Long.parseLong(line.group(5)),
-                stored.version()));
+                Long.parseLong(line.group(6))));
     }
 
     String encode() {
@@ -85,13 +89,14 @@ public record Checkpoint(Stage stage, long revision, long events, long cluster, 
     /// Returns etcd's newest revision, after making sure that this is a checkpoint of that etcd.
     public long requireSource(Sides sides) {
         long newest = sides.etcdRevision();
+        long reached = events == 0 ? revision : revision + 1;
         if (sides.running().cluster() != cluster) {
             throw EtcdException.refused(Sentence.of(
                     "the server has a copy of another etcd; check the address, or give --replace to copy this one"));
-        } else if (newest < revision) {
+        } else if (newest < reached) {
             throw new EtcdException.Diverged(Sentence.of(
                     "etcd has gone back from revision %d to %d, as after a restore; --replace makes the copy go back too",
-                    revision, newest));
+                    reached, newest));
         }
         return newest;
     }

@@ -50,19 +50,26 @@ public final class Comparison {
 
     /// Compares etcd at a revision with the server at one of its own, or 0 for the newest.
     public static Comparison of(Sides sides, long revision, long serverRevision) {
+        return of(sides, revision, serverRevision, () -> {});
+    }
+
+    /// @param eachKey is run for every key of either side
+    static Comparison of(Sides sides, long revision, long serverRevision, Runnable eachKey) {
         Comparison comparison = new Comparison(sides, revision);
-        comparison.run(serverRevision);
+        comparison.run(serverRevision, eachKey);
         return comparison;
     }
 
-    private void run(long serverRevision) {
-        sides.listEtcd(
-                revision,
-                listed -> entries.add(new Entry(
-                        listed.getKey(), listed.getCreateRevision(), listed.getLease(), Optional.empty(), false)));
+    private void run(long serverRevision, Runnable eachKey) {
+        sides.listEtcd(revision, listed -> {
+            eachKey.run();
+            entries.add(
+                    new Entry(listed.getKey(), listed.getCreateRevision(), listed.getLease(), Optional.empty(), false));
+        });
         try (Stream<StoredKey> pairs = sides.server().range(sides.prefix(), serverRevision, !entries.isEmpty());
                 CopyLog.Status status = sides.log().status()) {
             pairs.filter(pair -> sides.covers(pair.key())).forEach(pair -> {
+                eachKey.run();
                 match(pair);
                 status.progress(next, entries.size());
             });

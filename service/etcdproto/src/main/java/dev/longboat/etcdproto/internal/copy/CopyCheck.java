@@ -4,8 +4,6 @@ import com.google.protobuf.ByteString;
 import dev.longboat.etcdproto.internal.connection.EtcdException;
 import dev.longboat.etcdproto.internal.connection.Sentence;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 
 /// Makes sure that a plan from a live copy holds for an etcd: the copy follows that very cluster,
 /// and has caught up with it. Confined to one thread.
@@ -22,6 +20,10 @@ public record CopyCheck(Sides sides, ByteString folder) {
         if (!folder.startsWith(sides.prefix())) {
             throw noCopy();
         }
+        for (int polls = 0; needsRepair() && polls < POLLS_MAX; polls++) {
+            pause();
+        }
+        requireRepaired();
         Checkpoint checkpoint = checkpoint(sides);
         long goal = sides.etcd().revision(folder);
         if (checkpoint.stage() != Checkpoint.Stage.FOLLOWING) {
@@ -30,20 +32,17 @@ public record CopyCheck(Sides sides, ByteString folder) {
         compare.run();
         requireSource(checkpoint, goal);
         for (int polls = 0; checkpoint.revision() < goal && polls < POLLS_MAX; polls++) {
-            try {
-                Thread.sleep(POLL);
-            } catch (InterruptedException e) {
-                throw EtcdException.interrupted();
-            }
+            pause();
             checkpoint = checkpoint(sides);
         }
-        if (checkpoint.revision() < goal && (sides.prefix().isEmpty() || hasChanged(checkpoint.revision(), goal))) {
+        if (checkpoint.revision() < goal && (sides.prefix().isEmpty() || differsFrom(goal))) {
             throw lags(goal - checkpoint.revision());
         }
     }
 
     /// Fails unless the copy is live, and of the etcd that answers now.
     public void requireSource() {
+        requireRepaired();
         requireSource(checkpoint(sides), sides.etcd().revision(folder));
     }
 
@@ -63,18 +62,35 @@ public record CopyCheck(Sides sides, ByteString folder) {
     }
 
     /// The import of a prefix may not hear of revisions that concern only other keys.
-    private boolean hasChanged(long from, long to) {
+    private boolean differsFrom(long revision) {
         try {
-            return !revisions(from).equals(revisions(to));
+            Sides planned = new Sides(sides.log(), sides.etcd(), sides.server(), folder);
+            return Comparison.of(planned, revision, 0).differing().findAny().isPresent();
         } catch (EtcdException.Compacted _) {
             return true;
         }
     }
 
-    private List<Long> revisions(long at) {
-        List<Long> revisions = new ArrayList<>();
-        sides.etcd().list(folder, at, listed -> revisions.add(listed.getModRevision()));
-        return revisions;
+    private boolean needsRepair() {
+        CopyStatus status = CopyStatus.read(sides);
+        return status.stored().isPresent() && Jumps.of(sides).needRepair(status);
+    }
+
+    private void requireRepaired() {
+        if (needsRepair()) {
+            throw new EtcdException(
+                    EtcdException.Kind.EXHAUSTED,
+                    Sentence.of(
+                            "the copy was restored or salvaged, and is not yet compared with etcd; see lbclient health. Nothing was changed"));
+        }
+    }
+
+    private static void pause() {
+        try {
+            Thread.sleep(POLL);
+        } catch (InterruptedException e) {
+            throw EtcdException.interrupted();
+        }
     }
 
     private static EtcdException noCopy() {

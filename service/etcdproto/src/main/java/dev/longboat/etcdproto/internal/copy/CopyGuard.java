@@ -6,6 +6,7 @@ import dev.longboat.etcdproto.internal.connection.Sentence;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Notices when somebody else changes a live copy. A thread of its own watches the server: a
@@ -13,14 +14,12 @@ import org.jspecify.annotations.Nullable;
 /// watch begins in the past, so it covers the time in which no import ran. Safe for concurrent use.
 public final class CopyGuard implements AutoCloseable {
     private final Sides sides;
-    private final ByteString checkpoint;
     private final CopyStore.Feed watch;
     private long checked;
     private @Nullable RuntimeException failure;
 
     private CopyGuard(Sides sides, long checked) {
         this.sides = sides;
-        this.checkpoint = Checkpoint.key(sides);
         this.checked = checked;
         this.watch = sides.server().watch(checked + 1);
     }
@@ -44,7 +43,9 @@ public final class CopyGuard implements AutoCloseable {
         try {
             while (true) {
                 CopyStore.Changes batch = watch.next().get();
-                check(batch.changes());
+                foreign(sides, batch.changes()).findFirst().ifPresent(change -> {
+                    throw changed(change.key());
+                });
                 reached(batch.revision());
             }
         } catch (RuntimeException e) {
@@ -52,16 +53,15 @@ public final class CopyGuard implements AutoCloseable {
         }
     }
 
-    private void check(List<CopyStore.Change> events) {
+    /// Returns those changes of some whole revisions that no import has made.
+    static Stream<CopyStore.Change> foreign(Sides sides, List<CopyStore.Change> events) {
+        ByteString checkpoint = Checkpoint.key(sides);
         Set<Long> own = events.stream()
                 .filter(event -> event.isPut() && event.key().equals(checkpoint))
                 .map(CopyStore.Change::revision)
                 .collect(Collectors.toSet());
-        for (CopyStore.Change event : events) {
-            if (!own.contains(event.revision()) && sides.covers(event.key()) && !mayBeExpiry(event)) {
-                throw changed(event.key());
-            }
-        }
+        return events.stream()
+                .filter(event -> !own.contains(event.revision()) && sides.covers(event.key()) && !mayBeExpiry(event));
     }
 
     /// Keys have leases only after a cutover that broke off, and then all are compared anyway.

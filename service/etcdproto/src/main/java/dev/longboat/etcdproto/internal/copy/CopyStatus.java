@@ -10,8 +10,13 @@ import java.util.function.Function;
 /// @param stored the key of the [Checkpoint]
 /// @param heartbeat is put at an interval while the copy has all that etcd had a moment ago
 /// @param note why the server did not follow, as `waiting: ...` or `stopped: ...`
+/// @param jump says which of the store's [Jumps] are dealt with
 public record CopyStatus(
-        Optional<StoredKey> stored, Optional<StoredKey> lock, Optional<StoredKey> heartbeat, Optional<StoredKey> note) {
+        Optional<StoredKey> stored,
+        Optional<StoredKey> lock,
+        Optional<StoredKey> heartbeat,
+        Optional<StoredKey> note,
+        Optional<StoredKey> jump) {
     /// What the keys of all checkpoints begin with.
     public static final ByteString CHECKPOINTS = Sides.stateKey("checkpoint", ByteString.EMPTY);
 
@@ -23,7 +28,12 @@ public record CopyStatus(
     /// Reads the state of the copy of a prefix.
     public static CopyStatus read(Function<ByteString, Optional<StoredKey>> keys, ByteString prefix) {
         Function<String, Optional<StoredKey>> part = name -> keys.apply(Sides.stateKey(name, prefix));
-        return new CopyStatus(part.apply("checkpoint"), part.apply("lock"), part.apply(HEARTBEAT), part.apply(TROUBLE));
+        return new CopyStatus(
+                part.apply("checkpoint"),
+                part.apply("lock"),
+                part.apply(HEARTBEAT),
+                part.apply(TROUBLE),
+                part.apply(Jumps.KEY));
     }
 
     static CopyStatus read(Sides sides) {

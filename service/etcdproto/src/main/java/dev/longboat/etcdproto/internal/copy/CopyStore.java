@@ -47,7 +47,18 @@ public interface CopyStore {
     /// @param next waits for changes, and throws once the watch is closed
     record Feed(Supplier<Changes> next, Runnable close) {}
 
-    Optional<StoredKey> get(ByteString key);
+    default Optional<StoredKey> get(ByteString key) {
+        return get(key, 0);
+    }
+
+    /// Returns a key at a revision, or 0 for the newest.
+    Optional<StoredKey> get(ByteString key, long revision);
+
+    /// Returns the first revision from this one on that is neither trimmed nor lost; for 0, the
+    /// newest.
+    ///
+    /// @param key one that the caller may read
+    long firstReadable(ByteString key, long revision);
 
     /// Returns the keys with a prefix at a revision, or 0 for the newest. It must be closed.
     Stream<StoredKey> range(ByteString prefix, long revision, boolean withValues);

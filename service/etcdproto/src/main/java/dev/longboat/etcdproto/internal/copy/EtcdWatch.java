@@ -1,5 +1,7 @@
 package dev.longboat.etcdproto.internal.copy;
 
+import com.google.protobuf.ByteString;
+import dev.longboat.etcdproto.Event;
 import dev.longboat.etcdproto.MaintenanceGrpc;
 import dev.longboat.etcdproto.ResponseHeader;
 import dev.longboat.etcdproto.StatusRequest;
@@ -117,6 +119,20 @@ final class EtcdWatch implements AutoCloseable {
         } catch (InterruptedException e) {
             throw EtcdException.interrupted();
         }
+    }
+
+    /// Like [#poll], but the confirmation of the watch does not end the wait.
+    Optional<WatchResponse> await(Duration timeout) {
+        long begunNanos = System.nanoTime();
+        return poll(timeout)
+                .or(() -> Follower.since(begunNanos).compareTo(timeout) < 0 ? poll(timeout) : Optional.empty());
+    }
+
+    /// Returns what an event has put; empty for a delete.
+    static Optional<ByteString> valueOf(Event event) {
+        return event.getType() == Event.EventType.PUT
+                ? Optional.of(event.getKv().getValue())
+                : Optional.empty();
     }
 
     private EtcdException broken(Status status) {

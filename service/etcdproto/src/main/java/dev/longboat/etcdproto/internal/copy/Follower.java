@@ -63,6 +63,7 @@ public final class Follower {
         Comparison comparison = Comparison.of(sides, revision, 0);
         new Resync(sides, copy, comparison, _ -> Optional.of(0L)).run();
         copy.moveTo(Stage.FOLLOWING, revision, 0);
+        copy.noteProven();
         copy.sync();
         sides.log()
                 .say(

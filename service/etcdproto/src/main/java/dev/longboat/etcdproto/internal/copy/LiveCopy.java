@@ -7,6 +7,7 @@ import dev.longboat.etcdproto.internal.connection.Sentence;
 import dev.longboat.etcdproto.internal.copy.Checkpoint.Stage;
 import dev.longboat.etcdproto.internal.copy.CopyStore.Expected;
 import dev.longboat.etcdproto.internal.copy.CopyStore.Write;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +35,10 @@ public final class LiveCopy implements AutoCloseable {
     private static final int IN_FLIGHT_BYTES_MAX = 8 << 20;
     private static final String OPEN = "open ";
     private static final String CLOSED = "closed ";
+    private static final String REPAIR = " repair=";
+
+    /// How often a comparison commits, so that a server does not take the import for gone.
+    private static final Duration SIGN_OF_LIFE_INTERVAL = Duration.ofSeconds(3);
 
     private record Sent(CompletableFuture<OptionalLong> revision, long bytes) {}
 
@@ -47,6 +53,8 @@ public final class LiveCopy implements AutoCloseable {
     private long inFlightBytes;
     private Checkpoint checkpoint;
     private long serverRevision;
+    private long committedNanos;
+    private boolean isProven;
 
     /// The checkpoint of the last transaction; null before the first.
     private @Nullable String sent;
@@ -63,7 +71,7 @@ public final class LiveCopy implements AutoCloseable {
         this.checkpoint = checkpoint;
     }
 
-    /// Takes the lock, and resumes the copy or begins one.
+    /// Takes the lock, and resumes the copy or begins one. After a jump, it repairs the copy.
     ///
     /// @param replace whether to begin anew, whatever the server has
     public static LiveCopy open(Sides sides, ImportLock lock, boolean replace) {
@@ -71,7 +79,11 @@ public final class LiveCopy implements AutoCloseable {
         sides.running().requireReadable(sides.prefix(), 0);
         // A wrong command is refused before it takes the lock from a running import.
         CopyStatus status = CopyStatus.read(sides);
-        Optional<Checkpoint> before = resumable(sides, status.stored(), replace);
+        boolean hasJumped = Jumps.of(sides).needRepair(status);
+        Function<Optional<StoredKey>, Optional<Checkpoint>> resumable = stored -> hasJumped && !replace
+                ? new JumpAudit(sides, status.lock()).resumable(stored)
+                : resumable(sides, stored, replace);
+        Optional<Checkpoint> before = resumable.apply(status.stored()).flatMap(_ -> status.checkpoint());
         sides.advanceServerPast(revision);
         before.ifPresent(found -> sides.server().compact(found.checked())); // A full store needs this first.
 
@@ -79,9 +91,9 @@ public final class LiveCopy implements AutoCloseable {
         Optional<StoredKey> stored = sides.server().get(Checkpoint.key(sides));
         long version = stored.map(StoredKey::version).orElse(0L);
         Checkpoint anew = new Checkpoint(Stage.COPYING, 0, 0, sides.running().cluster(), locked, version);
-        Checkpoint start = resumable(sides, stored, replace).orElse(anew);
+        Checkpoint start = resumable.apply(stored).orElse(anew);
         try {
-            return openAt(sides, lock, start, locked, status);
+            return openAt(sides, lock, start, locked, status, hasJumped);
         } catch (RuntimeException e) {
             if (stored.isEmpty() || !sides.server().lacksHistory(e)) {
                 throw e;
@@ -90,22 +102,31 @@ public final class LiveCopy implements AutoCloseable {
                 throw CopyGuard.changed(key);
             });
             sides.log().say("the server has forgotten what happened since the last import; comparing all keys");
-            return openAt(sides, lock, anew.at(Stage.COPYING, start.revision(), 0), locked, status);
+            return openAt(sides, lock, anew.at(Stage.COPYING, start.revision(), 0), locked, status, hasJumped);
         }
     }
 
-    private static LiveCopy openAt(Sides sides, ImportLock lock, Checkpoint start, long locked, CopyStatus before) {
+    private static LiveCopy openAt(
+            Sides sides, ImportLock lock, Checkpoint start, long locked, CopyStatus before, boolean hasJumped) {
         LiveCopy copy = new LiveCopy(sides, lock, CopyGuard.open(sides, start.checked()), start);
         try {
             copy.guard.await(locked);
             copy.currentAtMs = OptionalLong.of(before.currentAtMs());
             boolean wasComplete = before.checkpoint()
                     .map(it -> it.revision() != 0)
-                    .orElse(before.stored().isPresent());
+                    .orElse(before.stored().isPresent() || hasJumped);
             if (start.revision() == 0 && wasComplete) {
                 copy.openGap();
             } else if (start.stage() == Stage.FOLLOWING) {
                 copy.closeGap(); // An import of an earlier release may have filled it.
+            }
+            if (hasJumped) {
+                new JumpRepair(sides, copy)
+                        .run(before.stored()
+                                .filter(_ -> before.checkpoint().isEmpty())
+                                .flatMap(Jumps.of(sides)::beforeRewind)
+                                .map(StoredKey::revision)
+                                .orElse(locked));
             }
             copy.sync();
             return copy;
@@ -144,19 +165,65 @@ public final class LiveCopy implements AutoCloseable {
         checkpoint = checkpoint.at(stage, revision, events);
     }
 
+    /// Whether the keys are known to be those that this etcd had at the checkpoint's revision.
+    boolean isProven() {
+        return isProven;
+    }
+
+    void noteProven() {
+        isProven = true;
+    }
+
+    /// Compares the committed keys with those of a revision of etcd.
+    Comparison compare(long revision) {
+        return Comparison.of(sides, revision, 0, () -> {
+            if (Follower.since(committedNanos).compareTo(SIGN_OF_LIFE_INTERVAL) >= 0) {
+                commit();
+            }
+        });
+    }
+
     /// Records that the next changes are only the net result of etcd's, unless that is recorded.
     /// `CopyGap` in the module `kube` reads the record, and describes it.
     void openGap() {
-        if (gaps(OPEN).isEmpty()) {
-            long since = currentAtMs.orElseGet(() -> CopyStatus.read(sides).currentAtMs());
-            add(Write.put(sides.stateKey("gap/" + guard.checked()), OPEN + "since=" + since));
-            sync();
+        if (openGaps(false).isEmpty()) {
+            addGap("");
         }
     }
 
     /// Records with the next commit that the net result is complete.
     void closeGap() {
-        gaps(OPEN).forEach(gap -> add(Write.put(gap.key(), gap.text().replace(OPEN, CLOSED))));
+        closeGaps(false);
+    }
+
+    /// Records that the changes after a revision of the server are those of a [JumpRepair].
+    void openRepair(long after) {
+        add(Write.put(sides.stateKey(Jumps.KEY), Jumps.REPAIRING));
+        if (openGaps(true).isEmpty()) {
+            addGap(REPAIR + after);
+        }
+    }
+
+    /// Records with the next commit that the repair is complete.
+    void closeRepair() {
+        closeGaps(true);
+        add(Write.put(sides.stateKey(Jumps.KEY), Jumps.REPAIRED + guard.checked()));
+    }
+
+    private void addGap(String suffix) {
+        long since = currentAtMs.orElseGet(() -> CopyStatus.read(sides).currentAtMs());
+        add(Write.put(sides.stateKey("gap/" + guard.checked()), OPEN + "since=" + since + suffix));
+        sync();
+    }
+
+    private void closeGaps(boolean ofRepair) {
+        openGaps(ofRepair).forEach(gap -> add(Write.put(gap.key(), gap.text().replace(OPEN, CLOSED))));
+    }
+
+    private List<StoredKey> openGaps(boolean ofRepair) {
+        return gaps(OPEN).stream()
+                .filter(gap -> gap.text().contains(REPAIR) == ofRepair)
+                .toList();
     }
 
     /// Deletes the records of gaps that lie before all history.
@@ -185,6 +252,8 @@ public final class LiveCopy implements AutoCloseable {
     boolean beat() {
         if (!changes.isEmpty()) {
             return false;
+        } else if (Jumps.of(sides).needRepair(CopyStatus.read(sides))) {
+            throw new EtcdException.Fenced(); // The client has moved on to a restored server.
         }
         add(Write.put(sides.stateKey(CopyStatus.HEARTBEAT), ""));
         commit();
@@ -221,6 +290,7 @@ public final class LiveCopy implements AutoCloseable {
         inFlight.add(new Sent(session.commit(conditions, List.copyOf(changes.values())), changedBytes));
         inFlightBytes += changedBytes;
         sent = encoded;
+        committedNanos = System.nanoTime();
         changes.clear();
         changedBytes = 0;
         while (inFlight.size() > IN_FLIGHT_MAX

@@ -2,7 +2,6 @@ package dev.longboat.etcdproto.internal.copy;
 
 import com.google.protobuf.ByteString;
 import dev.longboat.etcdproto.Event;
-import dev.longboat.etcdproto.KeyValue;
 import dev.longboat.etcdproto.WatchResponse;
 import dev.longboat.etcdproto.internal.connection.EtcdException;
 import dev.longboat.etcdproto.internal.connection.Sentence;
@@ -10,11 +9,16 @@ import dev.longboat.etcdproto.internal.copy.Checkpoint.Stage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Applies etcd's changes to a live copy, from its checkpoint on. Each revision of etcd becomes one
 /// of the server, or several if it is too large for a transaction. Confined to one thread.
 public final class Replay implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(100);
+
+    /// For how long the event of the checkpoint's revision is awaited, which spares a comparison.
+    private static final Duration WITNESS_WAIT = Duration.ofMillis(500);
 
     private final Sides sides;
     private final LiveCopy copy;
@@ -48,7 +52,10 @@ public final class Replay implements AutoCloseable {
     ///
     /// @return whether etcd has sent anything
     public boolean step(long goal) {
-        Optional<WatchResponse> response = watch.poll(POLL);
+        Optional<WatchResponse> response = copy.isProven() ? watch.poll(POLL) : watch.await(WITNESS_WAIT);
+        if (!copy.isProven()) {
+            requireSameHistory(response.map(WatchResponse::getEventsList).orElse(List.of()));
+        }
         response.ifPresent(this::apply);
         if (response.isEmpty() && revision() < goal) {
             watch.requestProgress();
@@ -58,7 +65,6 @@ public final class Replay implements AutoCloseable {
 
     private void apply(WatchResponse response) {
         if (response.getEventsCount() > 0) {
-            requireSameHistory(response);
             response.getEventsList().forEach(this::apply);
             if (!response.getFragment()) {
                 endRevision();
@@ -93,25 +99,44 @@ public final class Replay implements AutoCloseable {
         copy.moveTo(Stage.FOLLOWING, revision - 1, events);
     }
 
-    /// An etcd that was restored has used its revisions again. Its last event at the checkpoint's
-    /// revision is then hardly the one that was copied.
-    private void requireSameHistory(WatchResponse response) {
-        List<Event> copied = response.getEventsList().stream()
-                .takeWhile(event -> event.getKv().getModRevision() == start.revision())
-                .toList();
-        if (copied.isEmpty() || start.events() > 0) {
-            return;
-        }
-        KeyValue last = copied.getLast().getKv();
-        Optional<ByteString> expected =
-                copied.getLast().getType() == Event.EventType.PUT ? Optional.of(last.getValue()) : Optional.empty();
-        if (sides.covers(last.getKey())
-                && !sides.server().get(last.getKey()).map(StoredKey::value).equals(expected)) {
-            copy.confirm(); // Another import may have changed the key.
+    /// An etcd that was restored has used its revisions again. So before a resumed copy moves on,
+    /// it needs a witness among the watch's first events, or else it compares all keys.
+    private void requireSameHistory(List<Event> first) {
+        boolean hasWitness = start.events() == 0
+                && first.stream()
+                        .takeWhile(event -> event.getKv().getModRevision() == start.revision())
+                        .reduce((_, last) -> last)
+                        .filter(this::isWitness)
+                        .isPresent();
+        if (!hasWitness && differs()) {
+            copy.sync(); // Another import or a client of the server may have changed the keys.
             throw new EtcdException.Diverged(Sentence.of(
                     "etcd's revision %d is not the one that was copied, as after a restore; --replace compares all keys",
                     start.revision()));
         }
+        copy.noteProven();
+    }
+
+    /// Whether an event has given its key a new value, which the copy has too. A delete, or a value
+    /// that is put again and again, could as well be of another history.
+    private boolean isWitness(Event event) {
+        Optional<ByteString> value = EtcdWatch.valueOf(event);
+        CopyStore server = sides.server();
+        return server.get(event.getKv().getKey())
+                .filter(twin -> sides.covers(twin.key()) && value.equals(Optional.of(twin.value())))
+                .filter(twin -> twin.revision() > server.firstReadable(twin.key(), 1))
+                .filter(twin -> !server.get(twin.key(), twin.revision() - 1)
+                        .map(StoredKey::value)
+                        .equals(value))
+                .isPresent();
+    }
+
+    /// If the next revision is copied in part, each key is of the one or of the other.
+    private boolean differs() {
+        Set<ByteString> keys = copy.compare(start.revision()).differing().collect(Collectors.toSet());
+        return start.events() == 0
+                ? !keys.isEmpty()
+                : copy.compare(start.revision() + 1).differing().anyMatch(keys::contains);
     }
 
     private void endRevision() {

@@ -150,7 +150,7 @@ public final class ServerFollower {
         String trouble = (failure instanceof EtcdException.Diverged ? CopyStatus.STOPPED : "waiting: ")
                 + Sentence.about(failure)
                         .toString()
-                        .replace("--replace", "`lbclient import --follow --replace`")
+                        .replace("--replace", "lbclient import's --replace")
                         .replace("--prefix", "--follow-prefix");
         tell(trouble);
         try (CopyStore.Writer writer = store.writer()) {

@@ -4,11 +4,13 @@ import com.google.protobuf.ByteString;
 import dev.longboat.etcdproto.KeyValue;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The two sides of a copy, an etcd and the server, and the prefix of the keys that are copied.
@@ -67,6 +69,11 @@ public record Sides(CopyLog log, EtcdKeys etcd, CopyStore server, ByteString pre
                 each.accept(listed);
             }
         });
+    }
+
+    /// Returns the values that at most [EtcdKeys#VALUES_MAX] keys had in etcd at a revision.
+    Map<ByteString, ByteString> etcdValues(List<ByteString> keys, long revision) {
+        return etcd.read(keys, revision).stream().collect(Collectors.toMap(KeyValue::getKey, KeyValue::getValue));
     }
 
     /// Returns the keys that the server has. The stream must be closed.

@@ -3,7 +3,8 @@
 /// A [Follower] keeps a [LiveCopy] up to date: by a [Comparison] and a [Resync] at first and after
 /// a gap, and otherwise by a [Replay] of etcd's changes. All state is in the store: the
 /// [Checkpoint], the [ImportLock], the [CopyStatus] and the gaps. The thread `import-guard` of the
-/// [CopyGuard] notices other writers.
+/// [CopyGuard] notices other writers. If the store was restored or salvaged, which [Jumps] finds
+/// out, a [JumpAudit] and a [JumpRepair] come first.
 @NullMarked
 package dev.longboat.etcdproto.internal.copy;
 

@@ -1,0 +1,332 @@
+package dev.longboat.cli;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.longboat.api.Key;
+import dev.longboat.api.NewValue;
+import dev.longboat.api.Operation;
+import dev.longboat.api.Transaction;
+import dev.longboat.backup.FinishedBackup;
+import dev.longboat.engine.Store;
+import dev.longboat.engine.StoreOptions;
+import dev.longboat.engine.StoreRecovery;
+import dev.longboat.engine.StoreRestore;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// A live copy that cannot prove that it is continuous compares itself with etcd, and `lbclient
+/// kube` works across the jump. The etcd API of a second store stands for the etcd.
+@Tag("ci")
+final class JumpedCopyTest {
+    private static final StoreOptions OPTIONS = StoreOptions.defaults().withMemoryBytes(32 << 20);
+    private static final String CHECKPOINT = ".longboat/import/checkpoint:/registry/";
+    private static final String A = "/registry/configmaps/kube-system/a";
+    private static final String B = "/registry/configmaps/kube-system/b";
+    private static final String FRAGILE = "fragile".repeat(300);
+
+    private final Path directory;
+    private final ServedStore source;
+    private final Store etcd;
+    private final String url;
+    private final List<BackgroundRun> runs = new ArrayList<>();
+    private ServedStore copy;
+    private int generation;
+
+    JumpedCopyTest(@TempDir Path directory) throws IOException {
+        this.directory = directory;
+        source = new ServedStore(directory.resolve("etcd"), OPTIONS);
+        copy = new ServedStore(data(0), OPTIONS);
+        etcd = source.store();
+        url = "etcd://127.0.0.1:" + source.port();
+        etcd.put("/registry/namespaces/kube-system", object(""));
+        etcd.put(A, object("old"));
+        catchUp();
+    }
+
+    @AfterEach
+    void close() throws InterruptedException {
+        runs.forEach(BackgroundRun::close);
+        source.close();
+        copy.close();
+    }
+
+    private static String object(String text) {
+        return "{\"apiVersion\":\"v1\",\"kind\":\"Any\",\"metadata\":{\"uid\":\"u\"},\"data\":{\"p\":\"" + text
+                + "\"}}";
+    }
+
+    private static String value(Store store, String key) {
+        return store.get(key).map(pair -> pair.value().text()).orElse("absent");
+    }
+
+    private Path data(int number) {
+        return directory.resolve("copy" + number);
+    }
+
+    private BackgroundRun follow() {
+        runs.add(new BackgroundRun(copy, "import", url, "--follow", "--prefix", "/registry/"));
+        return runs.getLast();
+    }
+
+    private String catchUp() {
+        try (BackgroundRun run = follow()) {
+            return run.untilItSays("lag: 0 revisions").output();
+        }
+    }
+
+    private void assertStops(String why) {
+        BackgroundRun run = follow();
+        run.until(() -> run.output().contains(why) || run.output().contains("lag: "));
+        assertThat(run.output()).contains(why);
+        assertThat(run.exitCode()).isEqualTo(4);
+    }
+
+    private String lbclient(int exitCode, String line) {
+        assertThat(copy.lbclient(line.split(" "))).as(copy.err()).isEqualTo(exitCode);
+        return copy.out() + copy.err();
+    }
+
+    private String undo(int exitCode, String span) {
+        return lbclient(exitCode, "kube undo " + span + " --yes --into " + url);
+    }
+
+    private String finish() {
+        return lbclient(0, "import " + url + " --finish --prefix /registry/");
+    }
+
+    /// Loses every value that is [#FRAGILE].
+    private void salvage() throws Exception {
+        copy.close();
+        try (Stream<Path> segments = Files.list(data(generation).resolve("journal"))) {
+            for (Path segment : segments.toList()) {
+                Files.writeString(
+                        segment, Files.readString(segment, ISO_8859_1).replace("fragile", "damaged"), ISO_8859_1);
+            }
+        }
+        StoreRecovery.salvage(data(generation), data(++generation), _ -> {}, _ -> {});
+        copy = new ServedStore(data(generation), OPTIONS);
+    }
+
+    private Path lastBackup() throws InterruptedException {
+        Path backup = directory.resolve("backup" + generation);
+        copy.store().backup(backup);
+        copy.close();
+        return backup;
+    }
+
+    private void restore(Path backup, OptionalLong bump) throws IOException {
+        StoreRestore.restore(backup, data(++generation), bump, _ -> {});
+        copy = new ServedStore(data(generation), OPTIONS);
+    }
+
+    private void restoreAsOf(Instant time) throws Exception {
+        StoreRestore.restoreAsOf(
+                FinishedBackup.at(lastBackup()), data(++generation), time, OptionalLong.empty(), _ -> {});
+        copy = new ServedStore(data(generation), OPTIONS);
+    }
+
+    private static Instant nextSecond() {
+        Instant next = Instant.ofEpochSecond(Instant.now().getEpochSecond() + 1);
+        await().until(() -> Instant.now().isAfter(next));
+        return next;
+    }
+
+    /// Moves the checkpoint to etcd's newest revision, and copies nothing.
+    private void claimToBeCurrent() {
+        long version = copy.store().get(CHECKPOINT).orElseThrow().version().version();
+        copy.store()
+                .put(
+                        CHECKPOINT,
+                        value(copy.store(), CHECKPOINT)
+                                .replaceAll("revision=\\d+", "revision=" + etcd.revision())
+                                .replaceAll(
+                                        "checked=\\d+",
+                                        "checked=" + copy.store().revision())
+                                .replaceAll("version=\\d+", "version=" + (version + 1)));
+    }
+
+    /// Takes the changes after a revision out of a key's history, as damage to a table would.
+    private void loseChanges(String key, long after) {
+        for (long revision = copy.store().revision(); revision > after; revision--) {
+            copy.store().commit(Transaction.of(new Operation.Erase(Key.of(key), revision)));
+        }
+    }
+
+    private void outdateAAndLoseB() throws Exception {
+        NewValue fragile = NewValue.of(object(FRAGILE).getBytes(ISO_8859_1));
+        etcd.commit(Transaction.of(new Operation.Put(Key.of(A), fragile), new Operation.Put(Key.of(B), fragile)));
+        catchUp();
+        salvage();
+        assertThat(List.of(value(copy.store(), A), value(copy.store(), B))).containsExactly(object("old"), "absent");
+    }
+
+    @Test
+    void salvagedCopy_undoesNothingUntilItIsRepaired_andThenWithTheRightValues() throws Exception {
+        outdateAAndLoseB();
+        assertThat(undo(5, "--since 1h")).contains("not yet compared");
+        etcd.delete(A);
+        etcd.delete(B);
+
+        assertThat(catchUp()).contains("keys that were repaired: 2");
+
+        assertThat(undo(0, "--since 1h")).contains("2 of 2", "has a gap");
+        assertThat(List.of(value(etcd, A), value(etcd, B))).containsOnly(object(FRAGILE));
+        assertThat(catchUp()).doesNotContain("comparing");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"nothing", "compaction of etcd", "trim", "earlier release", "earlier release and trim"})
+    void repair_isNeverUndone(String meanwhile) throws Exception {
+        outdateAAndLoseB();
+        if (meanwhile.contains("compaction")) {
+            etcd.trimTo(etcd.put("other", "").revision());
+        }
+        if (meanwhile.contains("release")) {
+            claimToBeCurrent();
+        }
+        if (meanwhile.contains("trim")) {
+            copy.store().trimTo(copy.store().revision());
+        }
+
+        catchUp();
+        assertThat(undo(5, "--since 1h")).contains("writes no object");
+
+        assertThat(List.of(value(etcd, A), value(copy.store(), A), value(copy.store(), B)))
+                .containsOnly(object(FRAGILE));
+    }
+
+    @Test
+    void finish_repairsToo_andNothingFollowsAfterIt() throws Exception {
+        outdateAAndLoseB();
+        Instant before = nextSecond();
+        assertThat(finish()).contains("keys that were repaired: 2");
+
+        restore(lastBackup(), OptionalLong.empty());
+        assertThat(value(copy.store(), A)).isEqualTo(object(FRAGILE));
+        assertStops("this import is finished");
+        restoreAsOf(before);
+        assertStops("so the import stops");
+    }
+
+    @Test
+    void finishedCopy_thatHasLostItsLastCheckpoint_doesNotFollow() throws Exception {
+        finish();
+        loseChanges(
+                CHECKPOINT, copy.store().get(CHECKPOINT).orElseThrow().version().revision() - 1);
+        salvage();
+
+        assertStops("so the import stops");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void lostCheckpoints_areNotTakenForLocalWrites(boolean areAllLost) throws Exception {
+        long kept = areAllLost
+                ? copy.store().get(CHECKPOINT).orElseThrow().version().createRevision() - 1
+                : copy.store().revision();
+        etcd.put(A, object("second"));
+        catchUp();
+        loseChanges(CHECKPOINT, kept);
+        salvage();
+        etcd.put(A, object("third"));
+
+        catchUp();
+
+        assertThat(value(copy.store(), A)).isEqualTo(object("third"));
+    }
+
+    @Test
+    void keyThatASalvageBroughtBack_isDeleted_andNoUndoRestoresIt() throws Exception {
+        etcd.delete(A);
+        claimToBeCurrent();
+        salvage();
+
+        catchUp();
+        assertThat(undo(5, "--since 1h")).contains("writes no object");
+
+        assertThat(lbclient(0, "kube deleted")).doesNotContain("configmap");
+        assertThat(List.of(value(etcd, A), value(copy.store(), A))).containsOnly("absent");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void localWrite_onEitherSideOfAJump_stopsTheCopy(boolean isBefore) throws Exception {
+        copy.store().put(isBefore ? A : "other", "mine");
+        salvage();
+        copy.store().put(isBefore ? "other" : A, "mine");
+
+        assertStops("somebody else has changed '" + A);
+        assertThat(value(copy.store(), A)).isEqualTo("mine");
+
+        new BackgroundRun(copy, "import", url, "--follow", "--prefix", "/registry/", "--replace")
+                .untilItSays("lag: 0")
+                .close();
+        assertThat(catchUp()).doesNotContain("comparing");
+        assertThat(value(copy.store(), A)).isEqualTo(object("old"));
+    }
+
+    @Test
+    void restoreAsOf_isRepaired_andIsNoChangeOfKubernetes() throws Exception {
+        Instant then = nextSecond();
+        etcd.put(A, object("new"));
+        etcd.put(B, object("new"));
+        catchUp();
+        long backedUp = copy.store().revision();
+        restoreAsOf(then);
+        restore(lastBackup(), OptionalLong.empty());
+
+        assertThat(catchUp()).contains("keys that were repaired: 2");
+
+        assertThat(List.of(value(copy.store(), A), value(copy.store(), B))).containsOnly(object("new"));
+        assertThat(lbclient(0, "kube changes --after-rev " + backedUp)).doesNotContain("configmap");
+    }
+
+    @Test
+    void kube_worksAcrossSeveralJumps_andFromATimeWithinOne() throws Exception {
+        long lost = copy.store().revision() + 100;
+        restore(lastBackup(), OptionalLong.empty());
+        catchUp();
+        Path backup = lastBackup();
+        Instant away = nextSecond();
+        restore(backup, OptionalLong.of(5000));
+        etcd.delete(A);
+        catchUp();
+
+        for (String command : List.of("changes", "deleted", "changes --since " + away, "deleted --since " + away)) {
+            assertThat(lbclient(0, "kube " + command)).contains("configmap");
+        }
+        assertThat(undo(4, "--after-rev " + lost)).contains("REVISION_LOST");
+        assertThat(lbclient(0, "kube restore cm a -n kube-system --yes --into " + url))
+                .contains("1 of 1");
+        assertThat(value(etcd, A)).isEqualTo(object("old"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"other", "/registry/namespaces/kube-system"})
+    void restoredEtcd_whoseEventAtTheCheckpointProvesNothing_stopsTheCopy(String lastKey) {
+        etcd.put(lastKey, object(""));
+        catchUp();
+        etcd.put(A, object("of another history"));
+        etcd.put(lastKey, object(""));
+        claimToBeCurrent();
+        etcd.put("other", "");
+
+        assertThat(undo(5, "--since 1h")).contains("lags");
+        assertStops("not the one that was copied");
+        assertThat(value(copy.store(), A)).isEqualTo(object("old"));
+    }
+}

@@ -1,0 +1,168 @@
+package dev.longboat.etcdproto.internal.copy;
+
+import com.google.protobuf.ByteString;
+import dev.longboat.etcdproto.internal.connection.EtcdException;
+import dev.longboat.etcdproto.internal.copy.Checkpoint.Stage;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+
+/// Decides whether a copy may repair itself after a jump, and from which checkpoint. It writes
+/// nothing. Confined to one thread.
+///
+/// A write without a checkpoint stops the copy as ever, with two exceptions. A restore as of an
+/// earlier time has put keys back, which the store's own past shows. And a salvage may have lost
+/// checkpoints but kept their keys, which shows in etcd having had the same values.
+final class JumpAudit {
+    private static final Duration SILENCE_MAX = Duration.ofSeconds(2);
+
+    private final Sides sides;
+    private final Jumps jumps;
+    private final ByteString checkpointKey;
+    private final long newest;
+
+    /// Only a `--finish` leaves no lock behind, and the checkpoint that it put may be lost.
+    private final boolean mayBeFinished;
+
+    /// The keys that were written without a checkpoint, and the last revision of that.
+    private final Map<ByteString, Long> suspects = new LinkedHashMap<>();
+
+    /// @param lock as it was before this process took it
+    JumpAudit(Sides sides, Optional<StoredKey> lock) {
+        this.sides = sides;
+        this.jumps = Jumps.of(sides);
+        this.checkpointKey = Checkpoint.key(sides);
+        this.newest = jumps.newest();
+        this.mayBeFinished = lock.filter(it -> ImportLock.Purpose.of(it) != ImportLock.Purpose.FINISH)
+                .isEmpty();
+    }
+
+    /// Returns the checkpoint to resume from, or nothing to begin anew. Fails if neither is safe.
+    Optional<Checkpoint> resumable(Optional<StoredKey> stored) {
+        if (stored.isEmpty()) {
+            suspectKeysAfter(0);
+            requireWrittenByEtcd(1);
+            return Optional.empty();
+        }
+        boolean isRewound = Checkpoint.decode(stored.get()).isEmpty();
+        StoredKey own = (isRewound ? jumps.beforeRewind(stored.get()) : stored)
+                .orElseThrow(() -> CopyGuard.changed(checkpointKey));
+        Checkpoint last = Checkpoint.decode(own).orElseThrow();
+        if (last.isFinished() || (mayBeFinished && last.stage() == Stage.COPYING)) {
+            throw CopyGuard.changed(checkpointKey);
+        }
+        last.requireSource(sides);
+        try {
+            scan(last.checked(), changes -> {
+                CopyGuard.foreign(sides, changes).forEach(it -> suspects.put(it.key(), it.revision()));
+                return true;
+            });
+            if (isRewound) {
+                excuseRewind(stored.get());
+            }
+        } catch (RuntimeException e) {
+            if (!sides.server().lacksHistory(e)) {
+                throw e;
+            }
+            suspectKeysAfter(stored.get().revision());
+        }
+        requireWrittenByEtcd(Math.max(1, last.revision()));
+        return Optional.of(new Checkpoint(
+                last.stage(),
+                last.revision(),
+                last.events(),
+                last.cluster(),
+                newest,
+                stored.get().version()));
+    }
+
+    /// Shows a visitor the server's changes after a revision, for as long as it returns true.
+    private void scan(long after, Predicate<List<CopyStore.Change>> visitor) {
+        CopyStore.Feed feed = sides.server().watch(after + 1);
+        try {
+            for (long reached = after; reached < newest; ) {
+                CopyStore.Changes batch = feed.next().get();
+                reached = visitor.test(batch.changes()) ? batch.revision() : newest;
+            }
+        } finally {
+            feed.close().run();
+        }
+    }
+
+    private void suspectKeysAfter(long revision) {
+        try (Stream<StoredKey> keys = sides.listServer()) {
+            keys.filter(it -> it.revision() > revision).forEach(it -> suspects.put(it.key(), it.revision()));
+        }
+    }
+
+    /// Excuses the keys that are as they were when this checkpoint was first put.
+    private void excuseRewind(StoredKey putBack) {
+        Checkpoint then = Checkpoint.parse(putBack.text()).orElseThrow(() -> CopyGuard.changed(checkpointKey));
+        scan(then.checked(), changes -> {
+            Optional<Long> moment = changes.stream()
+                    .filter(it -> it.key().equals(checkpointKey))
+                    .map(CopyStore.Change::revision)
+                    .filter(at -> sides.server()
+                            .get(checkpointKey, at)
+                            .flatMap(Checkpoint::decode)
+                            .equals(Optional.of(then)))
+                    .findFirst();
+            moment.ifPresent(at ->
+                    suspects.keySet().removeIf(key -> value(key, at).equals(value(key, newest))));
+            return moment.isEmpty();
+        });
+    }
+
+    /// Fails unless all suspects are older than a jump, and as etcd has had them since a revision.
+    private void requireWrittenByEtcd(long since) {
+        var latest = suspects.entrySet().stream().max(Map.Entry.comparingByValue());
+        if (latest.isEmpty()) {
+            return;
+        } else if (mayBeFinished || !jumps.lieBetween(latest.get().getValue(), newest)) {
+            throw CopyGuard.changed(latest.get().getKey());
+        }
+        long revision = sides.etcdRevision();
+        List.copyOf(suspects.keySet()).stream()
+                .gather(Gatherers.windowFixed(EtcdKeys.VALUES_MAX))
+                .forEach(keys -> {
+                    Map<ByteString, ByteString> values = sides.etcdValues(keys, revision);
+                    keys.forEach(key -> excuse(key, Optional.ofNullable(values.get(key))));
+                });
+        excuseEvents(since, revision);
+        suspects.keySet().stream().findFirst().ifPresent(key -> {
+            throw CopyGuard.changed(key);
+        });
+    }
+
+    private void excuseEvents(long since, long until) {
+        try (EtcdWatch watch = sides.running().watch(sides.prefix(), since)) {
+            for (long reached = 0; reached <= until && !suspects.isEmpty(); ) {
+                var response = watch.await(SILENCE_MAX);
+                if (response.isEmpty()) {
+                    return;
+                }
+                for (var event : response.get().getEventsList()) {
+                    excuse(event.getKv().getKey(), EtcdWatch.valueOf(event));
+                    reached = event.getKv().getModRevision();
+                }
+            }
+        } catch (EtcdException.Compacted _) {
+            // etcd can no longer vouch for the rest.
+        }
+    }
+
+    private void excuse(ByteString key, Optional<ByteString> inEtcd) {
+        if (suspects.containsKey(key) && value(key, newest).equals(inEtcd)) {
+            suspects.remove(key);
+        }
+    }
+
+    private Optional<ByteString> value(ByteString key, long revision) {
+        return sides.server().get(key, revision).map(StoredKey::value);
+    }
+}
