@@ -54,8 +54,10 @@ follow:
   url: ""
   # A Secret with etcd's ca.crt, and a client's tls.crt and tls.key. A change needs no restart.
   existingSecret: ""
-  # Lets administrators take changes of Kubernetes back in that etcd.
+  # Lets administrators take changes back in that etcd.
   write: false
+  # Refuses writes to the copied keys, which would end the recording. Recommended.
+  protect: false
 
 service:
   type: ClusterIP

@@ -56,6 +56,7 @@ import dev.longboat.cli.verbs.leases.LockVerb;
 import dev.longboat.cli.verbs.leases.TtlVerb;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /// The verbs of `lbclient`, grouped by task. The parser knows only the verbs of these groups, so
 /// the help cannot miss one. Immutable.
@@ -125,6 +126,21 @@ public final class Verbs {
             new VerbGroup(
                     Phrase.of("Use this program"),
                     List.of(ShellVerb.class, CompletionVerb.class, VersionVerb.class, HelpVerb.class)));
+
+    /// The verbs that can change keys which are a live copy of an etcd.
+    static final Set<Class<?>> WRITING = Set.of(
+            SetVerb.class,
+            DelVerb.class,
+            IncrVerb.class,
+            TxnVerb.class,
+            RevertVerb.class,
+            UndoVerb.class,
+            ImportVerb.class,
+            TtlVerb.class,
+            LeaseVerb.class,
+            LockVerb.class,
+            EraseVerb.class,
+            PurgeVerb.class);
 
     private Verbs() {}
 

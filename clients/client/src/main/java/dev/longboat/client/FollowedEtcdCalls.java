@@ -3,12 +3,17 @@ package dev.longboat.client;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.BytesValue;
 import dev.longboat.client.internal.WriteBackCalls;
+import dev.longboat.proto.internal.RecordingState;
 import dev.longboat.proto.internal.WriteBackMethods;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import java.time.Duration;
+import java.util.Optional;
 
 /// Makes the calls of the write-back over a client's connection. Safe for concurrent use.
 final class FollowedEtcdCalls implements WriteBackCalls {
+    private static final Duration RECORDING_WAIT_MAX = Duration.ofSeconds(5);
+
     private final CallDriver calls;
 
     FollowedEtcdCalls(CallDriver calls) {
@@ -17,14 +22,34 @@ final class FollowedEtcdCalls implements WriteBackCalls {
 
     @Override
     public boolean isWritable() {
+        return askIfOffered(WriteBackMethods.PROBE).isPresent();
+    }
+
+    @Override
+    public RecordingState recording() {
+        UnaryCall<BytesValue, BytesValue, RecordingState> call = new UnaryCall<>(
+                WriteBackMethods.RECORDING,
+                Effect.READ,
+                BytesValue.getDefaultInstance(),
+                response -> RecordingState.valueOf(response.getValue().toStringUtf8()));
+        return calls.startOnce(call, RECORDING_WAIT_MAX)
+                .exceptionally(_ -> RecordingState.NONE)
+                .join();
+    }
+
+    @Override
+    public Optional<Key> prefix() {
+        return askIfOffered(WriteBackMethods.PREFIX).map(Key::of);
+    }
+
+    private Optional<byte[]> askIfOffered(MethodDescriptor<BytesValue, BytesValue> method) {
         try {
-            call(WriteBackMethods.PROBE, Effect.READ, new byte[0]);
-            return true;
+            return Optional.of(call(method, Effect.READ, new byte[0]));
         } catch (LongboatException.ServerFault fault) {
             if (Status.fromThrowable(fault).getCode() != Status.Code.UNIMPLEMENTED) {
                 throw fault;
             }
-            return false;
+            return Optional.empty();
         }
     }
 

@@ -34,6 +34,7 @@ record CallCounts(CallStatistics statistics) {
             "GET /history",
             "POST /revert",
             "POST /undo",
+            "POST /etcd/revert",
             "POST /kube/restore",
             "POST /kube/undo",
             "POST /conflicts/bring-back",

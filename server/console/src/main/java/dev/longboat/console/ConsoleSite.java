@@ -33,6 +33,7 @@ final class ConsoleSite implements Site {
     private static final Set<String> LONG_READS = Set.of(
             "GET /revert",
             "GET /undo",
+            "GET /etcd/revert",
             "GET /kube/restore",
             "GET /kube/changes",
             "GET /kube/undo",
@@ -43,6 +44,7 @@ final class ConsoleSite implements Site {
     private static final Set<String> REVERTS = Set.of(
             "POST /revert",
             "POST /undo",
+            "POST /etcd/revert",
             "POST /kube/restore",
             "POST /kube/undo",
             "POST /conflicts/bring-back",
@@ -66,8 +68,10 @@ final class ConsoleSite implements Site {
             Optional<FollowedEtcd> etcd) {
         CommitTimes times = new CommitTimes(resources.statistics());
         Measurement measurement = new Measurement(whole::files, times::nowMillis, threads);
-        MomentCalls moments = new MomentCalls(times, whole);
+        MomentCalls moments = new MomentCalls(
+                times, whole, new LiveCopies(whole, resources.access().writeFilter(), etcd));
         RevertCalls reverts = new RevertCalls(times);
+        EtcdRevertCalls inEtcd = new EtcdRevertCalls(etcd);
         KubeCalls kube = new KubeCalls(times, etcd);
         SessionCalls sessions = new SessionCalls(resources.access());
         ServerCalls server = new ServerCalls(resources, whole, settings, measurement, times);
@@ -105,6 +109,8 @@ final class ConsoleSite implements Site {
                 route("POST /revert", sessions.changing(RevertCalls::revert)),
                 route("POST /undo", sessions.changing(RevertCalls::undo)),
                 route("GET /undo", Call.stored(start, RevertCalls::undoPlan)),
+                route("GET /etcd/revert", Call.live(inEtcd::plan)),
+                route("POST /etcd/revert", sessions.changing(inEtcd::write)),
                 route("GET /kube/object", Call.live(KubeCalls::object)),
                 route("GET /kube/restore", Call.live(kube::restorePlan)),
                 route("POST /kube/restore", sessions.changing(kube::restore)),

@@ -11,6 +11,7 @@ import dev.longboat.api.Transaction;
 import dev.longboat.grpc.Failure;
 import dev.longboat.grpc.RefusedException;
 import dev.longboat.kube.CopyState;
+import dev.longboat.kube.EtcdObjects;
 import dev.longboat.kube.Exclusion;
 import dev.longboat.kube.Gaps;
 import dev.longboat.kube.KubeException;
@@ -176,7 +177,9 @@ record KubeCalls(CommitTimes times, Optional<FollowedEtcd> etcd) {
 
     private Target followed(KubeStorage storage) {
         Visitor caller = storage.question().request().visitor();
-        Target target = etcd.orElseThrow().open(caller.store().principal(), caller.origin(), storage.prefix());
+        Target target = new EtcdObjects(
+                etcd.orElseThrow().open(caller.store().principal(), caller.origin(), storage.prefix()),
+                storage.prefix());
         CopyState.requireSameCluster(storage, target);
         return target;
     }

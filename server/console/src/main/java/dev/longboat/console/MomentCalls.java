@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /// Answers what the slider asks: where a moment lies, how much has changed, and when. Safe for
 /// concurrent use.
-record MomentCalls(CommitTimes times, GuardedStore whole) {
+record MomentCalls(CommitTimes times, GuardedStore whole, LiveCopies copies) {
     private static final int PARTS = 240;
     private static final int LARGE = 5;
     private static final int LARGE_MAX = 200;
@@ -19,7 +19,12 @@ record MomentCalls(CommitTimes times, GuardedStore whole) {
     ///
     /// @param oldest the oldest revision that can be read
     private record Moment(
-            long revision, Optional<Long> stampMs, long newest, long oldest, Optional<List<ShownGap>> gaps) {}
+            long revision,
+            Optional<Long> stampMs,
+            long newest,
+            long oldest,
+            Optional<List<ShownGap>> gaps,
+            Optional<List<LiveCopies.Shown>> copies) {}
 
     Object moment(Question question) {
         GuardedStore store = question.store();
@@ -36,7 +41,13 @@ record MomentCalls(CommitTimes times, GuardedStore whole) {
                     .orElse(revision);
             newest = Math.max(newest, revision);
         }
-        return new Moment(revision, times.of(store, revision), newest, store.oldestRevision(), ShownGap.all(whole));
+        return new Moment(
+                revision,
+                times.of(store, revision),
+                newest,
+                store.oldestRevision(),
+                ShownGap.all(whole),
+                copies.shown());
     }
 
     private static boolean isForward(String step) {

@@ -56,6 +56,9 @@ record Question(Request request, Map<String, String> parameters) {
                     "POST /revert",
                     List.of("key", "key_base64", "prefix", "prefix_base64", "at", "keep_newer", "unchanged_since")),
             Map.entry("POST /undo", List.of("revision", "revisions", "prefix", "prefix_base64")),
+            Map.entry(
+                    "POST /etcd/revert",
+                    List.of("plan", "revisions", "at", "key", "key_base64", "prefix", "prefix_base64", "keep_newer")),
             Map.entry("POST /kube/restore", List.of("key", "at", "replace", "exclude", "plan")),
             Map.entry(
                     "POST /kube/undo",
@@ -104,6 +107,9 @@ record Question(Request request, Map<String, String> parameters) {
             Map.entry("GET /history", List.of("key", "key_base64", "at", "before", "limit")),
             Map.entry("GET /revert", List.of("key", "key_base64", "prefix", "prefix_base64", "at", "keep_newer")),
             Map.entry("GET /undo", List.of("revisions", "prefix", "prefix_base64")),
+            Map.entry(
+                    "GET /etcd/revert",
+                    List.of("revisions", "at", "key", "key_base64", "prefix", "prefix_base64", "keep_newer")),
             Map.entry("GET /kube/object", List.of("key", "revision", "against", "secrets")),
             Map.entry("GET /kube/restore", List.of("key", "at", "replace", "exclude")),
             Map.entry("GET /kube/changes", List.of("since", "namespace", "etcd_prefix", "limit")),

@@ -39,8 +39,7 @@ record RevertCalls(CommitTimes times) {
     /// A key that would change.
     ///
     /// @param kind `created`, `changed` or `deleted`
-    private record Item(
-            @JsonUnwrapped KeyName name, String kind, Optional<ShownEvent> now, Optional<ShownEvent> after) {}
+    record Item(@JsonUnwrapped KeyName name, String kind, Optional<ShownEvent> now, Optional<ShownEvent> after) {}
 
     Object plan(Question question) {
         Revert revert = wish(question);
@@ -61,7 +60,7 @@ record RevertCalls(CommitTimes times) {
                 items);
     }
 
-    private static Item item(Preview.Item item, ValueReading values) {
+    static Item item(Preview.Item item, ValueReading values) {
         return new Item(
                 KeyName.of(item.key()),
                 item.now().isEmpty() ? "created" : item.after().isEmpty() ? "deleted" : "changed",
@@ -69,7 +68,7 @@ record RevertCalls(CommitTimes times) {
                 item.after().map(pair -> ShownEvent.of(pair, values::read)));
     }
 
-    private static Revert wish(Question question) {
+    static Revert wish(Question question) {
         long revision = question.at();
         if (revision == 0) {
             throw Json.malformed("at is missing: say to which moment the keys are to go back");
@@ -142,7 +141,7 @@ record RevertCalls(CommitTimes times) {
         return new UndoPlan(counts.keys(), counts.left(), Rows.names(counts.leftKeys()), items);
     }
 
-    private static Revisions revisions(Question question) {
+    static Revisions revisions(Question question) {
         if (question.has("revision") && question.has("revisions")) {
             throw Json.malformed("give revision or revisions, not both");
         }

@@ -517,6 +517,49 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/Undone'}}}
         default: {$ref: '#/components/responses/Refusal'}
 
+  /etcd/revert:
+    get:
+      summary: Tells what an undo or a revert would write to the etcd that the server follows. Nothing is changed.
+      description: It needs `--follow-write`, or answers 409, and the login of an administrator of all keys.
+      parameters:
+        - {name: revisions, in: query, description: 'What an undo takes back, such as 7-9,12.', schema: {type: string}}
+        - {name: at, in: query, description: 'In place of `revisions`, the moment to which a revert goes back.', schema: {type: string}}
+        - $ref: '#/components/parameters/key'
+        - $ref: '#/components/parameters/key_base64'
+        - $ref: '#/components/parameters/prefix'
+        - $ref: '#/components/parameters/prefix_base64'
+        - $ref: '#/components/parameters/keep_newer'
+      responses:
+        '200':
+          description: how many keys would change, and the first 1,000 of them
+          content: {application/json: {schema: {$ref: '#/components/schemas/EtcdPlan'}}}
+        default: {$ref: '#/components/responses/Refusal'}
+    post:
+      summary: Writes that to etcd. If the call fails, some keys may be back, and a new plan has the rest.
+      parameters:
+        - $ref: '#/components/parameters/own'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [plan]
+              properties:
+                plan: {type: string, description: 'That of a preview. If the plan is another now, the answer is 409.'}
+                revisions: {type: string}
+                at: {type: string}
+                key: {type: string}
+                key_base64: {type: string}
+                prefix: {type: string}
+                prefix_base64: {type: string}
+                keep_newer: {type: boolean}
+      responses:
+        '200':
+          description: what was done, without a revision
+          content: {application/json: {schema: {$ref: '#/components/schemas/Undone'}}}
+        default: {$ref: '#/components/responses/Refusal'}
+
   /kube/object:
     get:
       summary: Returns an object of Kubernetes as YAML.
@@ -1040,6 +1083,16 @@ components:
         stamp_ms: {type: integer, description: 'The second in which it was committed, as far as that is known.'}
         newest: {type: integer}
         oldest: {type: integer, description: The oldest revision that can be read.}
+        copies:
+          description: The live copies of an etcd that the store holds.
+          type: array
+          items:
+            type: object
+            required: [prefix, refuses_writes, writes_back]
+            properties:
+              prefix: {type: string}
+              refuses_writes: {type: boolean, description: Whether the server has --follow-protect.}
+              writes_back: {type: boolean, description: Whether the server has --follow-write.}
         gaps:
           description: The times of which a live copy lacks etcd's changes, the newest first.
           type: array
@@ -1426,6 +1479,19 @@ components:
               kind: {type: string, enum: [created, changed, deleted]}
               now: {$ref: '#/components/schemas/Event'}
               after: {$ref: '#/components/schemas/Event'}
+
+    EtcdPlan:
+      type: object
+      required: [plan, revision, leases_unknown, kubernetes, keys, left, left_keys, items]
+      properties:
+        plan: {type: string, description: Identifies this plan.}
+        revision: {type: integer, description: The oldest revision to which a key goes back.}
+        leases_unknown: {type: integer, description: How many keys come back without a lease although they may have had one.}
+        kubernetes: {type: boolean, description: Whether it writes objects of Kubernetes.}
+        keys: {type: integer, description: How many keys would change.}
+        left: {type: integer, description: How many keys would be left alone.}
+        left_keys: {type: array, items: {$ref: '#/components/schemas/KeyName'}}
+        items: {$ref: '#/components/schemas/UndoPlan/properties/items'}
 
     Undone:
       type: object

@@ -8,7 +8,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.longboat.access.DeniedException;
 import dev.longboat.access.Grant;
+import dev.longboat.access.Origin;
 import dev.longboat.access.Permission;
+import dev.longboat.access.Principal;
 import dev.longboat.access.Right;
 import dev.longboat.access.Role;
 import dev.longboat.access.UnauthenticatedException;
@@ -26,6 +28,8 @@ import dev.longboat.disk.Clock;
 import dev.longboat.engine.SiteStore;
 import dev.longboat.engine.Snapshot;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.etcdproto.TxnResponse;
+import dev.longboat.etcdproto.internal.copy.EtcdEditor;
 import dev.longboat.proto.v1.ReportedCondition;
 import dev.longboat.proto.v1.SiteStatus;
 import java.io.IOException;
@@ -111,6 +115,7 @@ final class OpenApiTest {
         people(root);
         program(root);
         kubernetes(root);
+        liveCopy(root);
         conflicts(root);
         console.resources.statistics().noteBackups(BackupStatus.UNKNOWN.withTaken(OptionalLong.of(1)));
         OptionalLong lastChange = lastChange();
@@ -242,6 +247,48 @@ final class OpenApiTest {
         assertThat(get(root, "/kube/undo", "burst", burst).number("/count")).isEqualTo(1);
         assertThat(send(root, "POST", "/kube/undo", "burst", burst).number("/restored"))
                 .isEqualTo(1);
+    }
+
+    /// An etcd without keys, which takes every write.
+    private record EmptyEtcd(String prefix) implements FollowedEtcd {
+        @Override
+        public void admit(Principal by) {}
+
+        @Override
+        public EtcdEditor open(Principal by, Origin from, String folder) {
+            return new EtcdEditor(
+                    _ -> TxnResponse.newBuilder().setSucceeded(true).build());
+        }
+    }
+
+    /// Of two deleted keys, the one that a repair of the copy has deleted does not go to etcd.
+    private void liveCopy(Caller root) {
+        ConsoleSite usual = console.site;
+        console.site = console.site(Optional.of(new EmptyEtcd("e/")));
+        put(".longboat/import/checkpoint:e/", "stage=following revision=7 events=0 cluster=1 checked=1 version=1");
+        put("e/deleted", "right");
+        put("e/repaired", "wrong");
+        long then = console.store.revision();
+        console.store.delete("e/repaired");
+        put(".longboat/import/gap/2:e/", "closed since=5000 repair=" + then);
+        console.store.delete("e/deleted");
+
+        assertThat(get(root, "/moment").document().at("/copies/0/writes_back").asBoolean())
+                .isTrue();
+        var plan = get(root, "/etcd/revert", "at", "r" + then).document();
+        assertThat(plan.at("/left_keys/0/key").asString()).isEqualTo("e/repaired");
+        assertThat(send(
+                                root,
+                                "POST",
+                                "/etcd/revert",
+                                "at",
+                                "r" + then,
+                                "plan",
+                                plan.path("plan").asString())
+                        .number("/keys"))
+                .isEqualTo(1);
+        console.store.deleteAll(KeyRange.prefix(".longboat/"), "");
+        console.site = usual;
     }
 
     /// Uses the routes that are made for programs.

@@ -38,7 +38,7 @@ final class OpenConsole implements AutoCloseable {
     final Store store;
     final Access access;
     final CallResources resources;
-    final ConsoleSite site;
+    ConsoleSite site;
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1);
     private final Queue<Runnable> measurements = new ArrayDeque<>();
 
@@ -72,8 +72,12 @@ final class OpenConsole implements AutoCloseable {
                 "0.1.0-test",
                 new SingleServer("localhost:50051", "0.1.0-test", store::revision),
                 sites);
-        site = new ConsoleSite(
-                resources, new GuardedStore(store, Principal.EVERYBODY), SETTINGS, measurements::add, Optional.empty());
+        site = site(Optional.empty());
+    }
+
+    ConsoleSite site(Optional<FollowedEtcd> etcd) {
+        return new ConsoleSite(
+                resources, new GuardedStore(store, Principal.EVERYBODY), SETTINGS, measurements::add, etcd);
     }
 
     /// Puts keys that end in a number from 0 on, and returns their one revision.

@@ -106,6 +106,11 @@ public final class Access implements Authenticator, AutoCloseable {
         return new UserQuarantine(this, register, passwords);
     }
 
+    /// Returns the filter that the writes of all callers pass.
+    public WriteFilter writeFilter() {
+        return register.filter();
+    }
+
     /// Returns the alarms that administrators raise.
     public Alarms alarms() {
         return new Alarms(this, store, register);

@@ -23,6 +23,12 @@ public final class DeniedException extends RuntimeException {
         this.anonymous = principal.name().isEmpty();
     }
 
+    /// Makes the refusal of what nobody may do, so that a login would not help.
+    DeniedException(String why) {
+        super(why, null, false, false);
+        this.anonymous = false;
+    }
+
     /// Returns the exception for a right that is missing on some keys.
     static DeniedException on(Principal principal, Right right, KeyRange keys) {
         return new DeniedException(principal, right.verb() + " " + named(keys));

@@ -42,7 +42,6 @@ import dev.longboat.engine.Watch;
 import dev.longboat.engine.WriteId;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -62,28 +61,33 @@ import java.util.function.Supplier;
 /// Whatever is not allowed is refused by a [DeniedException] before anything is done. Safe for
 /// concurrent use.
 public final class GuardedStore {
-    private static final int LEASES_AT_ONCE = 1000;
-
     private final Store store;
     private final Principal principal;
     private final LeaseRights leaseRights;
+    private final WriteFilter filter;
 
     /// Notes in the audit trail what the principal did, and the details.
     private final BiConsumer<String, String> notes;
 
     /// Makes a store whose use is not noted.
     public GuardedStore(Store store, Principal principal) {
-        this(store, principal, (_, _) -> {});
+        this(store, principal, new WriteFilter(), (_, _) -> {});
     }
 
-    GuardedStore(Store store, Principal principal, BiConsumer<String, String> notes) {
-        this(store, principal, principal.leaseRights(), notes);
+    GuardedStore(Store store, Principal principal, WriteFilter filter, BiConsumer<String, String> notes) {
+        this(store, principal, principal.leaseRights(), filter, notes);
     }
 
-    private GuardedStore(Store store, Principal principal, LeaseRights leaseRights, BiConsumer<String, String> notes) {
+    private GuardedStore(
+            Store store,
+            Principal principal,
+            LeaseRights leaseRights,
+            WriteFilter filter,
+            BiConsumer<String, String> notes) {
         this.store = store;
         this.principal = principal;
         this.leaseRights = leaseRights;
+        this.filter = filter;
         this.notes = notes;
     }
 
@@ -109,7 +113,7 @@ public final class GuardedStore {
         require(Right.READ, keys);
     }
 
-    /// Makes sure that the principal could commit a transaction, whichever branch is taken.
+    /// Makes sure that the principal has the rights for a transaction, whichever branch is taken.
     public void requireAllowed(Transaction transaction) {
         var _ = admitted(transaction);
     }
@@ -124,12 +128,15 @@ public final class GuardedStore {
                 : new GuardedStore(
                         store,
                         new Principal(principal.name(), wider.get(), principal.isProgram(), principal.since()),
+                        filter,
                         notes);
     }
 
     /// Returns this store with transactions that may use leases as [LeaseRights#sharedByKeys] says.
     public GuardedStore withSharedLeases() {
-        return leaseRights.usesAll() ? this : new GuardedStore(store, principal, leaseRights.sharedByKeys(), notes);
+        return leaseRights.usesAll()
+                ? this
+                : new GuardedStore(store, principal, leaseRights.sharedByKeys(), filter, notes);
     }
 
     /// Returns the leases as the rights to their keys let the principal use them.
@@ -145,7 +152,7 @@ public final class GuardedStore {
 
     /// See [Store#commit]. Blocks on disk also to find the keys of a lease that is revoked.
     public Commit commit(Transaction transaction) {
-        Commit commit = store.commit(admitted(transaction));
+        Commit commit = store.commit(filter.passed(admitted(transaction)));
         return principal.name().isEmpty() ? commit : noted(transaction, commit);
     }
 
@@ -155,7 +162,7 @@ public final class GuardedStore {
     public CompletableFuture<Commit> commitAsync(Transaction transaction, Caller caller) {
         Transaction admitted;
         try {
-            admitted = admitted(transaction);
+            admitted = filter.passed(admitted(transaction));
         } catch (DeniedException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -168,7 +175,7 @@ public final class GuardedStore {
 
     /// See [WriteId#commit]. The transaction must remove no versions, because that is not noted.
     public CompletableFuture<Optional<Commit>> commitAsync(Transaction transaction, Caller caller, WriteId id) {
-        return id.commit(store, admitted(transaction), caller);
+        return id.commit(store, filter.passed(admitted(transaction)), caller);
     }
 
     /// See [WriteId#resolve]. A principal finds only its own writes, and only those that it could
@@ -314,6 +321,7 @@ public final class GuardedStore {
     public CompletableFuture<SweptBatch> sweepBatchAsync(
             KeyRange range, Sweep sweep, int keysMax, Caller caller, LongConsumer holding) {
         require(sweep instanceof Sweep.Delete ? Right.WRITE : Right.ADMIN, range);
+        filter.check(sweep.on(range));
         CompletableFuture<SweptBatch> swept =
                 store.sweepBatchAsync(range, sweep, keysMax, caller, principal.name(), holding);
         return sweep instanceof Sweep.Delete
@@ -334,19 +342,22 @@ public final class GuardedStore {
     /// See [Store#deleteAll].
     public Deleted deleteAll(KeyRange keys) {
         require(Right.WRITE, keys);
+        filter.check(new Operation.Delete(keys));
         return store.deleteAll(keys, principal.name());
     }
 
     /// See [Store#commitLarge]. This node must have the revision `seen`.
     public long commitLarge(List<Operation> writes, List<KeyRange> read, long seen) {
         read.forEach(this::requireReading);
-        new GuardedStore(store, principal, notes).requireAllowed(new Transaction(List.of(), writes, List.of()));
+        new GuardedStore(store, principal, filter, notes).requireAllowed(new Transaction(List.of(), writes, List.of()));
+        writes.forEach(filter::check);
         return store.commitLarge(writes, read, seen, principal.name());
     }
 
     /// See [Store#revert(Revert, String)].
     public Reverted revert(Revert revert) {
         require(Right.WRITE, revert.keys());
+        filter.check(revert.keys());
         return store.revert(revert, principal.name());
     }
 
@@ -361,13 +372,13 @@ public final class GuardedStore {
     ///
     /// @throws RefusedChangeException when the revision has changed what is known about users
     public Undone undo(long revision) {
-        return new GuardedUndos(store, this).undo(revision);
+        return new GuardedUndos(store, this, filter).undo(revision);
     }
 
     /// See [Store#undos].
     public GuardedUndos undos() {
         requireSomewhere(Right.READ);
-        return new GuardedUndos(store, this);
+        return new GuardedUndos(store, this, filter);
     }
 
     /// See [Store#trimToAsync(long, Caller)].
@@ -494,40 +505,13 @@ public final class GuardedStore {
     /// left out.
     public List<LeaseStatus> leases(long after, int limit) {
         requireSomewhere(Right.READ);
-        if (principal.rights().allowOnAll(Right.ADMIN)) {
-            return store.leasesAsync(after, limit).join();
-        }
-        List<LeaseStatus> usable = new ArrayList<>();
-        for (long last = after; usable.size() < limit; ) {
-            List<LeaseStatus> page = store.leasesAsync(last, LEASES_AT_ONCE).join();
-            page.stream()
-                    .filter(each -> leaseRights.mayUse(each.lease()))
-                    .limit(limit - usable.size())
-                    .forEach(usable::add);
-            if (page.size() < LEASES_AT_ONCE) {
-                break;
-            }
-            last = page.getLast().lease().id();
-        }
-        return usable;
+        return new LeasePages(store, principal, leaseRights).leases(after, limit);
     }
 
     /// See [Store#heldKeys]. Keys that the principal may not read are left out.
     public HeldKeys heldKeys(Lease lease, byte[] after, int keysMax) {
         requireLease(lease.id());
-        HeldKeys page = store.heldKeys(lease, after, keysMax);
-        List<Key> readable = readable(page);
-        while (readable.isEmpty() && page.more()) {
-            page = store.heldKeys(lease, page.keys().getLast().bytes(), keysMax);
-            readable = readable(page);
-        }
-        return new HeldKeys(readable, page.more());
-    }
-
-    private List<Key> readable(HeldKeys page) {
-        return page.keys().stream()
-                .filter(key -> principal.rights().allow(Right.READ, key))
-                .toList();
+        return new LeasePages(store, principal, leaseRights).heldKeys(lease, after, keysMax);
     }
 
     /// See [Store#revision].

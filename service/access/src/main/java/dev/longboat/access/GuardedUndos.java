@@ -1,6 +1,7 @@
 package dev.longboat.access;
 
 import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
 import dev.longboat.api.Keyspace;
 import dev.longboat.api.Revisions;
 import dev.longboat.api.Undo;
@@ -20,11 +21,13 @@ public final class GuardedUndos {
     private final Store store;
     private final GuardedStore guard;
     private final Principal principal;
+    private final WriteFilter filter;
 
-    GuardedUndos(Store store, GuardedStore guard) {
+    GuardedUndos(Store store, GuardedStore guard, WriteFilter filter) {
         this.store = store;
         this.guard = guard;
         this.principal = guard.principal();
+        this.filter = filter;
     }
 
     /// See [dev.longboat.engine.Undos#run].
@@ -56,6 +59,8 @@ public final class GuardedUndos {
         guard.requireSomewhere(right);
         if (!principal.rights().allow(right, undo.keys())) {
             store.undos().forEachKey(undo, ROWS_MAX, key -> require(right, undo.revisions(), key));
+        } else if (right == Right.WRITE && filter.refuses(undo.keys())) {
+            store.undos().forEachKey(undo, Long.MAX_VALUE, key -> filter.check(KeyRange.only(key)));
         }
     }
 
@@ -70,6 +75,9 @@ public final class GuardedUndos {
         if (!key.isIn(Keyspace.DATA)) {
             throw RefusedChangeException.invalid("revision " + revisions
                     + " has changed users, roles or tokens, and can only be undone by changing them again");
+        }
+        if (right == Right.WRITE) {
+            filter.check(KeyRange.only(key));
         }
     }
 }

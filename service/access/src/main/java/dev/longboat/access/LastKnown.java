@@ -24,7 +24,7 @@ final class LastKnown implements Authenticator {
         this.trail = trail;
         this.clock = clock;
         this.nobodys = new GuardedStore(store, Principal.NOBODY);
-        this.everybodys = new GuardedStore(store, Principal.EVERYBODY);
+        this.everybodys = new GuardedStore(store, Principal.EVERYBODY, register.filter(), (_, _) -> {});
     }
 
     /// Does what [Access#requireUsers] says.

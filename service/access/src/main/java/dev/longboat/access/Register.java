@@ -36,6 +36,7 @@ final class Register implements AutoCloseable {
     private final Function<Snapshot, People> reading;
     private final FollowDriver driver = new FollowDriver(this::follow);
     private final Recency recency;
+    private final WriteFilter filter = new WriteFilter();
 
     /// The tokens by their hash.
     private final Map<String, StoredToken> tokens = new ConcurrentHashMap<>();
@@ -75,6 +76,11 @@ final class Register implements AutoCloseable {
         driver.start();
         driver.wake(); // A watch signals only after its first poll.
         recency.keepAsking();
+    }
+
+    /// Returns the filter that the stores of all callers share.
+    WriteFilter filter() {
+        return filter;
     }
 
     /// What is known at a revision, and the watch of the changes after it.
@@ -122,7 +128,7 @@ final class Register implements AutoCloseable {
                             + " certificate counts. If this lasts, restore the store from a backup");
         }
         isWhole = all;
-        return UserStores.of(store, trail, people);
+        return UserStores.of(store, trail, filter, people);
     }
 
     private void add(StoredToken token) {

@@ -14,7 +14,7 @@ import java.util.Optional;
 /// @param programs the store for each user's programs, by name
 record UserStores(
         People people, GuardedStore anonymous, Map<String, GuardedStore> own, Map<String, GuardedStore> programs) {
-    static UserStores of(Store store, AuditTrail trail, People people) {
+    static UserStores of(Store store, AuditTrail trail, WriteFilter filter, People people) {
         Map<List<String>, Rights> sums = new HashMap<>(); // Many users have the same roles.
         Map<String, GuardedStore> own = new HashMap<>();
         Map<String, GuardedStore> programs = new HashMap<>();
@@ -23,9 +23,12 @@ record UserStores(
                 continue;
             }
             Rights rights = sums.computeIfAbsent(user.roles(), people::rights);
-            own.put(user.name(), noted(store, trail, new Principal(user.name(), rights, false, user.createRevision())));
+            own.put(
+                    user.name(),
+                    noted(store, trail, filter, new Principal(user.name(), rights, false, user.createRevision())));
             programs.put(
-                    user.name(), noted(store, trail, new Principal(user.name(), rights, true, user.createRevision())));
+                    user.name(),
+                    noted(store, trail, filter, new Principal(user.name(), rights, true, user.createRevision())));
         }
         GuardedStore guest = own.get(StoredUser.GUEST);
         return new UserStores(
@@ -37,8 +40,8 @@ record UserStores(
                 Map.copyOf(programs));
     }
 
-    private static GuardedStore noted(Store store, AuditTrail trail, Principal principal) {
-        return new GuardedStore(store, principal, (what, detail) -> trail.note(principal, what, detail));
+    private static GuardedStore noted(Store store, AuditTrail trail, WriteFilter filter, Principal principal) {
+        return new GuardedStore(store, principal, filter, (what, detail) -> trail.note(principal, what, detail));
     }
 
     /// Returns the store for a user in person.

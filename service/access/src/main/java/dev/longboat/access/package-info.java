@@ -9,6 +9,7 @@
 /// whoever tries passwords, in their [Lane] alone. The [AuditTrail] has the newest events. `Access`
 /// is an [Authenticator] that admits nobody while the [Recency] of the register is in doubt.
 /// [Accounts] changes the same users by etcd's rules, with [Permission]s and [SharedLogins].
+/// A [WriteFilter] refuses what a server lets nobody write.
 ///
 /// **Files.** None. Users, roles, tokens and events are ordinary keys of the store, in the keyspace
 /// `ACCESS`. [AccessKeys] names them, and `docs/formats/access.md` describes their values.

@@ -2,11 +2,13 @@ package dev.longboat.client.internal;
 
 import dev.longboat.client.ClusterCalls;
 import dev.longboat.client.Key;
+import dev.longboat.proto.internal.RecordingState;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
-/// The calls with which `lbclient kube` writes to the etcd that a server follows. All but the first
+/// The calls with which `lbclient` writes to the etcd that a server follows. All but the first two
 /// need a login with the right `ADMIN` on all keys. Safe for concurrent use.
 public interface WriteBackCalls {
     /// Is set when [ClusterCalls] is initialized, which so needs no public method for these calls.
@@ -20,10 +22,17 @@ public interface WriteBackCalls {
     /// Whether the server runs with `--follow-write`.
     boolean isWritable();
 
+    /// Tells whether a write has ended a live copy. It is asked once and briefly, and the answer of
+    /// a server that does not tell is [RecordingState#NONE].
+    RecordingState recording();
+
+    /// Returns the prefix of the copied keys; empty unless the server can revert any of them in etcd.
+    Optional<Key> prefix();
+
     /// Fails unless the copy has all that etcd has below a prefix, within a few seconds.
     void requireCurrent(Key prefix);
 
     /// Passes an encoded `TxnRequest` on to etcd, and returns the encoded `TxnResponse`. It may
-    /// compare and put copied keys, and read up to 32 of them.
+    /// compare, put and delete copied keys, and read up to 32 of them.
     byte[] transact(byte[] request);
 }

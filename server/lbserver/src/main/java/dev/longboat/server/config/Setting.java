@@ -274,10 +274,12 @@ public enum Setting {
     FOLLOW_KEY("follow-key", "FILE", "off", "the private key of --follow-cert, in a PEM file without a password"),
     FOLLOW_PASSWORD_FILE("follow-password-file", "FILE", "off", "a file with the password of the user in --follow"),
     FOLLOW_WRITE(
-            "follow-write",
+            "follow-write", "", "false", "lets administrators of all keys take changes back in the etcd of --follow"),
+    FOLLOW_PROTECT(
+            "follow-protect",
             "",
             "false",
-            "lets administrators of all keys take changes of Kubernetes back in the etcd of --follow"),
+            "refuses writes to the keys that --follow copies, which would end the recording"),
     FOLLOW_OPEN(
             "follow-open",
             "",

@@ -76,6 +76,9 @@ public final class RunningCopy implements AutoCloseable {
             throw new ConfigException(List.of(fault.get()));
         }
         need.ifPresent(_ -> access.requireUsers());
+        if (config.refusesWrites()) {
+            access.writeFilter().set(new CopyProtection(whole, config));
+        }
         return Optional.of(new RunningCopy(config, store, access, lack));
     }
 

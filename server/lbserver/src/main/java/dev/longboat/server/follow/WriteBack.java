@@ -19,8 +19,6 @@ import dev.longboat.etcdproto.internal.copy.EtcdSource;
 import dev.longboat.etcdproto.internal.copy.Sides;
 import dev.longboat.grpc.Failure;
 import dev.longboat.grpc.RefusedException;
-import dev.longboat.kube.EtcdObjects;
-import dev.longboat.kube.Target;
 import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.server.config.FollowConfig;
 import java.io.IOException;
@@ -30,7 +28,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Reads and writes the followed etcd for an administrator of all keys who has logged in. No caller
-/// can name an address, delete a key, or reach one that is not copied. Safe for concurrent use.
+/// can name an address, delete a range, or reach a key that is not copied. Safe for concurrent use.
 public final class WriteBack implements FollowedEtcd, AutoCloseable {
     private final FollowConfig config;
     private final ByteString prefix;
@@ -50,9 +48,14 @@ public final class WriteBack implements FollowedEtcd, AutoCloseable {
     }
 
     @Override
-    public Target open(Principal by, Origin from, String folder) {
+    public EtcdEditor open(Principal by, Origin from, String folder) {
         check(by, ByteString.copyFromUtf8(folder));
-        return new EtcdObjects(new EtcdEditor(request -> transact(by, from, request)), folder);
+        return new EtcdEditor(request -> transact(by, from, request));
+    }
+
+    @Override
+    public String prefix() {
+        return config.prefix();
     }
 
     @Override
@@ -70,16 +73,21 @@ public final class WriteBack implements FollowedEtcd, AutoCloseable {
 
     /// Passes on a transaction of an [EtcdEditor].
     ///
-    /// @throws EtcdException only if it is too large; all else is a refusal for the caller
+    /// @throws EtcdException only if it is too large, or reads a revision that etcd lacks; all else
+    ///     is a refusal for the caller
     TxnResponse transact(Principal by, Origin from, TxnRequest request) {
         return call(by, (etcd, sides) -> {
             if (!EtcdEditor.isWithin(request, prefix)) {
-                throw refusal("only reads and puts of the copied keys are passed on to etcd");
+                throw refusal(
+                        "only reads and puts of the copied keys, and their compared deletes, are passed on to etcd");
             }
             EtcdEditor editor = EtcdEditor.of(etcd, sides.running());
             List<String> keys = request.getSuccessList().stream()
-                    .filter(RequestOp::hasRequestPut)
-                    .map(it -> it.getRequestPut().getKey().toStringUtf8())
+                    .filter(it -> !it.hasRequestRange())
+                    .map(it -> it.hasRequestPut()
+                            ? it.getRequestPut().getKey()
+                            : it.getRequestDeleteRange().getKey())
+                    .map(ByteString::toStringUtf8)
                     .toList();
             if (keys.isEmpty()) {
                 return editor.etcd().apply(request);
@@ -92,7 +100,9 @@ public final class WriteBack implements FollowedEtcd, AutoCloseable {
 
     /// The record comes first, so that a write whose answer never arrives has one too.
     private static TxnResponse write(EtcdEditor editor, TxnRequest request, Consumer<String> audit) {
-        audit.accept("puts");
+        boolean puts = request.getSuccessList().stream().anyMatch(RequestOp::hasRequestPut);
+        boolean deletes = request.getSuccessList().stream().anyMatch(RequestOp::hasRequestDeleteRange);
+        audit.accept(puts && deletes ? "puts and deletes" : puts ? "puts" : "deletes");
         try {
             TxnResponse response = editor.etcd().apply(request);
             if (!response.getSucceeded()) {
@@ -127,7 +137,7 @@ public final class WriteBack implements FollowedEtcd, AutoCloseable {
             if (e.kind() == EtcdException.Kind.NOT_PERMITTED) {
                 close(); // The password may have changed.
             }
-            throw e.isTooLarge() ? e : refusal(String.valueOf(e.getMessage()));
+            throw e.isTooLarge() || EtcdEditor.lacksRevision(e) ? e : refusal(String.valueOf(e.getMessage()));
         }
     }
 

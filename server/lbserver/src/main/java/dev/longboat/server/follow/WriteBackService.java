@@ -53,6 +53,7 @@ public final class WriteBackService implements BindableService {
                         new UnaryMethod<>(
                                 resources,
                                 (_, responder) -> responder.answer(Reply.of(BytesValue.getDefaultInstance()))))
+                .method(WriteBackMethods.PREFIX, requests, inTurn((_, _) -> ByteString.copyFromUtf8(etcd.prefix())))
                 .method(WriteBackMethods.CHECK, requests, inTurn(this::check))
                 .method(WriteBackMethods.TXN, requests, (call, headers) -> {
                     Origin from = Origin.of(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
@@ -90,7 +91,10 @@ public final class WriteBackService implements BindableService {
         } catch (InvalidProtocolBufferException e) {
             throw new RefusedException(Failure.of(ErrorReason.MESSAGE_MALFORMED, "this is no TxnRequest of etcd"));
         } catch (EtcdException e) {
-            throw tooLarge(String.valueOf(e.getMessage()));
+            String why = String.valueOf(e.getMessage());
+            throw e.isTooLarge()
+                    ? tooLarge(why)
+                    : new RefusedException(Failure.of(ErrorReason.NUMBER_OUT_OF_RANGE, why));
         }
     }
 

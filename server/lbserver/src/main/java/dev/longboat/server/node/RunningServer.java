@@ -19,6 +19,7 @@ import dev.longboat.server.config.ConfigException;
 import dev.longboat.server.config.ServerConfig;
 import dev.longboat.server.config.TlsFiles;
 import dev.longboat.server.follow.CopyHealth;
+import dev.longboat.server.follow.RecordingService;
 import dev.longboat.server.follow.RunningCopy;
 import dev.longboat.server.follow.WriteBack;
 import dev.longboat.server.follow.WriteBackService;
@@ -225,6 +226,7 @@ public final class RunningServer implements Running {
                     .ifPresent(text -> listeners.add(Port.TEXT, text));
             Optional<WriteBack> writeBack = copy.flatMap(RunningCopy::writeBack);
             writeBack.ifPresent(etcd -> prepared.builder().addService(new WriteBackService(resources, etcd)));
+            prepared.builder().addService(new RecordingService(resources, store, config.follow()));
             listeners.add(Port.GRPC, prepared.start(config, resources, around, tls));
             new EtcdServer.Prepared(config, resources, backing, tls, metrics, around)
                     .start(listening, prepared)

@@ -18,13 +18,26 @@ public final class WriteBackMethods {
     /// Takes a `TxnRequest` of etcd, and returns its `TxnResponse`.
     public static final MethodDescriptor<BytesValue, BytesValue> TXN = method("Txn");
 
+    /// Returns the prefix of the copied keys. A server that has this call passes deletes on too.
+    public static final MethodDescriptor<BytesValue, BytesValue> PREFIX = method("Prefix");
+
+    /// The service of [#RECORDING], which a server has even without `--follow`.
+    public static final String COPY_SERVICE = "longboat.internal.LiveCopy";
+
+    /// Returns the name of a [RecordingState].
+    public static final MethodDescriptor<BytesValue, BytesValue> RECORDING = method(COPY_SERVICE, "Recording");
+
     private WriteBackMethods() {}
 
     private static MethodDescriptor<BytesValue, BytesValue> method(String name) {
+        return method(SERVICE, name);
+    }
+
+    private static MethodDescriptor<BytesValue, BytesValue> method(String service, String name) {
         MethodDescriptor.Marshaller<BytesValue> bytes = ProtoUtils.marshaller(BytesValue.getDefaultInstance());
         return MethodDescriptor.newBuilder(bytes, bytes)
                 .setType(MethodDescriptor.MethodType.UNARY)
-                .setFullMethodName(MethodDescriptor.generateFullMethodName(SERVICE, name))
+                .setFullMethodName(MethodDescriptor.generateFullMethodName(service, name))
                 .build();
     }
 }

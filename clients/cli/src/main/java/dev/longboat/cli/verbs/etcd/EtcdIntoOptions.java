@@ -5,15 +5,22 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
+import dev.longboat.cli.source.KeySource;
 import dev.longboat.client.Key;
+import dev.longboat.client.KeyRange;
+import dev.longboat.client.KeyValue;
 import dev.longboat.client.LongboatException;
+import dev.longboat.client.RangeQuery;
+import dev.longboat.client.View;
 import dev.longboat.client.internal.WriteBackCalls;
 import dev.longboat.etcdproto.TxnRequest;
 import dev.longboat.etcdproto.TxnResponse;
 import dev.longboat.etcdproto.internal.connection.EtcdConnection;
 import dev.longboat.etcdproto.internal.connection.EtcdException;
 import dev.longboat.etcdproto.internal.connection.Sentence;
+import dev.longboat.etcdproto.internal.copy.CopiedKeys;
 import dev.longboat.etcdproto.internal.copy.CopyCheck;
+import dev.longboat.etcdproto.internal.copy.CopyHistory;
 import dev.longboat.etcdproto.internal.copy.EtcdEditor;
 import dev.longboat.etcdproto.internal.copy.EtcdSource;
 import dev.longboat.kube.CopyState;
@@ -21,6 +28,8 @@ import dev.longboat.kube.EtcdObjects;
 import dev.longboat.kube.Storage;
 import dev.longboat.kube.Target;
 import java.io.IOException;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -74,7 +83,7 @@ public final class EtcdIntoOptions {
     /// Like [#run], for the etcd that the server follows.
     public static ExitCode runThroughServer(Call call, Storage source, Work work) throws IOException {
         WriteBackCalls server = WriteBackCalls.of(call.client().cluster());
-        Target etcd = new EtcdObjects(new EtcdEditor(request -> transact(server, request)), source.prefix());
+        Target etcd = new EtcdObjects(editor(server), source.prefix());
         try {
             return work.run(etcd, () -> {
                 if (!source.isBackup()) {
@@ -85,6 +94,30 @@ public final class EtcdIntoOptions {
         } catch (EtcdException e) {
             return CopyException.of(e).report(call);
         }
+    }
+
+    /// Returns the etcd that a server follows.
+    public static EtcdEditor editor(WriteBackCalls server) {
+        return new EtcdEditor(request -> transact(server, request));
+    }
+
+    /// Returns the past of a live copy, in the server or in a backup.
+    public static CopyHistory history(KeySource source, CopiedKeys keys, List<CopyHistory.Repair> repairs) {
+        return new CopyHistory(
+                keys,
+                (key, revision) -> {
+                    RangeQuery only =
+                            RangeQuery.of(KeyRange.only(ServerStore.key(key))).in(View.at(revision));
+                    try (Stream<KeyValue> found = source.range(only.valueBytesMax(Integer.MAX_VALUE))) {
+                        return found.toList().stream().findFirst().map(ServerStore::stored);
+                    }
+                },
+                repairs);
+    }
+
+    /// Says what a failure of etcd means, and returns its exit code.
+    public static ExitCode report(Call call, EtcdException failure) {
+        return CopyException.of(failure).report(call);
     }
 
     private static TxnResponse transact(WriteBackCalls server, TxnRequest request) {

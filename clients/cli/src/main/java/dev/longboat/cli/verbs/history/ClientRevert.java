@@ -72,7 +72,7 @@ record ClientRevert(Call call, Revert revert, boolean onlyMissing, int limit, bo
     /// Takes the keys from the backup that some options have opened.
     ExitCode fromBackup(BackupOptions options) throws IOException {
         Backup backup = call.backup().orElseThrow();
-        backup.storeId().ifPresent(this::warnIfOfAnotherStore);
+        warnIfOfAnotherStore(call);
         View view = View.at(revert.revision());
         if (backup.first(RangeQuery.of(revert.keys()).in(view).withoutValues()).isEmpty()) {
             call.say(
@@ -92,7 +92,11 @@ record ClientRevert(Call call, Revert revert, boolean onlyMissing, int limit, bo
         });
     }
 
-    private void warnIfOfAnotherStore(String id) {
+    static void warnIfOfAnotherStore(Call call) {
+        call.backup().flatMap(Backup::storeId).ifPresent(id -> warnUnlessServed(call, id));
+    }
+
+    private static void warnUnlessServed(Call call, String id) {
         try {
             String served = call.client().stat().storeId();
             if (!served.equals(id)) {

@@ -137,7 +137,7 @@ final class RevertPlan implements AutoCloseable {
                 : live.value().equals(old.value());
     }
 
-    private static KeyValue listed(KeyValue pair) {
+    static KeyValue listed(KeyValue pair) {
         return pair.version().valueBytes() > LISTED_BYTES_MAX ? new KeyValue(pair.version(), Value.EMPTY, true) : pair;
     }
 

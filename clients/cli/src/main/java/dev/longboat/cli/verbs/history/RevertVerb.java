@@ -46,6 +46,7 @@ import picocli.CommandLine.Option;
             "  lbclient revert --prefix config/ --as-of 'yesterday 14:03'",
             "  lbclient revert --prefix config/ --as-of 10m --keep-newer     (deletes nothing)",
             "  lbclient revert --prefix config/ --as-of 3d --only-missing",
+            "  lbclient revert --prefix /app/ --as-of 10m --in-etcd",
             "  lbclient revert --prefix config/ --as-of 7d --backup s3://bucket/prefix"
         })
 public final class RevertVerb implements Verb {
@@ -75,12 +76,15 @@ public final class RevertVerb implements Verb {
             description = "Do nothing if one of the keys has changed after this revision.")
     private @Nullable Long unchangedSince;
 
+    @Option(names = "--in-etcd", description = EtcdDialog.HELP)
+    private boolean inEtcd;
+
     @Option(names = "--dry-run", description = "Change nothing; say what would be done.")
     private boolean dryRun;
 
     @Option(
             names = {"-y", "--yes"},
-            description = "With --backup: do not ask.")
+            description = "With --backup or --in-etcd: do not ask.")
     private boolean yes;
 
     @Option(
@@ -103,20 +107,27 @@ public final class RevertVerb implements Verb {
             throw new UsageException("--limit: a limit is never negative: %d", limit);
         }
         KeyRange range = keys.keys(call);
-        boolean isByClient = backup.isGiven() || onlyMissing;
+        boolean isByClient = backup.isGiven() || onlyMissing || inEtcd;
         if (isByClient) {
             if (unchangedSince != null) {
                 throw new UsageException(
                         "%s does not belong to %s",
-                        "--if-unchanged-since", onlyMissing ? "--only-missing" : "--backup");
+                        "--if-unchanged-since", inEtcd ? "--in-etcd" : onlyMissing ? "--only-missing" : "--backup");
             }
-            ClientRevert.requireRights(call, range, dryRun);
+            if (!inEtcd) {
+                ClientRevert.requireRights(call, range, dryRun);
+            } else if (EtcdDialog.followed(call).isEmpty()) {
+                return ExitCode.REFUSED;
+            }
+        }
+        if (!inEtcd && (dryRun || (backup.isGiven() && !yes))) {
+            EtcdDialog.warnOfCopy(call);
         }
         warnOfEmptyOption(call);
         return backup.read(call, past, List.of(range), isByClient ? this::byClient : this::byServer);
     }
 
-    /// A revert from a backup asks after its plan anyway.
+    /// A revert from a backup or in etcd asks after its plan anyway.
     private void warnOfEmptyOption(Call call) throws IOException {
         Optional<String> empty = keys.emptyOption(call);
         if (empty.isEmpty()) {
@@ -125,7 +136,7 @@ public final class RevertVerb implements Verb {
         Phrase danger = keys.isNarrowed()
                 ? Phrase.of("--from is empty, so this reverts from the first key on")
                 : Phrase.of("%s is empty, so this reverts every key; --all says so on purpose", empty.get());
-        if (backup.isGiven() || dryRun || yes) {
+        if (backup.isGiven() || inEtcd || dryRun || yes) {
             call.say("warning: %s", danger);
         } else {
             SweepKeys.confirm(call, danger);
@@ -135,13 +146,12 @@ public final class RevertVerb implements Verb {
     private ExitCode byClient(Call call) throws IOException {
         long revision =
                 past.isGiven() ? moment(call) : call.backup().orElseThrow().revision();
-        ClientRevert revert = new ClientRevert(
-                call,
-                new Revert(keys.keys(call), revision, keepNewer, 0),
-                onlyMissing,
-                limit,
-                dryRun,
-                yes || !backup.isGiven());
+        Revert asked = new Revert(keys.keys(call), revision, keepNewer, 0);
+        if (inEtcd) {
+            ClientRevert.warnIfOfAnotherStore(call);
+            return new EtcdDialog(call, limit, dryRun, yes).revert(asked, onlyMissing);
+        }
+        ClientRevert revert = new ClientRevert(call, asked, onlyMissing, limit, dryRun, yes || !backup.isGiven());
         return backup.isGiven() ? revert.fromBackup(backup) : revert.fromHistory();
     }
 

@@ -36,6 +36,7 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  lbclient undo 48211",
             "  lbclient undo 48211-48230 --prefix config/ --dry-run",
+            "  lbclient undo 48211 --in-etcd",
             "  lbclient timeline --large  (which revisions changed many keys)"
         })
 public final class UndoVerb implements Verb {
@@ -50,6 +51,14 @@ public final class UndoVerb implements Verb {
 
     @Option(names = "--prefix", paramLabel = "PREFIX", description = "Only the keys that begin with this.")
     private String prefix = "";
+
+    @Option(names = "--in-etcd", description = EtcdDialog.HELP)
+    private boolean inEtcd;
+
+    @Option(
+            names = {"-y", "--yes"},
+            description = "With --in-etcd: do not ask.")
+    private boolean yes;
 
     @Option(names = "--dry-run", description = "Change nothing; say what would be done.")
     private boolean dryRun;
@@ -72,6 +81,9 @@ public final class UndoVerb implements Verb {
                         new KeyRange.Prefix(call.key(prefix)),
                         asked.fromNewest(asked.count() - 1) - 1,
                         asked.fromNewest(0));
+        if (inEtcd) {
+            return new EtcdDialog(call, limit, dryRun, yes).undo(undo);
+        }
         try {
             if (dryRun) {
                 return preview(call, undo);
@@ -93,6 +105,7 @@ public final class UndoVerb implements Verb {
         call.report().records(counts(preview.counts()), RevertVerb.items(preview.items()), left(preview.counts()));
         preview.counts().leftKeys().forEach(key -> call.say("would be left alone: %s", ShownText.of(key)));
         RevertVerb.sayWhatIsLeftOut(call, preview.items());
+        EtcdDialog.warnOfCopy(call);
         return outcome(call, undo, preview.counts());
     }
 

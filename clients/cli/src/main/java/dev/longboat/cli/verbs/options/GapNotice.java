@@ -68,7 +68,7 @@ public record GapNotice(Call call) {
         }
     }
 
-    private static Version version(KeyValue pair) {
+    public static Version version(KeyValue pair) {
         KeyVersion it = pair.version();
         return new Version(
                 it.key().text(),

@@ -76,10 +76,10 @@ function Console() {
         ${error ? html`<${Unreadable} error=${error} />` : html`<${Screen} address=${address} moment=${moment} />`}
       </main>
       <${Receipt} screen=${name} />
-      ${address.dialog === 'new' && !address.at && html`<${NewKey} address=${address} />`}
-      ${address.dialog === 'import' && !address.at && html`<${Import} address=${address} />`}
+      ${address.dialog === 'new' && !address.at && html`<${NewKey} address=${address} moment=${moment} />`}
+      ${address.dialog === 'import' && !address.at && html`<${Import} address=${address} moment=${moment} />`}
       ${address.dialog === 'export' && !error && html`<${Export} address=${address} />`}
-      ${address.dialog === 'undo' && !address.at && html`<${Undo} address=${address} />`}
+      ${address.dialog === 'undo' && !address.at && html`<${Undo} address=${address} moment=${moment} />`}
       ${address.dialog === 'restore' && !error && html`<${Restore} address=${address} />`}
       ${address.revert && address.at && !error && html`<${Revert} address=${address} />`}
       ${overlay === 'palette' && html`<${Palette} address=${address} screens=${menu} onClose=${close} />`}

@@ -2,6 +2,7 @@ package dev.longboat.etcdproto.internal.copy;
 
 import com.google.protobuf.ByteString;
 import dev.longboat.etcdproto.Compare;
+import dev.longboat.etcdproto.DeleteRangeRequest;
 import dev.longboat.etcdproto.KVGrpc;
 import dev.longboat.etcdproto.KeyValue;
 import dev.longboat.etcdproto.PutRequest;
@@ -18,7 +19,7 @@ import java.util.function.Function;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
-/// Reads the newest keys of a running etcd, and puts them conditionally. Safe for concurrent use.
+/// Reads the keys of a running etcd, and writes them conditionally. Safe for concurrent use.
 public record EtcdEditor(Function<TxnRequest, TxnResponse> etcd, Function<RangeRequest, RangeResponse> pages) {
     /// Makes an editor that needs only transactions, which a server can pass on.
     public EtcdEditor(Function<TxnRequest, TxnResponse> etcd) {
@@ -34,6 +35,28 @@ public record EtcdEditor(Function<TxnRequest, TxnResponse> etcd, Function<RangeR
     /// A put that depends on the revision of its key, which is 0 for an absent one. Immutable.
     public record Put(String key, long expectedRevision, byte[] value) {}
 
+    /// Like a [Put], for a key of any bytes. Immutable.
+    ///
+    /// @param value empty to delete the key
+    record Edit(ByteString key, long expectedRevision, Optional<ByteString> value, boolean keepsLease) {
+        RequestOp.Builder operation() {
+            return value.isEmpty()
+                    ? RequestOp.newBuilder()
+                            .setRequestDeleteRange(
+                                    DeleteRangeRequest.newBuilder().setKey(key))
+                    : RequestOp.newBuilder()
+                            .setRequestPut(PutRequest.newBuilder()
+                                    .setKey(key)
+                                    .setValue(value.get())
+                                    .setIgnoreLease(keepsLease));
+        }
+    }
+
+    /// Whether a failure says that etcd does not have the revision of a read.
+    public static boolean lacksRevision(EtcdException failure) {
+        return failure.says("compacted") || failure.says("future revision");
+    }
+
     /// Returns an editor that fails if another cluster answers than the reader's.
     public static EtcdEditor of(EtcdConnection connection, EtcdSource reader) {
         return new EtcdEditor(
@@ -48,20 +71,24 @@ public record EtcdEditor(Function<TxnRequest, TxnResponse> etcd, Function<RangeR
     /// Returns those of some keys that exist.
     public List<KeyValue> read(List<String> keys) {
         return keys.stream()
+                .map(ByteString::copyFromUtf8)
                 .gather(Gatherers.windowFixed(EtcdKeys.VALUES_MAX))
-                .flatMap(this::readAtOnce)
+                .flatMap(some -> read(some, 0))
                 .toList();
     }
 
-    private Stream<KeyValue> readAtOnce(List<String> keys) {
+    /// Reads up to [EtcdKeys#VALUES_MAX] keys at a revision, or 0 for the newest.
+    Stream<KeyValue> read(List<ByteString> keys, long revision) {
         try {
-            return ranges(keys.stream().map(key -> RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key))));
+            return ranges(keys.stream()
+                    .map(key -> RangeRequest.newBuilder().setKey(key).setRevision(revision)));
         } catch (EtcdException e) {
             if (!e.isTooLarge() || keys.size() == 1) {
                 throw e;
             }
             int half = keys.size() / 2;
-            return Stream.concat(readAtOnce(keys.subList(0, half)), readAtOnce(keys.subList(half, keys.size())));
+            return Stream.concat(
+                    read(keys.subList(0, half), revision), read(keys.subList(half, keys.size()), revision));
         }
     }
 
@@ -98,16 +125,25 @@ public record EtcdEditor(Function<TxnRequest, TxnResponse> etcd, Function<RangeR
     ///
     /// @return whether all keys had their revisions; empty if the transaction is too large
     public Optional<Boolean> commit(List<Put> puts) {
+        return edit(puts.stream()
+                .map(it -> new Edit(
+                        ByteString.copyFromUtf8(it.key()),
+                        it.expectedRevision(),
+                        Optional.of(ByteString.copyFrom(it.value())),
+                        false))
+                .toList());
+    }
+
+    /// Like [#commit], for any edits.
+    Optional<Boolean> edit(List<Edit> edits) {
         TxnRequest.Builder request = TxnRequest.newBuilder();
-        for (Put put : puts) {
-            ByteString key = ByteString.copyFromUtf8(put.key());
+        for (Edit edit : edits) {
             request.addCompare(Compare.newBuilder()
-                    .setKey(key)
+                    .setKey(edit.key())
                     .setTarget(Compare.CompareTarget.MOD)
                     .setResult(Compare.CompareResult.EQUAL)
-                    .setModRevision(put.expectedRevision()));
-            request.addSuccess(RequestOp.newBuilder()
-                    .setRequestPut(PutRequest.newBuilder().setKey(key).setValue(ByteString.copyFrom(put.value()))));
+                    .setModRevision(edit.expectedRevision()));
+            request.addSuccess(edit.operation());
         }
         try {
             return Optional.of(etcd.apply(request.build()).getSucceeded());
@@ -119,7 +155,8 @@ public record EtcdEditor(Function<TxnRequest, TxnResponse> etcd, Function<RangeR
         }
     }
 
-    /// Whether a transaction only reads a page of the keys with a prefix, or puts such keys.
+    /// Whether a transaction only reads a page of the keys with a prefix, puts such keys, or
+    /// deletes single ones that it compares.
     public static boolean isWithin(TxnRequest request, ByteString prefix) {
         long pairs = request.getSuccessList().stream()
                 .filter(RequestOp::hasRequestRange)
@@ -131,16 +168,21 @@ public record EtcdEditor(Function<TxnRequest, TxnResponse> etcd, Function<RangeR
         return pairs <= EtcdKeys.VALUES_MAX
                 && request.getFailureCount() == 0
                 && request.getCompareList().stream().allMatch(it -> isWithin(it.getKey(), it.getRangeEnd(), prefix))
-                && request.getSuccessList().stream()
-                        .allMatch(it -> it.hasRequestPut()
-                                ? it.getRequestPut().getKey().startsWith(prefix)
-                                        && it.getRequestPut().getLease() == 0
-                                        && !it.getRequestPut().getPrevKv()
-                                : it.hasRequestRange()
-                                        && isWithin(
-                                                it.getRequestRange().getKey(),
-                                                it.getRequestRange().getRangeEnd(),
-                                                prefix));
+                && request.getSuccessList().stream().allMatch(it -> isWithin(it, request.getCompareList(), prefix));
+    }
+
+    private static boolean isWithin(RequestOp operation, List<Compare> compared, ByteString prefix) {
+        if (operation.hasRequestPut()) {
+            PutRequest put = operation.getRequestPut();
+            return put.getKey().startsWith(prefix) && put.getLease() == 0 && !put.getPrevKv();
+        } else if (operation.hasRequestDeleteRange()) {
+            DeleteRangeRequest delete = operation.getRequestDeleteRange();
+            return delete.getRangeEnd().isEmpty()
+                    && !delete.getPrevKv()
+                    && compared.stream().anyMatch(it -> it.getKey().equals(delete.getKey()));
+        }
+        RangeRequest range = operation.getRequestRange();
+        return operation.hasRequestRange() && isWithin(range.getKey(), range.getRangeEnd(), prefix);
     }
 
     private static boolean isWithin(ByteString key, ByteString end, ByteString prefix) {

@@ -4,17 +4,19 @@ import { briefName } from '../bytes.js';
 import { isBrokenJson } from '../json.js';
 import { text } from '../strings.js';
 import { Button, Choice, Dialog, Done } from './basics.js';
+import { CopyNotice } from './copy.js';
 import { closeDialog, FileField, Footer, showWritten, TextField } from './form.js';
 import { tell } from './receipt.js';
 import { preview } from './value.js';
 
+/** @import { Moment } from './copy.js' */
 /** @import { ChosenFile, Failure, FieldEvent, Place } from './form.js' */
 
 /**
  * Creates a key from a text or a file. If the key exists, its value is shown, and only a second click replaces it.
- * @param {{ address: Place }} props
+ * @param {{ address: Place, moment?: Moment }} props
  */
-export function NewKey({ address }) {
+export function NewKey({ address, moment }) {
   const folder = address.key === undefined ? address.prefix ?? '' : undefined;
   const [key, setKey] = useState(address.key ?? folder);
   const [source, setSource] = useState('text');
@@ -63,6 +65,7 @@ export function NewKey({ address }) {
   return html`
     <${Dialog} isSticky title=${text.create.open} onClose=${closeDialog}>
       <h2>${text.create.open}</h2>
+      <${CopyNotice} moment=${moment} />
       <${TextField} label=${text.create.key} name="key" value=${key} onType=${setKey} />
       ${key !== key.trim() && html`<p class="notice" role="status">${text.create.blanks(briefName(key))}</p>`}
       <div><${Choice} label=${text.browse.value} options=${text.create.sources} chosen=${source} onChoose=${changeSource} /></div>

@@ -4,10 +4,12 @@ import { brief } from '../bytes.js';
 import { text } from '../strings.js';
 import * as format from '../format.js';
 import { Button, Dialog, KeyName, Waiting } from './basics.js';
+import { CopyNotice } from './copy.js';
 import { CheckField, closeDialog, FileField, Footer, showWritten, TextField } from './form.js';
 import { tell } from './receipt.js';
 import { preview } from './value.js';
 
+/** @import { Moment } from './copy.js' */
 /** @import { Failure, FieldEvent, Place } from './form.js' */
 /** @typedef {'created' | 'changed' | 'unchanged' | 'deleted'} Kind */
 /** @typedef {{ key: string, kind: Kind, value: string, now?: { value: string, deleted: boolean } }} Item */
@@ -54,9 +56,9 @@ function usePlan(wish, round) {
 /**
  * Imports a file into a folder: first what would change, then all of it at one revision. If others have written one of
  * its keys meanwhile, nothing is done and the plan is made anew.
- * @param {{ address: Place }} props
+ * @param {{ address: Place, moment?: Moment }} props
  */
-export function Import({ address }) {
+export function Import({ address, moment }) {
   const [file, setFile] = useState();
   const [prefix, setPrefix] = useState(address.prefix ?? '');
   const [named, setNamed] = useState('');
@@ -96,6 +98,7 @@ export function Import({ address }) {
   return html`
     <${Dialog} wide isSticky title=${text.importing.title} onClose=${closeDialog}>
       <h2>${text.importing.title}</h2>
+      <${CopyNotice} moment=${moment} />
       <${FileField} label=${text.importing.file} onChoose=${choose} onFail=${setError} />
       <div class="fields">
         <${TextField} label=${text.importing.prefix} name="prefix" value=${prefix} onType=${setPrefix} />

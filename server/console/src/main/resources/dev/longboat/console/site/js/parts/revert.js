@@ -4,13 +4,12 @@ import { go } from '../address.js';
 import { brief } from '../bytes.js';
 import { text } from '../strings.js';
 import * as format from '../format.js';
-import { Answered, Button, Dialog, explained, Icon, KeyName } from './basics.js';
+import { Answered, Button, Dialog, explained } from './basics.js';
 import { Command, commandLine } from './command.js';
+import { CopyNotice, copyOf, EtcdPlan } from './copy.js';
 import { Gaps } from './gaps.js';
-import { Diff } from './value.js';
+import { Item, signs } from './item.js';
 import { tell } from './receipt.js';
-
-const signs = { created: '+', changed: '~', deleted: '−' };
 
 /** Brings a folder back to the moment that is looked at: first what would change, then at once. */
 export function Revert({ address: { prefix = '', at } }) {
@@ -30,6 +29,9 @@ function Plan({ plan, prefix, at, close, onOutdated }) {
   const [isBusy, setBusy] = useState(false);
   const [error, setError] = useState();
   const present = useAnswer('/moment').data;
+  const [isInEtcd, setInEtcd] = useState(false);
+  const copy = copyOf(present, prefix);
+  const words = ['revert', '--prefix', prefix, '--at-rev', plan.revision, ...(keepsNewer ? ['--keep-newer'] : [])];
   const count = plan.created + plan.changed + (keepsNewer ? 0 : plan.deleted);
   const unlisted = plan.created + plan.changed + plan.deleted - plan.items.length;
   const items = plan.items.filter((item) => (!kind || item.kind === kind) && !(keepsNewer && item.kind === 'deleted'));
@@ -54,6 +56,7 @@ function Plan({ plan, prefix, at, close, onOutdated }) {
 
   return html`
     <h2>${text.revert.title(brief(prefix), moment)}</h2>
+    <${CopyNotice} moment=${present} prefix=${prefix} />
     <${Gaps} moment=${present} prefix=${prefix} after=${plan.revision} />
     <div class="plan" role="group" aria-label=${text.revert.filter}>${Object.keys(signs).map((name) => html`
       <button type="button" class=${classes('figure', name, keepsNewer && name === 'deleted' && 'off')}
@@ -73,29 +76,18 @@ function Plan({ plan, prefix, at, close, onOutdated }) {
         <input type="checkbox" checked=${keepsNewer} onChange=${(event) => setKeepsNewer(event.target.checked)} />
         ${text.revert.keepNewer(plan.deleted)}
       </label>`}
-    <${Command} line=${commandLine('revert', '--prefix', prefix, '--at-rev', plan.revision, ...(keepsNewer ? ['--keep-newer'] : []))} />
+    <${Command} line=${commandLine(...words)} />
     <footer>
       ${error
         ? html`<p class="refused" role="alert">${explained(error)}</p>`
         : html`<p class="quiet">${text.revert.promise}</p>`}
       <${Button} onClick=${close}>${text.cancel}</>
-      <${Button} kind="main" disabled=${isBusy || count === 0} onClick=${revert}>
+      <${Button} kind=${copy?.writes_back ? undefined : 'main'} disabled=${isBusy || count === 0} onClick=${revert}>
         ${isBusy ? text.revert.busy : text.revert.act(count)}
       </>
-    </footer>`;
-}
-
-/** One key of the plan; opened, what it is now beside what it will be. */
-export function Item({ item, from }) {
-  const [isOpen, setOpen] = useState(false);
-  return html`
-    <div class=${classes('plan-item', item.kind)}>
-      <button type="button" aria-expanded=${String(isOpen)} onClick=${() => setOpen(!isOpen)}>
-        <b role="img" aria-label=${text.revert[item.kind]}>${signs[item.kind]}</b>
-        <${KeyName} name=${item.key} from=${from} />
-        <span class="quiet">${format.bytes((item.after ?? item.now).value_bytes)}</span>
-        <${Icon} name="open" />
-      </button>
-      ${isOpen && html`<${Diff} before=${item.now} after=${item.after} titles=${[text.time.now, text.revert.after]} />`}
-    </div>`;
+      ${copy?.writes_back && html`<${Button} kind="main" onClick=${() => setInEtcd(true)}>${text.etcd.open}</>`}
+    </footer>
+    ${isInEtcd && html`
+      <${EtcdPlan} question=${{ prefix, at: `r${plan.revision}`, keep_newer: keepsNewer }} line=${commandLine(...words, '--in-etcd')}
+        moment=${present} onClose=${() => setInEtcd(false)} onDone=${() => go({ at: '', revert: undefined })} />`}`;
 }

@@ -4,19 +4,21 @@ import { brief } from '../bytes.js';
 import { text } from '../strings.js';
 import { Button, Dialog } from './basics.js';
 import { Command, commandLine } from './command.js';
+import { CopyNotice, copyOf, EtcdPlan } from './copy.js';
 import { closeDialog, Footer, TextField } from './form.js';
+import { Item } from './item.js';
 import { tell } from './receipt.js';
-import { Item } from './revert.js';
 
+/** @import { Moment } from './copy.js' */
 /** @import { Place } from './form.js' */
 
 const names = (/** @type {{ key: string }[]} */ keys) => keys.map(({ key }) => brief(key, 60));
 
 /**
  * Takes back some revisions within a prefix, after showing what that would change.
- * @param {{ address: Place }} props
+ * @param {{ address: Place, moment?: Moment }} props
  */
-export function Undo({ address }) {
+export function Undo({ address, moment }) {
   const [typed, setTyped] = useState('');
   const [prefix, setPrefix] = useState(address.prefix ?? '');
   const [{ isBusy, error }, setState] = useState({});
@@ -25,6 +27,9 @@ export function Undo({ address }) {
   const preview = useAnswer(isComplete && '/undo', { revisions, prefix });
   const answer = isComplete && preview.isCurrent ? preview : {};
   const plan = answer.error ? undefined : answer.data;
+  const [isInEtcd, setInEtcd] = useState(false);
+  const writesBack = copyOf(moment, prefix)?.writes_back;
+  const words = ['undo', revisions, ...(prefix ? ['--prefix', prefix] : [])];
   const undo = async () => {
     setState({ isBusy: true });
     try {
@@ -38,6 +43,7 @@ export function Undo({ address }) {
   return html`
     <${Dialog} wide isSticky title=${text.undoing.open} onClose=${closeDialog}>
       <h2>${text.undoing.open}</h2>
+      <${CopyNotice} moment=${moment} prefix=${prefix} />
       <div class="fields">
         <${TextField} label=${text.undoing.revisions} name="revisions" value=${typed} onType=${setTyped} />
         <${TextField} label=${text.undoing.prefix} name="prefix" value=${prefix} onType=${setPrefix} />
@@ -49,11 +55,15 @@ export function Undo({ address }) {
           ${plan.keys > plan.items.length && html`<p class="quiet">${text.revert.more(plan.keys - plan.items.length)}</p>`}
           ${plan.left > 0 && html`<p class="quiet">${text.undoing.left(plan.left, names(plan.left_keys).join(', '))}</p>`}
         </div>
-        <${Command} line=${commandLine('undo', revisions, ...(prefix ? ['--prefix', prefix] : []))} />`}
+        <${Command} line=${commandLine(...words)} />`}
       <${Footer} error=${answer.error ?? error}>
-        <${Button} kind="main" disabled=${isBusy || !plan?.keys} onClick=${undo}>
+        <${Button} kind=${writesBack ? undefined : 'main'} disabled=${isBusy || !plan?.keys} onClick=${undo}>
           ${isBusy ? text.revert.busy : text.revert.act(plan?.keys ?? 0)}
         </>
+        ${writesBack && html`<${Button} kind="main" disabled=${!plan} onClick=${() => setInEtcd(true)}>${text.etcd.open}</>`}
       </>
-    </>`;
+    </>
+    ${isInEtcd && html`
+      <${EtcdPlan} question=${{ revisions, prefix }} line=${commandLine(...words, '--in-etcd')} moment=${moment}
+        onClose=${() => setInEtcd(false)} onDone=${closeDialog} />`}`;
 }

@@ -1,4 +1,4 @@
-import { classes, html, useEffect } from '../view.js';
+import { classes, html, useEffect, useState } from '../view.js';
 import { post, useAnswer } from '../api.js';
 import { go, linkTo } from '../address.js';
 import { text } from '../strings.js';
@@ -6,6 +6,7 @@ import * as format from '../format.js';
 import { Answered, Button, Choice, Empty, KeyName, When } from '../parts/basics.js';
 import { Command, keyCommand } from '../parts/command.js';
 import { Conflicts } from '../parts/conflicts.js';
+import { CopyNotice, copyOf, EtcdPlan } from '../parts/copy.js';
 import { Gaps } from '../parts/gaps.js';
 import { attempt, tell } from '../parts/receipt.js';
 import { stepTo } from '../parts/track.js';
@@ -48,6 +49,7 @@ export function History({ address, moment }) {
       <h1><a href=${linkTo('browse', { key })}><${KeyName} name=${key} /></a></h1>
       <span class="quiet">${newest.data?.more ? text.history.many(page) : text.history.changes(events.length)}</span>
     </div>
+    <${CopyNotice} moment=${moment} prefix=${key} />
     <${Gaps} moment=${moment} prefix=${key} />
     <${Answered} of=${answer}>${({ more }) => html`
       <div class="split">
@@ -68,7 +70,7 @@ export function History({ address, moment }) {
         </ol>
         ${events[chosen]
           ? html`
-            <${Compared} event=${events[chosen]} before=${events[chosen + 1]} now=${now} address=${address}
+            <${Compared} moment=${moment} event=${events[chosen]} before=${events[chosen + 1]} now=${now} address=${address}
               place=${placeOf(events[chosen])} seen=${newest.data.at_revision} />`
           : html`<${Empty} title=${text.failures[404]} />`}
       </div>
@@ -85,7 +87,8 @@ function whatHappened({ deleted, version, ordinal, by }) {
  * The chosen version beside the one before, or beside the newest, which was so at the revision `seen`. At the moment
  * `place` the key had the chosen version.
  */
-function Compared({ event, before, now, address, place, seen }) {
+function Compared({ event, before, now, address, place, seen, moment }) {
+  const [isInEtcd, setInEtcd] = useState(false);
   const { key, as = 'auto', with: other = 'before' } = address;
   const isNow = event.revision === now.revision;
   const sides = other === 'now' ? [event, now] : [before, event];
@@ -110,7 +113,11 @@ function Compared({ event, before, now, address, place, seen }) {
           <${Button} kind="past" icon="back" onClick=${revert}>
             ${event.deleted ? text.history.deleteAgain : text.history.revert}
           </>`}
+        ${!isNow && copyOf(moment, key)?.writes_back && html`<${Button} onClick=${() => setInEtcd(true)}>${text.etcd.open}</>`}
       </div>
+      ${isInEtcd && html`
+        <${EtcdPlan} question=${{ key, at: place }} line=${keyCommand('revert', key, '--at-rev', place.slice(1), '--in-etcd')}
+          moment=${moment} onClose=${() => setInEtcd(false)} onDone=${() => { setInEtcd(false); go({ at: '' }); }} />`}
       <${Diff} before=${sides[0]} after=${sides[1]} titles=${sides.map(title)} as=${as} />
       <${Command} line=${command} />
     </div>`;

@@ -84,6 +84,18 @@ export default {
     prefix: 'Only keys that begin with',
     left: (count, names) => `Left alone, because they changed since or their lease has ended (${number(count)}): ${names}.`,
   },
+  etcd: {
+    copy: (prefix) => (prefix ? `The keys that begin with ${prefix} are a live copy of etcd.` : 'These keys are a live copy of etcd.'),
+    refused: 'The server refuses to change them here.',
+    ends: 'If you change them here, etcd is unchanged and the recording ends.',
+    open: 'Take back in etcd',
+    note: 'Only copied keys are written. Many keys take several transactions.',
+    leases: (count) => `etcd no longer knows whether these keys had leases, and they come back without any: ${number(count)}.`,
+    kubernetes: 'This writes objects of Kubernetes as plain bytes. The page of its changes knows their rules.',
+    left: (count, names) => `Left alone, because they changed since, have or had a lease, or are too large or no longer kept (${number(count)}): ${names}.`,
+    act: (count) => `Write ${keys(count)} to etcd`,
+    done: (count) => `Written to etcd: ${keys(count)}.`,
+  },
   kube: {
     object: 'Kubernetes object',
     reveal: 'Show secrets',

@@ -88,6 +88,18 @@ export default {
     prefix: 'Solo las claves que empiezan por',
     left: (count, names) => `No se tocan, porque cambiaron después o su lease terminó (${number(count)}): ${names}.`,
   },
+  etcd: {
+    copy: (prefix) => (prefix ? `Las claves que empiezan por ${prefix} son una copia en vivo de etcd.` : 'Estas claves son una copia en vivo de etcd.'),
+    refused: 'El servidor no permite cambiarlas aquí.',
+    ends: 'Si las cambia aquí, etcd no cambia y la grabación termina.',
+    open: 'Deshacer en etcd',
+    note: 'Solo se escriben claves copiadas. Muchas claves requieren varias transacciones.',
+    leases: (count) => `etcd ya no sabe si estas claves tenían leases, y vuelven sin ninguno: ${number(count)}.`,
+    kubernetes: 'Esto escribe objetos de Kubernetes como simples bytes. La página de sus cambios conoce sus reglas.',
+    left: (count, names) => `Sin tocar, porque cambiaron después, tienen o tenían un lease, son demasiado grandes o ya no se conservan (${number(count)}): ${names}.`,
+    act: (count) => `Escribir ${keys(count)} en etcd`,
+    done: (count) => `Escrito en etcd: ${keys(count)}.`,
+  },
   kube: {
     object: 'Objeto de Kubernetes',
     reveal: 'Mostrar secretos',

@@ -88,6 +88,18 @@ export default {
     prefix: 'Só as chaves que começam com',
     left: (count, names) => `Ficam como estão, porque mudaram depois ou o lease terminou (${number(count)}): ${names}.`,
   },
+  etcd: {
+    copy: (prefix) => (prefix ? `As chaves que começam com ${prefix} são uma cópia ao vivo do etcd.` : 'Estas chaves são uma cópia ao vivo do etcd.'),
+    refused: 'O servidor não permite alterá-las aqui.',
+    ends: 'Se você as alterar aqui, o etcd não muda e a gravação termina.',
+    open: 'Desfazer no etcd',
+    note: 'Só chaves copiadas são escritas. Muitas chaves exigem várias transações.',
+    leases: (count) => `O etcd já não sabe se estas chaves tinham leases, e elas voltam sem nenhum: ${number(count)}.`,
+    kubernetes: 'Isto escreve objetos do Kubernetes como simples bytes. A página das suas alterações conhece as suas regras.',
+    left: (count, names) => `Deixadas como estão, porque mudaram depois, têm ou tinham um lease, são grandes demais ou já não são guardadas (${number(count)}): ${names}.`,
+    act: (count) => `Escrever ${keys(count)} no etcd`,
+    done: (count) => `Escrito no etcd: ${keys(count)}.`,
+  },
   kube: {
     object: 'Objeto do Kubernetes',
     reveal: 'Mostrar segredos',

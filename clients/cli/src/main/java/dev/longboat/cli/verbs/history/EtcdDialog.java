@@ -1,0 +1,262 @@
+package dev.longboat.cli.verbs.history;
+
+import dev.longboat.cli.language.Phrase;
+import dev.longboat.cli.output.Facts;
+import dev.longboat.cli.output.Records;
+import dev.longboat.cli.output.ShownText;
+import dev.longboat.cli.process.ExitCode;
+import dev.longboat.cli.process.ShutdownGuard;
+import dev.longboat.cli.run.Call;
+import dev.longboat.cli.run.Confirmation;
+import dev.longboat.cli.run.SweepStoppedException;
+import dev.longboat.cli.verbs.etcd.EtcdIntoOptions;
+import dev.longboat.client.Key;
+import dev.longboat.client.KeyRange;
+import dev.longboat.client.LongboatException;
+import dev.longboat.client.Revert;
+import dev.longboat.client.RevertPreview;
+import dev.longboat.client.Reverted;
+import dev.longboat.client.Undo;
+import dev.longboat.client.Undone;
+import dev.longboat.client.internal.WriteBackCalls;
+import dev.longboat.etcdproto.internal.connection.EtcdException;
+import dev.longboat.etcdproto.internal.copy.CopiedKeys;
+import dev.longboat.etcdproto.internal.copy.CopiedKeys.Interval;
+import dev.longboat.etcdproto.internal.copy.EtcdRevert;
+import dev.longboat.etcdproto.internal.copy.EtcdRevert.Candidate;
+import dev.longboat.kube.Storage;
+import dev.longboat.proto.internal.RecordingState;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Implements `--in-etcd`: shows an [EtcdPlan], asks, and writes it through the server. It keeps no
+/// state: after an interruption, a new plan has the rest. Confined to the main thread.
+///
+/// @param limit the most keys that the plan lists
+record EtcdDialog(Call call, int limit, boolean dryRun, boolean isConfirmed) {
+    static final String HELP =
+            "Write to the etcd that the server follows with --follow-write. Shows its plan and asks.";
+
+    private static final int NAMED_MAX = 10;
+    private static final int LEFT_LISTED_MAX = 100;
+
+    /// Fills a plan, and returns false if it has refused.
+    private interface Planner {
+        boolean fill(EtcdPlan plan) throws IOException;
+    }
+
+    /// Returns the prefix of the copied keys, or says why the server cannot write to etcd. Fails
+    /// unless the user may do that.
+    static Optional<Key> followed(Call call) {
+        Optional<Key> prefix = server(call).prefix();
+        if (prefix.isEmpty()) {
+            call.say(
+                    "refused: --in-etcd needs a server of release 1.4.0 or later that follows an etcd with --follow-write");
+        }
+        return prefix;
+    }
+
+    /// Says what a preview without `--in-etcd` does not show.
+    static void warnOfCopy(Call call) {
+        if (server(call).recording() == RecordingState.INTACT) {
+            call.say(
+                    "warning: the server has a live copy of etcd. Without --in-etcd, a change of copied keys leaves etcd unchanged, and is refused or ends the recording");
+        }
+    }
+
+    private static WriteBackCalls server(Call call) {
+        return WriteBackCalls.of(call.client().cluster());
+    }
+
+    ExitCode undo(Undo undo) throws IOException {
+        return run(undo.keys(), true, plan -> {
+            plan.addUndo(undo.revisions());
+            return true;
+        });
+    }
+
+    /// @param revert has a revision of the call's source
+    ExitCode revert(Revert revert, boolean onlyMissing) throws IOException {
+        return run(revert.keys(), false, plan -> {
+            if (call.backup().isPresent() && !plan.hadKeys(revert.revision())) {
+                call.say(
+                        "refused: the backup has no such keys at revision %d; nothing was changed. If they were deleted before, name an earlier moment",
+                        revert.revision());
+                return false;
+            }
+            plan.addRevert(revert, onlyMissing);
+            return true;
+        });
+    }
+
+    private ExitCode run(KeyRange range, boolean isUndo, Planner planner) throws IOException {
+        Optional<Key> prefix = followed(call);
+        if (prefix.isEmpty()) {
+            return ExitCode.REFUSED;
+        }
+        CopiedKeys keys = new CopiedKeys(EtcdPlan.wire(prefix.get()));
+        Interval asked = switch (range) {
+            case KeyRange.Prefix it -> Interval.ofPrefix(EtcdPlan.wire(it.prefix()));
+            case KeyRange.Between it -> new Interval(EtcdPlan.wire(it.from()), EtcdPlan.wire(it.to()));
+        };
+        if (!keys.spans(asked)) {
+            call.say(
+                    "only the keys that begin with '%s' are copied from etcd; all others are left alone",
+                    ShownText.of(prefix.get()));
+        }
+        if (keys.within(asked).isEmpty()) {
+            call.say("refused: none of these keys is copied from etcd");
+            return ExitCode.REFUSED;
+        }
+        server(call).requireCurrent(prefix.get());
+        try {
+            EtcdPlan plan = new EtcdPlan(call, EtcdIntoOptions.editor(server(call)), keys, keys.within(asked), isUndo);
+            return planner.fill(plan) ? offer(plan, prefix.get()) : ExitCode.REFUSED;
+        } catch (EtcdException e) {
+            return EtcdIntoOptions.report(call, e);
+        }
+    }
+
+    private ExitCode offer(EtcdPlan plan, Key prefix) throws IOException {
+        Reverted planned = counts(plan, plan.inEtcd().planned());
+        if (planned.keys() + planned.unchanged() + planned.unknown() == 0) {
+            call.say("not found: this concerns no key that is copied from etcd");
+            return ExitCode.NOT_FOUND;
+        }
+        if (dryRun || !isConfirmed || planned.keys() == 0) {
+            List<RevertPreview.Item> items = plan.items(limit);
+            call.report().records(facts(planned), RevertVerb.items(items), left(planned));
+            call.stdout().flush();
+            RevertVerb.sayWhatIsLeftOut(call, items);
+            sayWhatIsLeft(plan);
+        }
+        warn(plan.inEtcd());
+        if (planned.keys() == 0 && planned.unknown() > 0) {
+            return ExitCode.EXHAUSTED;
+        } else if (planned.keys() == 0) {
+            call.say("nothing to do in etcd");
+            return ExitCode.OK;
+        } else if (dryRun) {
+            return ExitCode.OK;
+        } else if (!isConfirmed) {
+            Confirmation.require(
+                    call,
+                    Phrase.of(
+                            "in etcd, keys to create: %d, to change: %d, to delete: %d",
+                            planned.created(), planned.changed(), planned.deleted()));
+        }
+        write(plan.inEtcd());
+        awaitCopy(prefix);
+        Reverted written = counts(plan, plan.inEtcd().written());
+        call.report().records(facts(written), left(written));
+        call.stdout().flush();
+        sayWhatIsLeft(plan);
+        return written.keys() < planned.keys() ? ExitCode.EXHAUSTED : ExitCode.OK;
+    }
+
+    private void warn(EtcdRevert revert) {
+        if (revert.leasesUnknown() > 0) {
+            call.say(
+                    "warning: etcd no longer knows whether these keys had leases, and they come back without any: %d",
+                    revert.leasesUnknown());
+        }
+        if (revert.touches(Storage.USUAL_PREFIX)) {
+            call.say("warning: this writes objects of Kubernetes as plain bytes; lbclient kube undo knows their rules");
+        }
+    }
+
+    private void write(EtcdRevert revert) {
+        try (ShutdownGuard _ = new ShutdownGuard()) {
+            revert.write();
+        } catch (RuntimeException e) {
+            call.say("the restore has stopped; what is back stays, and the same command does the rest");
+            throw e instanceof LongboatException failure
+                    ? SweepStoppedException.after(revert.written().size(), failure)
+                    : e;
+        }
+    }
+
+    /// Lets the next command see the result in the copy too.
+    private void awaitCopy(Key prefix) {
+        try {
+            server(call).requireCurrent(prefix);
+        } catch (LongboatException _) {
+            call.say("etcd is written, but the copy does not show that yet");
+        }
+    }
+
+    private void sayWhatIsLeft(EtcdPlan plan) {
+        Undone passed = plan.passedOver();
+        if (passed.left() > 0) {
+            call.say(
+                    "keys left alone, because they were changed since, had a lease, or their past is no longer kept: %d (%s)",
+                    passed.left(), names(passed.leftKeys()));
+        }
+        Map<EtcdRevert.Obstacle, List<Key>> groups = new EnumMap<>(EtcdRevert.Obstacle.class);
+        plan.inEtcd()
+                .left()
+                .forEach((key, why) ->
+                        groups.computeIfAbsent(why, _ -> new ArrayList<>()).add(EtcdPlan.key(key)));
+        groups.forEach((why, keys) -> {
+            switch (why) {
+                case CHANGED ->
+                    call.say(
+                            "keys left alone, because they were written in etcd meanwhile: %d (%s)",
+                            keys.size(), names(keys));
+                case LEASE ->
+                    call.say(
+                            "keys left alone, because they have or had a lease in etcd: %d (%s)",
+                            keys.size(), names(keys));
+                case REPAIRED ->
+                    call.say(
+                            "keys left alone, because the copy had them wrong after a restore or a salvage: %d (%s)",
+                            keys.size(), names(keys));
+                case TOO_LARGE ->
+                    call.say("keys left alone, because they are too large for etcd: %d (%s)", keys.size(), names(keys));
+            }
+        });
+    }
+
+    private static String names(List<Key> keys) {
+        return keys.stream().limit(NAMED_MAX).map(ShownText::of).collect(Collectors.joining(", "));
+    }
+
+    private static Reverted counts(EtcdPlan plan, List<Candidate> keys) {
+        long created = keys.stream().filter(it -> !it.exists()).count();
+        long deleted = keys.stream().filter(Candidate::isDelete).count();
+        Undone passed = plan.passedOver();
+        List<Key> inEtcd =
+                plan.inEtcd().left().keySet().stream().map(EtcdPlan::key).toList();
+        return new Reverted(
+                0,
+                created,
+                keys.size() - created - deleted,
+                deleted,
+                passed.unchanged(),
+                passed.left() + inEtcd.size(),
+                Stream.concat(inEtcd.stream(), passed.leftKeys().stream())
+                        .limit(LEFT_LISTED_MAX)
+                        .toList());
+    }
+
+    private static Facts facts(Reverted counts) {
+        return new Facts()
+                .text("target", "etcd")
+                .number("keys_created", counts.created())
+                .number("keys_changed", counts.changed())
+                .number("keys_deleted", counts.deleted())
+                .number("keys_left", counts.unknown());
+    }
+
+    private static Records left(Reverted counts) {
+        Records left = new Records("left", "key");
+        counts.unknownKeys().forEach(left::row);
+        return left;
+    }
+}

@@ -1,0 +1,191 @@
+package dev.longboat.cli.verbs.history;
+
+import com.google.protobuf.ByteString;
+import dev.longboat.cli.run.Call;
+import dev.longboat.cli.source.KeySource;
+import dev.longboat.cli.source.ServerSource;
+import dev.longboat.cli.verbs.etcd.EtcdIntoOptions;
+import dev.longboat.cli.verbs.options.GapNotice;
+import dev.longboat.client.Key;
+import dev.longboat.client.KeyRange;
+import dev.longboat.client.KeyValue;
+import dev.longboat.client.RangeQuery;
+import dev.longboat.client.Revert;
+import dev.longboat.client.RevertPreview;
+import dev.longboat.client.Reverted;
+import dev.longboat.client.Revisions;
+import dev.longboat.client.Undo;
+import dev.longboat.client.UndoPreview;
+import dev.longboat.client.Undone;
+import dev.longboat.client.View;
+import dev.longboat.etcdproto.internal.connection.EtcdException;
+import dev.longboat.etcdproto.internal.copy.Checkpoint;
+import dev.longboat.etcdproto.internal.copy.CopiedKeys;
+import dev.longboat.etcdproto.internal.copy.CopiedKeys.Interval;
+import dev.longboat.etcdproto.internal.copy.CopyHistory;
+import dev.longboat.etcdproto.internal.copy.EtcdEditor;
+import dev.longboat.etcdproto.internal.copy.EtcdRevert;
+import dev.longboat.etcdproto.internal.copy.EtcdRevert.Candidate;
+import dev.longboat.kube.CopyGap;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// What an undo or a revert would write to the etcd that the server follows. It pages through the
+/// server's own preview, so the same rules hold, and has an [EtcdRevert] judge each key. Confined
+/// to the main thread.
+final class EtcdPlan {
+    private static final int PAGE_KEYS = 1000;
+
+    private final Call call;
+    private final List<Interval> intervals;
+    private final CopyHistory history;
+    private final EtcdRevert revert;
+    private final List<Key> leftKeys = new ArrayList<>();
+    private long left;
+    private long unchanged;
+
+    /// @param intervals the copied keys among those that were named
+    EtcdPlan(Call call, EtcdEditor etcd, CopiedKeys keys, List<Interval> intervals, boolean isUndo) {
+        this.call = call;
+        this.intervals = intervals;
+        this.history = EtcdIntoOptions.history(call.source(), keys, repairs(call.source()));
+        Checkpoint seen = EtcdIntoOptions.history(new ServerSource(call.client()), keys, List.of())
+                .checkpoint(0)
+                .orElseThrow(EtcdException.Fenced::new);
+        this.revert = new EtcdRevert(etcd, history, seen, isUndo);
+    }
+
+    private static List<CopyHistory.Repair> repairs(KeySource source) {
+        try (Stream<KeyValue> gaps = source.range(RangeQuery.prefix(CopyGap.FOLDER))) {
+            return gaps.flatMap(pair -> CopyGap.decode(GapNotice.version(pair)).stream())
+                    .filter(CopyGap::isRepair)
+                    .map(gap -> new CopyHistory.Repair(gap.after(), gap.until()))
+                    .toList();
+        }
+    }
+
+    static Key key(ByteString wire) {
+        return Key.of(wire.toByteArray());
+    }
+
+    static ByteString wire(Key key) {
+        return ByteString.copyFrom(key.bytes());
+    }
+
+    private static KeyRange range(Interval keys) {
+        return new KeyRange.Between(key(keys.from()), key(keys.to()));
+    }
+
+    EtcdRevert inEtcd() {
+        return revert;
+    }
+
+    /// Counts the keys that need no change, and those that the store itself would leave alone.
+    Undone passedOver() {
+        return new Undone(0, 0, unchanged, left, leftKeys);
+    }
+
+    void addUndo(Revisions asked) {
+        Revisions whole = Revisions.parse(history.wholeTransactions(asked.toString()));
+        if (!whole.equals(asked)) {
+            call.say("a transaction of etcd has taken several revisions here, so this is about %s", whole.toString());
+        }
+        addPages(keys -> call.client().foreseeUndo(new Undo(whole, keys), PAGE_KEYS), whole.first() - 1, false);
+    }
+
+    /// @param asked has a revision of the call's source
+    void addRevert(Revert asked, boolean onlyMissing) throws IOException {
+        boolean isCopy = call.backup().isEmpty() || history.checkpoint(0).isPresent();
+        long moment = isCopy ? history.wholeMoment(asked.revision()) : asked.revision();
+        Function<KeyRange, Revert> within = keys -> new Revert(keys, moment, asked.keepsNewer(), 0);
+        if (call.backup().isPresent()) {
+            for (Interval keys : intervals) {
+                addFromBackup(within.apply(range(keys)), onlyMissing);
+            }
+        } else {
+            addPages(keys -> page(call.client().foreseeRevert(within.apply(keys), PAGE_KEYS)), moment, onlyMissing);
+        }
+    }
+
+    /// Whether the source has any of the keys at a revision.
+    boolean hadKeys(long revision) {
+        return intervals.stream().anyMatch(keys -> {
+            try (Stream<KeyValue> then = call.source()
+                    .range(RangeQuery.of(range(keys)).in(View.at(revision)).withoutValues())) {
+                return then.anyMatch(pair -> pair.version().lease() == 0);
+            }
+        });
+    }
+
+    private static UndoPreview page(RevertPreview preview) {
+        Reverted it = preview.counts();
+        return new UndoPreview(
+                new Undone(0, it.keys(), it.unchanged(), it.unknown(), it.unknownKeys()), preview.items());
+    }
+
+    /// @param oldest no key goes back further, and an older revision may be trimmed
+    private void addPages(Function<KeyRange, UndoPreview> pages, long oldest, boolean onlyMissing) {
+        for (Interval keys : intervals) {
+            UndoPreview page = pages.apply(range(keys));
+            count(page.counts());
+            while (!page.items().isEmpty()) {
+                List<Candidate> wanted = page.items().stream()
+                        .filter(it -> !onlyMissing || it.now().isEmpty())
+                        .map(it -> candidate(it, oldest))
+                        .toList();
+                revert.plan(wanted, oldest);
+                unchanged += page.items().size() - wanted.size();
+                if (page.items().size() == page.counts().keys()) {
+                    break;
+                }
+                page = pages.apply(range(keys.after(wire(page.items().getLast().key()))));
+            }
+        }
+    }
+
+    private static Candidate candidate(RevertPreview.Item item, long oldest) {
+        long revision = item.after()
+                .map(it -> Math.max(oldest, it.version().revision()))
+                .orElse(0L);
+        return new Candidate(wire(item.key()), item.now().isPresent(), revision);
+    }
+
+    private void addFromBackup(Revert part, boolean onlyMissing) throws IOException {
+        try (RevertPlan plan = new RevertPlan(call, part, onlyMissing, 0)) {
+            Undone counts = page(plan.make()).counts();
+            count(counts);
+            List<Candidate> wanted = new ArrayList<>();
+            while (wanted.size() < counts.keys()) {
+                RevertPlan.Step step = plan.nextStep();
+                wanted.add(
+                        new Candidate(wire(step.key()), step.revision() != 0, step.isDelete() ? 0 : part.revision()));
+            }
+            revert.plan(wanted, part.revision());
+        }
+    }
+
+    private void count(Undone counts) {
+        unchanged += counts.unchanged();
+        left += counts.left();
+        leftKeys.addAll(counts.leftKeys());
+    }
+
+    /// Returns the first keys of the plan, with their values.
+    List<RevertPreview.Item> items(int limit) {
+        List<RevertPreview.Item> items = new ArrayList<>();
+        revert.planned().stream().limit(Math.min(limit, PAGE_KEYS)).forEach(it -> {
+            Key key = key(it.key());
+            Optional<KeyValue> now = it.exists() ? call.client().get(key) : Optional.empty();
+            Optional<KeyValue> after =
+                    it.isDelete() ? Optional.empty() : call.source().get(key, View.at(it.revision()));
+            if (now.isPresent() || after.isPresent()) { // Others write meanwhile.
+                items.add(new RevertPreview.Item(now.map(RevertPlan::listed), after.map(RevertPlan::listed)));
+            }
+        });
+        return items;
+    }
+}

@@ -1,0 +1,215 @@
+package dev.longboat.console;
+
+import com.google.protobuf.ByteString;
+import dev.longboat.access.GuardedStore;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.Revert;
+import dev.longboat.api.Reverted;
+import dev.longboat.api.Revisions;
+import dev.longboat.api.StoreException;
+import dev.longboat.api.Undo;
+import dev.longboat.api.Undone;
+import dev.longboat.api.View;
+import dev.longboat.etcdproto.internal.connection.EtcdException;
+import dev.longboat.etcdproto.internal.copy.CopiedKeys;
+import dev.longboat.etcdproto.internal.copy.CopyHistory;
+import dev.longboat.etcdproto.internal.copy.EtcdEditor;
+import dev.longboat.etcdproto.internal.copy.EtcdRevert;
+import dev.longboat.etcdproto.internal.copy.EtcdRevert.Candidate;
+import dev.longboat.grpc.Failure;
+import dev.longboat.grpc.RefusedException;
+import dev.longboat.kube.CopyGap;
+import dev.longboat.kube.Storage;
+import dev.longboat.proto.v1.ErrorReason;
+import dev.longboat.survey.Preview;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// Carries an undo or a revert out in the etcd that the server follows, and first tells what that
+/// would do. Safe for concurrent use.
+record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
+    private static final int ITEMS_MAX = 1000;
+    private static final int NAMED_MAX = 100;
+
+    /// The most that the keys of a plan may take, each with [#KEY_OVERHEAD_BYTES].
+    private static final int PLAN_BYTES_MAX = 16 << 20;
+
+    private static final int KEY_OVERHEAD_BYTES = 150;
+
+    /// @param revision the oldest to which a key goes back
+    /// @param leasesUnknown see [EtcdRevert#leasesUnknown]
+    /// @param kubernetes whether it has objects of Kubernetes
+    private record Plan(
+            String plan,
+            long revision,
+            long keys,
+            long left,
+            Rows leftKeys,
+            long leasesUnknown,
+            boolean kubernetes,
+            Rows items) {}
+
+    private record Done(long keys, long left, Rows leftKeys) {}
+
+    Object plan(Question question) {
+        return answer(question, Planning::shown);
+    }
+
+    Object write(Question question) {
+        return answer(question, Planning::write);
+    }
+
+    private Object answer(Question question, Function<Planning, Object> work) {
+        FollowedEtcd followed =
+                etcd.orElseThrow(() -> conflict("this needs a server with --follow and --follow-write"));
+        try {
+            Planning planning = new Planning(question, followed);
+            planning.run();
+            return work.apply(planning);
+        } catch (EtcdException e) {
+            throw conflict(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static RefusedException conflict(String message) {
+        return new RefusedException(Failure.of(ErrorReason.CONFLICT, message));
+    }
+
+    private static Key key(ByteString wire) {
+        return Key.of(wire.toByteArray());
+    }
+
+    /// The work of one call. Confined to its thread.
+    private static final class Planning {
+        private final Question question;
+        private final GuardedStore store;
+        private final CopyHistory history;
+        private final EtcdRevert revert;
+        private final boolean isUndo;
+        private final List<Candidate> candidates = new ArrayList<>();
+        private final List<Key> leftKeys = new ArrayList<>();
+        private long left;
+        private long bytes;
+        private long moment;
+
+        Planning(Question question, FollowedEtcd etcd) {
+            this.question = question;
+            this.store = question.store();
+            this.isUndo = question.has("revisions");
+            EtcdEditor editor =
+                    etcd.open(store.principal(), question.request().visitor().origin(), etcd.prefix());
+            this.history = new CopyHistory(
+                    new CopiedKeys(ByteString.copyFromUtf8(etcd.prefix())),
+                    (key, revision) ->
+                            question.store().get(key(key), View.at(revision)).map(LiveCopies::stored),
+                    CopyGap.of(new KubeStorage(question, etcd.prefix())).stream()
+                            .filter(CopyGap::isRepair)
+                            .map(gap -> new CopyHistory.Repair(gap.after(), gap.until()))
+                            .toList());
+            this.revert = new EtcdRevert(
+                    editor, history, history.checkpoint(0).orElseThrow(EtcdException.Fenced::new), isUndo);
+        }
+
+        void run() {
+            List<KeyRange> ranges = LiveCopies.ranges(history.keys(), question.keys());
+            if (isUndo == question.has("at")) {
+                throw Json.malformed("give either revisions for an undo, or at for a revert");
+            } else if (ranges.isEmpty()) {
+                throw Json.malformed("none of these keys is copied from etcd");
+            }
+            ranges.forEach(isUndo ? this::foreseeUndo : this::foreseeRevert);
+            revert.plan(candidates, moment);
+        }
+
+        private void foreseeUndo(KeyRange keys) {
+            Revisions whole = Revisions.parse(
+                    history.wholeTransactions(RevertCalls.revisions(question).toString()));
+            moment = whole.first() - 1;
+            Undone counts = store.undos().foresee(new Undo(whole, keys), this::add);
+            left += counts.left();
+            leftKeys.addAll(counts.leftKeys());
+        }
+
+        private void foreseeRevert(KeyRange keys) {
+            Revert asked = RevertCalls.wish(question);
+            moment = history.wholeMoment(asked.revision());
+            Reverted counts = store.foreseeRevert(
+                    new Revert(keys, moment, asked.keepsNewer(), 0), key -> add(key, exists(key, moment) ? moment : 0));
+            left += counts.unknown();
+            leftKeys.addAll(counts.unknownKeys());
+        }
+
+        private boolean exists(Key key, long revision) {
+            return store.locally(() -> store.get(key, View.at(revision))).isPresent();
+        }
+
+        private void add(Key key, long revision) {
+            bytes += key.size() + KEY_OVERHEAD_BYTES;
+            if (bytes > PLAN_BYTES_MAX) {
+                throw new RefusedException(Failure.of(
+                        ErrorReason.TRANSACTION_TOO_LARGE,
+                        "these are too many keys for the console; use lbclient with --in-etcd"));
+            }
+            candidates.add(new Candidate(ByteString.copyFrom(key.bytes()), revision == 0 || exists(key, 0), revision));
+        }
+
+        Plan shown() {
+            List<Candidate> planned = revert.planned();
+            ValueReading values = ValueReading.whole();
+            Rows items = Rows.main();
+            boolean _ = planned.stream()
+                    .limit(ITEMS_MAX)
+                    .map(this::item)
+                    .filter(it -> it.now().isPresent() || it.after().isPresent()) // Others write meanwhile.
+                    .map(it -> RevertCalls.item(it, values))
+                    .allMatch(items::add);
+            return new Plan(
+                    revert.fingerprint(),
+                    moment,
+                    planned.size(),
+                    left + revert.left().size(),
+                    leftNames(),
+                    revert.leasesUnknown(),
+                    revert.touches(Storage.USUAL_PREFIX),
+                    items);
+        }
+
+        private Preview.Item item(Candidate it) {
+            Key key = key(it.key());
+            return new Preview.Item(
+                    key, store.get(key), it.isDelete() ? Optional.empty() : store.get(key, View.at(it.revision())));
+        }
+
+        private Rows leftNames() {
+            return Rows.names(Stream.concat(
+                            leftKeys.stream(), revert.left().keySet().stream().map(EtcdRevertCalls::key))
+                    .limit(NAMED_MAX)
+                    .toList());
+        }
+
+        Done write() {
+            if (!question.text("plan")
+                    .orElseThrow(() -> Json.malformed("the plan of a preview is missing"))
+                    .equals(revert.fingerprint())) {
+                throw conflict("the plan has changed meanwhile; nothing was done");
+            }
+            try {
+                revert.write();
+            } catch (RefusedException | EtcdException | StoreException e) {
+                if (revert.written().isEmpty()) {
+                    throw e;
+                }
+                throw new RefusedException(Failure.of(
+                                ErrorReason.CONFLICT,
+                                "stopped after " + revert.written().size() + " keys, and a new plan has the rest: "
+                                        + e.getMessage())
+                        .perhapsApplied());
+            }
+            return new Done(revert.written().size(), left + revert.left().size(), leftNames());
+        }
+    }
+}

@@ -1,0 +1,78 @@
+package dev.longboat.etcdproto.internal.copy;
+
+import com.google.protobuf.ByteString;
+import dev.longboat.etcdproto.internal.connection.EtcdException;
+import dev.longboat.etcdproto.internal.connection.Sentence;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/// The past of a live copy, or of a backup, from which keys are written back to etcd. Its
+/// checkpoints tell what its revisions were in etcd. Confined to one thread.
+public record CopyHistory(CopiedKeys keys, Versions versions, List<Repair> repairs) {
+    /// The revisions that have corrected the copy after a restore or a salvage. Immutable.
+    public record Repair(long after, long until) {}
+
+    /// Reads single keys.
+    public interface Versions {
+        /// Returns a key with its value at a revision, or 0 for the newest.
+        Optional<StoredKey> get(ByteString key, long revision);
+    }
+
+    /// Returns the checkpoint at a revision, or 0 for the newest.
+    public Optional<Checkpoint> checkpoint(long revision) {
+        return versions.get(keys.checkpoint(), revision).flatMap(Checkpoint::decode);
+    }
+
+    /// Whether a key had to be corrected after a revision. What the copy has of it before that may
+    /// never have been so in etcd.
+    boolean wasRepairedAfter(ByteString key, long revision) {
+        return repairs.stream()
+                .filter(it -> revision < it.until())
+                .anyMatch(it -> it.until() == Long.MAX_VALUE
+                        || CopyStatus.revision(versions.get(key, it.until()))
+                                != CopyStatus.revision(versions.get(key, Math.max(revision, it.after()))));
+    }
+
+    /// Returns a revision, or the one before the transaction of etcd of which it has only a part.
+    ///
+    /// @throws EtcdException if the copy did not have all keys then. Going back to that would
+    ///     delete keys that etcd had all along
+    public long wholeMoment(long revision) {
+        long moment = revision;
+        while (true) {
+            Optional<StoredKey> stored = versions.get(keys.checkpoint(), Math.max(1, moment));
+            Optional<Checkpoint> then = stored.flatMap(Checkpoint::decode).filter(it -> it.revision() != 0);
+            if (then.isEmpty()) {
+                throw EtcdException.refused(Sentence.of(
+                        "the copy did not have all of etcd's keys at revision %d, so etcd cannot go back to it; nothing was changed",
+                        revision));
+            } else if (then.get().events() == 0) {
+                return moment;
+            }
+            moment = stored.orElseThrow().revision() - 1;
+        }
+    }
+
+    /// Widens revisions to whole transactions of etcd, of which a large one takes several here.
+    /// Fails like [#wholeMoment].
+    ///
+    /// @param revisions valid and in ascending order, as in `7-9,12`; so is the result
+    public String wholeTransactions(String revisions) {
+        NavigableMap<Long, Long> spans = new TreeMap<>();
+        for (String span : revisions.split(",", -1)) {
+            String[] ends = span.split("-", -1);
+            long last = Long.parseLong(ends[ends.length - 1]);
+            while (checkpoint(last).filter(it -> it.events() > 0).isPresent()) {
+                last++;
+            }
+            long first = wholeMoment(Long.parseLong(ends[0]) - 1) + 1;
+            spans.put(!spans.isEmpty() && first <= spans.lastEntry().getValue() ? spans.lastKey() : first, last);
+        }
+        return spans.entrySet().stream()
+                .map(it -> it.getKey() + (it.getKey().equals(it.getValue()) ? "" : "-" + it.getValue()))
+                .collect(Collectors.joining(","));
+    }
+}

@@ -1,0 +1,311 @@
+package dev.longboat.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import dev.longboat.client.Operation;
+import dev.longboat.client.Transaction;
+import dev.longboat.etcdproto.KVGrpc;
+import dev.longboat.etcdproto.TxnRequest;
+import dev.longboat.etcdproto.internal.connection.EtcdConnection;
+import dev.longboat.etcdproto.internal.connection.EtcdUrl;
+import dev.longboat.rig.Ports;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
+
+/// `lbclient` and the console take changes back in a real etcd, and no other write ends the
+/// recording unnoticed. Most tests share one server, and have a folder each.
+@Tag("ci")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class UndoInEtcdTest {
+    private static final String ENDS = "etcd is unchanged, and the recording ends";
+
+    private FollowingServer copy;
+
+    @BeforeAll
+    void start(@TempDir Path directory) throws IOException {
+        copy = new FollowingServer(directory, "--follow-write", "--follow-protect");
+    }
+
+    @AfterAll
+    void stop() {
+        copy.close();
+    }
+
+    private void put(String... pairs) throws IOException {
+        for (int i = 0; i < pairs.length; i += 2) {
+            copy.etcdctl("put", pairs[i], pairs[i + 1]);
+        }
+    }
+
+    /// Puts keys that are no UTF-8.
+    private void fill(String folder, int batches, int keys, int valueBytes) throws IOException {
+        try (EtcdConnection etcd = new EtcdConnection(EtcdUrl.parse(copy.url()), "", Optional.empty(), "")) {
+            for (int batch = 0; batch < batches; batch++) {
+                TxnRequest.Builder request = TxnRequest.newBuilder();
+                for (int i = 0; i < keys; i++) {
+                    request.addSuccessBuilder()
+                            .getRequestPutBuilder()
+                            .setKey(ByteString.copyFromUtf8(folder)
+                                    .concat(ByteString.copyFrom(new byte[] {-1, (byte) batch, (byte) i})))
+                            .setValue(ByteString.copyFromUtf8(batch + "." + i + "x".repeat(valueBytes)));
+                }
+                var _ = etcd.call(KVGrpc.getTxnMethod(), request.build());
+            }
+        }
+    }
+
+    /// Returns a hash of etcd's keys and values in a folder.
+    private int content(String folder) throws IOException {
+        return copy.etcdctl("get", "--prefix", "--hex", folder).hashCode();
+    }
+
+    @Test
+    void undo_ofOnePartOfALargeDeletion_bringsAllBack() throws IOException {
+        fill("/many/a", 6, 100, 1);
+        put("/many/m", "middle");
+        fill("/many/n", 6, 100, 1);
+        fill("/many/z", 2, 1, 1_200_000);
+        int before = content("/many/");
+        copy.etcdctl("del", "--prefix", "/many/");
+        String undo = "undo " + copy.lastChange("/many/m") + " --in-etcd";
+
+        assertThat(copy.lbclient(2, undo))
+                .contains("keys created 1203", "keys left 0", "--yes")
+                .doesNotContain(".longboat");
+        assertThat(copy.inEtcd("/many/")).isEmpty();
+        copy.lbclient(0, undo + " --yes");
+        assertThat(content("/many/")).isEqualTo(before);
+        assertThat(copy.lbclient(0, undo + " --yes")).contains("nothing to do");
+        assertThat(copy.inEtcd(".longboat")).isEmpty();
+    }
+
+    @Test
+    void revert_putsAndDeletes_butNotWhatWasWrittenAfterThePlan() throws IOException {
+        put("/r/edited", "old", "/r/gone", "old", "/r/raced", "old");
+        String revert = "revert --all --in-etcd --at-rev " + copy.caughtUp();
+        put("/r/edited", "new", "/r/made", "new", "/r/raced", "new");
+        copy.etcdctl("del", "/r/gone");
+
+        assertThat(copy.lbclient(0, revert + " --dry-run --keep-newer"))
+                .contains("changed /r/edited new old")
+                .doesNotContain("/r/made");
+        copy.lbclient(0, revert + " --only-missing --yes");
+        assertThat(copy.inEtcd("/r/")).isEqualTo("/r/edited new /r/gone old /r/made new /r/raced new");
+        assertThat(copy.confirming(5, revert, "put", "/r/raced", "theirs")).contains("meanwhile: 1 (/r/raced)");
+        assertThat(copy.inEtcd("/r/")).isEqualTo("/r/edited old /r/gone old /r/raced theirs");
+        assertThat(copy.lbclient(0, "audit")).containsPattern("etcd-write.* deletes at .* /r/made");
+    }
+
+    @Test
+    void momentBeforeTheCopyWasComplete_deletesNothing() throws IOException {
+        for (String verb : List.of("revert --all --at-rev 1", "undo " + copy.lastChange("/app/first"))) {
+            assertThat(copy.lbclient(4, verb + " --in-etcd --yes")).contains("did not have all");
+        }
+        assertThat(copy.inEtcd("/app/first")).isEqualTo("/app/first first");
+    }
+
+    @Test
+    void keysWithLeases_stayWithTheirHolders() throws IOException {
+        String lease = copy.etcdctl("lease", "grant", "3600").split(" ", -1)[1];
+        copy.etcdctl("put", "/l/edited", "old", "--lease=" + lease);
+        copy.etcdctl("put", "/l/gone", "old", "--lease=" + lease);
+        long before = copy.caughtUp();
+        copy.etcdctl("put", "/l/edited", "new", "--lease=" + lease);
+        copy.etcdctl("put", "/l/made", "new", "--lease=" + lease);
+        copy.etcdctl("del", "/l/gone");
+        String undo = "undo " + (before + 1) + "-" + copy.caughtUp() + " --prefix /l/ --in-etcd --yes";
+
+        copy.lbclient(5, "revert --prefix /l/ --in-etcd --yes --at-rev " + before);
+        assertThat(copy.lbclient(0, undo)).contains("lease in etcd: 2 (/l/gone, /l/made)");
+        assertThat(copy.inEtcd("/l/")).isEqualTo("/l/edited old /l/made new");
+        copy.etcdctl("lease", "revoke", lease);
+        assertThat(copy.inEtcd("/l/")).isEmpty();
+    }
+
+    @Test
+    void undo_ofAGap_warnsOfItAndOfUnknownLeases() throws IOException {
+        put("/g/a", "old");
+        copy.caughtUp();
+        copy.server().kill();
+        copy.etcdctl("del", "/g/a");
+        copy.etcdctl(
+                "compact",
+                JsonMapper.shared()
+                        .readTree(copy.etcdctl("put", "/other", "1", "-wjson"))
+                        .at("/header/revision")
+                        .toString());
+        copy.server().startAgain();
+
+        assertThat(copy.lbclient(0, "undo " + copy.lastChange("/g/a") + " --prefix /g/ --in-etcd --yes"))
+                .contains("has a gap", "without any: 1");
+        assertThat(copy.inEtcd("/g/")).isEqualTo("/g/a old");
+    }
+
+    @Test
+    void revert_takesKeysFromABackup_orASnapshotOfEtcd(@TempDir Path directory) throws IOException {
+        put("/b/a", "old");
+        fill("/b/long", 1, 1, 1_200_000);
+        int before = content("/b/");
+        copy.caughtUp();
+        copy.lbclient(0, "backup --to " + directory.resolve("backup"));
+        copy.etcdctl("snapshot", "save", directory.resolve("etcd.db").toString());
+        for (String name : List.of("backup", "etcd.db")) {
+            copy.etcdctl("del", "--prefix", "/b/");
+            put("/b/made", "new");
+            String revert = "revert --in-etcd --yes --backup " + directory.resolve(name) + " --prefix /b/";
+            copy.lbclient(4, revert + "made");
+            copy.lbclient(0, revert);
+            assertThat(content("/b/")).isEqualTo(before);
+        }
+    }
+
+    @Test
+    void writerOfAllKeys_mayNotWriteToEtcd(@TempDir Path directory) throws IOException {
+        copy.lbclient(0, "role add writer --write all");
+        copy.lbclient(
+                0,
+                "user add ada --roles writer --password-file "
+                        + Files.writeString(directory.resolve("password"), FollowingServer.PASSWORD));
+        put("/w/a", "kept");
+        copy.lbclient(copy.login("ada"), 9, "undo " + copy.lastChange("/w/a") + " --in-etcd --yes", Optional.empty());
+        assertThat(copy.inEtcd("/w/")).isEqualTo("/w/a kept");
+    }
+
+    @Test
+    void console_showsThePlan_andWritesExactlyThat() throws IOException {
+        Browser.requireInstalled();
+        put("/c/a", "old", "/c/b", "old");
+        long before = copy.caughtUp();
+        copy.etcdctl("del", "--prefix", "/c/");
+        try (Browser browser = new Browser()) {
+            ConsolePage page = new ConsolePage(browser, copy.server().page());
+            page.open("browse");
+            page.signIn("root", FollowingServer.PASSWORD);
+            page.sees(".live-copy", "refuses to change them");
+            browser.picture("etcd-copy");
+            page.click("Undo revisions");
+            page.type("input[name=revisions]", Long.toString(copy.lastChange("/c/a")));
+            page.sees("dialog button:enabled", "Take back in etcd");
+            page.click("Take back in etcd");
+            page.sees("dialog button:enabled", "Write 2 keys to etcd");
+            // The first digits of a revision are refused while it is typed.
+            assertThat(new Inspection(browser).faults()).allMatch(it -> it.contains("/undo?revisions="));
+            browser.picture("etcd-plan");
+            put("/c/b", "theirs");
+            page.click("Write 2 keys to etcd");
+            page.sees("dialog .refused", "the plan has changed");
+            confirm(page, "/c/a old /c/b theirs");
+
+            page.open("browse?prefix=/c/&revert=1&at=r" + before);
+            page.click("Take back in etcd");
+            confirm(page, "/c/a old /c/b old");
+
+            put("/c/a", "new");
+            page.open("history?key=/c/a&at=r" + before);
+            page.click("Take back in etcd");
+            confirm(page, "/c/a old /c/b old");
+        }
+    }
+
+    private void confirm(ConsolePage page, String expected) throws IOException {
+        page.sees("dialog button:enabled", "Write 1 key to etcd");
+        page.click("Write 1 key to etcd");
+        ConsolePage.soon(() -> assertThat(page.texts("dialog")).isEmpty());
+        page.sees(".receipt", "Written to etcd: 1 key");
+        assertThat(copy.inEtcd("/c/")).isEqualTo(expected);
+    }
+
+    @Test
+    void protection_refusesOnlyWhatWouldEndTheRecording_untilTheFinish(@TempDir Path directory) throws IOException {
+        int port = Ports.free();
+        try (FollowingServer own =
+                new FollowingServer(directory, "--follow-protect", "--follow-prefix=/app/", "--etcd-port=" + port)) {
+            long first = own.lastChange("/app/first");
+            own.etcdctl("put", "/app/first", "second");
+            own.etcdctl("put", "/app/leaked", "secret");
+            own.etcdctl("del", "/app/leaked");
+            long second = own.lastChange("/app/first");
+            Path file = Files.writeString(directory.resolve("keys.properties"), "/app/x=1");
+            for (String line : List.of(
+                    "set /app/x 1",
+                    "incr /app/n",
+                    "del /app/first",
+                    "del --all",
+                    "del --prefix .longboat/",
+                    "purge --prefix /",
+                    "erase /app/first --rev " + second,
+                    "undo " + second,
+                    "undo " + second + " --prefix /",
+                    "revert --all --at-rev " + first,
+                    "import " + file)) {
+                assertThat(own.lbclient(9, line)).contains("--follow-protect");
+            }
+            assertThatThrownBy(() -> own.client()
+                            .commit(Transaction.of(Operation.put("mine", "1"), Operation.put("/app/x", "1"))))
+                    .hasMessageContaining("--follow-protect");
+            for (String verb : List.of("put", "del")) {
+                assertThatThrownBy(() ->
+                                own.etcdctlAt(port, "--user=root:" + FollowingServer.PASSWORD, verb, "/app/", "x"))
+                        .hasMessageContaining("permission denied");
+            }
+            assertThat(own.lbclient(4, "undo " + second + " --in-etcd")).contains("--follow-write");
+
+            long mine = own.client().put("mine", "1").revision();
+            for (String line : List.of(
+                    "undo " + mine,
+                    "revert mine --at-rev " + mine,
+                    "erase /app/first --rev " + first,
+                    "purge /app/leaked",
+                    "trim --all --keep 1")) {
+                assertThat(own.lbclient(0, line)).doesNotContain(ENDS);
+            }
+            own.caughtUp();
+            assertThat(own.lbclient(0, "get /app/first")).isEqualTo("second");
+
+            own.etcdctl(
+                    "put",
+                    "/app/held",
+                    "1",
+                    "--lease=" + own.etcdctl("lease", "grant", "3600").split(" ", -1)[1]);
+            own.lbclient(0, "import " + own.url() + " --prefix /app/ --finish");
+            assertThat(own.lbclient(0, "set /app/first mine")).doesNotContain(ENDS);
+            assertThat(own.lbclient(0, "get /app/first")).isEqualTo("mine");
+        }
+    }
+
+    @Test
+    void withoutProtection_aWriteToTheCopyWorks_andWarns(@TempDir Path directory) throws IOException {
+        try (FollowingServer own = new FollowingServer(directory, "--follow-write", "--follow-prefix=/app/")) {
+            long before = own.caughtUp();
+            assertThat(own.lbclient(0, "set mine 1")).doesNotContain(ENDS);
+            own.lbclient(3, "undo " + own.lastChange("mine") + " --in-etcd --yes");
+            own.lbclient(4, "revert mine --in-etcd --yes --at-rev " + before);
+            own.etcdctl("put", "/app/first", "second");
+            assertThat(own.lbclient(0, "revert --all --in-etcd --yes --at-rev " + before))
+                    .contains("all others are left alone");
+            assertThat(own.inEtcd("/app/first") + " " + own.lbclient(0, "get mine"))
+                    .isEqualTo("/app/first first 1");
+
+            String undo = "undo " + own.lastChange("/app/first");
+            assertThat(own.lbclient(0, undo + " --dry-run")).contains("Without --in-etcd");
+            assertThat(own.lbclient(0, undo)).contains(ENDS);
+            assertThat(own.inEtcd("/app/first") + " " + own.lbclient(0, "get /app/first"))
+                    .isEqualTo("/app/first first second");
+            for (String line : List.of("set /app/x 1", "del --all", "purge --all")) {
+                assertThat(own.lbclient(0, line)).as(line).contains(ENDS);
+            }
+        }
+    }
+}
