@@ -14,12 +14,12 @@ import dev.longboat.engine.StorePorts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-/// What the advice of `lbserver recover` must know of the store that it has made. Immutable.
-///
-/// @param copied the keys that belong to a live copy of an etcd; none if the store is no such copy
 import java.util.List;
 import java.util.UUID;
 
+/// What the advice of `lbserver recover` must know of the store that it has made. Immutable.
+///
+/// @param copied the keys that belong to a live copy of an etcd; none if the store is no such copy
 record RecoveredStore(UUID id, List<KeyRange> copied) {
     private static final String COPY_STATE = ".longboat/import/";
     private static final String CHECKPOINT = COPY_STATE + "checkpoint";

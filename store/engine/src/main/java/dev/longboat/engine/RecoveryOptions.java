@@ -1,12 +1,12 @@
 package dev.longboat.engine;
 
 import dev.longboat.api.Key;
-/// How a [StoreRecovery] makes its store. Immutable.
 import dev.longboat.backup.ObjectStore;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.ObjLongConsumer;
 
+/// How a [StoreRecovery] makes its store. Immutable.
 public final class RecoveryOptions {
     final OptionalLong revisionBump;
     final Optional<ObjectStore> backups;

@@ -8,10 +8,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-/// Writes the commands that are advised after damage, so that a shell can run them as they are, in
-/// any directory. Immutable.
 import java.util.Optional;
 
+/// Writes the commands that are advised after damage, so that a shell can run them as they are, in
+/// any directory. Immutable.
 public record RecoveryCommands(BackupConfig backups) {
     /// Returns the command that salvages a directory into a new one beside it.
     public String recover(Path data) {

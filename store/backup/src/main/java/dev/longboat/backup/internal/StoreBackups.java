@@ -3,9 +3,6 @@ package dev.longboat.backup.internal;
 import dev.longboat.backup.ObjectStore;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.Disk;
-/// The backups in a repository that have the id of a stopped store. Stores that were restored,
-/// salvaged or cloned from it have that id too. Confined to one thread. Lifetime: borrows the
-/// repository.
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.Comparator;
@@ -13,6 +10,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
+/// The backups in a repository that have the id of a stopped store. Stores that were restored,
+/// salvaged or cloned from it have that id too. Confined to one thread. Lifetime: borrows the
+/// repository.
 public final class StoreBackups {
     private final ObjectStore objects;
     private final IndexCodec codec;

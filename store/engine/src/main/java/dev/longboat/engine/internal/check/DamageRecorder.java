@@ -9,12 +9,6 @@ import dev.longboat.disk.SealedText;
 import dev.longboat.disk.SyncKind;
 import dev.longboat.disk.WriteMode;
 import dev.longboat.engine.internal.base.StoreHealth;
-/// Keeps the [DamageFile] of an open single store up to date. That is one block, which is
-/// overwritten in place, so that a full disk still takes it. Guarded by itself, also while it
-/// writes, so that an older list never overwrites a newer one.
-///
-/// The list is *complete* if no finding can have been forgotten. One that is missing or torn is
-/// not: an earlier release may have served the store, or it may be a copy.
 import dev.longboat.engine.internal.commit.DamagedFiles;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -22,6 +16,12 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.Stream;
 
+/// Keeps the [DamageFile] of an open single store up to date. That is one block, which is
+/// overwritten in place, so that a full disk still takes it. Guarded by itself, also while it
+/// writes, so that an older list never overwrites a newer one.
+///
+/// The list is *complete* if no finding can have been forgotten. One that is missing or torn is
+/// not: an earlier release may have served the store, or it may be a copy.
 public final class DamageRecorder {
     private static final System.Logger LOGGER = System.getLogger("dev.longboat.engine");
 

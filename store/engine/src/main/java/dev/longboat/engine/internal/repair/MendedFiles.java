@@ -13,13 +13,6 @@ import dev.longboat.journal.JournalFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Arrays;
-/// Makes good copies of the damaged tables and segments of a stopped store from its backups, on
-/// another disk. Unlike a [FileRepair], it needs no manifest, only reads the store, and also mends
-/// a file of which the backups have only the beginning. Confined to one thread. Lifetime: owns the
-/// copies until it is closed.
-///
-/// Clones and restored stores give the same names to other files. So a backup counts for a file
-/// only if this directory has given it out, or if the file has the fingerprint that it names.
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +22,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
+/// Makes good copies of the damaged tables and segments of a stopped store from its backups, on
+/// another disk. Unlike a [FileRepair], it needs no manifest, only reads the store, and also mends
+/// a file of which the backups have only the beginning. Confined to one thread. Lifetime: owns the
+/// copies until it is closed.
+///
+/// Clones and restored stores give the same names to other files. So a backup counts for a file
+/// only if this directory has given it out, or if the file has the fingerprint that it names.
 @SuppressWarnings("exports") // It is for the salvage alone.
 public final class MendedFiles implements Closeable {
     /// A `StagedDirectory` knows this name, and removes what a crash has left there.

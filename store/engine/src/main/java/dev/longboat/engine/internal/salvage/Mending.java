@@ -8,10 +8,6 @@ import dev.longboat.backup.internal.RepositoryDisk;
 import dev.longboat.backup.internal.StoreBackups;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.Disk;
-/// Decides what a salvage takes from backups: which files are mended, and whether the manifest of a
-/// backup stands in for a damaged one. Confined to one thread.
-///
-/// @param out is told why the backups are of no use
 import dev.longboat.disk.DiskFullException;
 import dev.longboat.disk.FileErrors;
 import dev.longboat.engine.internal.repair.MendedFiles;
@@ -29,6 +25,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
+/// Decides what a salvage takes from backups: which files are mended, and whether the manifest of a
+/// backup stands in for a damaged one. Confined to one thread.
+///
+/// @param out is told why the backups are of no use
 public record Mending(MendedFiles files, Optional<ObjectStore> place, Consumer<String> out) {
     /// Mends what it can. Backups that cannot be read do not stop the salvage.
     ///
