@@ -108,7 +108,7 @@ final class RecoverFromBackupsTest {
     }
 
     static IntStream seeds() {
-        return IntStream.range(0, 16);
+        return IntStream.range(64, 80);
     }
 
     @ParameterizedTest

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /// Decides what a salvage takes from backups: which files are mended, and whether the manifest of a
 /// backup stands in for a damaged one. Confined to one thread.
@@ -63,16 +64,19 @@ public record Mending(MendedFiles files, Optional<ObjectStore> place, Consumer<S
                         ? it.applied().revision() > known
                         : it.applied().revision() >= known);
         ManifestState state = later.orElse(manifest.state());
-        boolean hasAllTables = !manifest.isWhole() && manifest.lists(found.tables);
+        Set<Long> listed =
+                state.tables().stream().map(ManifestState.TableEntry::id).collect(Collectors.toSet());
+        // Even a damaged manifest may vouch for tables that are newer than any known state.
+        boolean hasNewerTables = !manifest.isWhole() && manifest.lists(found.tables) && !listed.equals(found.tables);
         Set<String> names = new TreeSet<>();
         found.segments.forEach(id -> names.add(JournalFiles.nameOf(id)));
         state.segments().forEach(segment -> names.add(JournalFiles.nameOf(segment.id())));
         found.tables.forEach(id -> names.add(Table.nameOf(id)));
-        if (!hasAllTables) {
-            state.tables().forEach(table -> names.add(Table.nameOf(table.id())));
+        if (!hasNewerTables) {
+            listed.forEach(id -> names.add(Table.nameOf(id)));
         }
         files.mend(names, backups, progress::read);
-        return later.filter(_ -> !hasAllTables);
+        return later.filter(_ -> !hasNewerTables);
     }
 
     /// Returns what the store's manifest said at its last backup.
