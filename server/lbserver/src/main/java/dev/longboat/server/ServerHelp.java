@@ -104,6 +104,7 @@ public final class ServerHelp {
                         Setting.FOLLOW_KEY,
                         Setting.FOLLOW_PASSWORD_FILE,
                         Setting.FOLLOW_WRITE,
+                        Setting.FOLLOW_PROTECT,
                         Setting.FOLLOW_OPEN),
                 group(
                         command,
