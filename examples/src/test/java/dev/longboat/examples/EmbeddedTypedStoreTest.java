@@ -45,6 +45,22 @@ final class EmbeddedTypedStoreTest extends EngineContract {
         }
     }
 
+    @Test
+    void closeOfTheStore_warnsOnce_andOnlyOfLocksThatAreHeld() throws InterruptedException {
+        Store tidy = Store.inMemory();
+        tidy.lock("lock/closed").close();
+        assertThat(warningsOf("still holds", tidy::close)).isEmpty();
+
+        Store holding = Store.inMemory();
+        assertThat(holding.tryLock("lock/a", HANG)).isPresent();
+        assertThat(holding.tryLock("lock/b", HANG)).isPresent();
+        assertThat(warningsOf("still holds", holding::close))
+                .singleElement()
+                .asString()
+                .contains("the lock lock/a and 1 more", "close the lock first", "putIfAbsent");
+        assertThat(warningsOf("still holds", holding::close)).isEmpty();
+    }
+
     /// A checkpoint is what a program leaves that dies at that moment.
     @Test
     void opening_freesTheLocksAndJobsOfADeadProgram_butNoOtherLease_andNoneAtASite(@TempDir Path directory)

@@ -139,7 +139,10 @@ final class ServedTypedStoreTest extends TypedStoreContract {
                     return lock.lost().isDone();
                 }
             });
-            other.close();
+            assertThat(warningsOf("still holds", other::close))
+                    .singleElement()
+                    .asString()
+                    .contains("the lock closing.");
             assertThat(List.of(lock.isHeld(), job.isHeld())).containsOnly(false);
             assertThat(wasReported.join()).isTrue();
             assertThatThrownBy(job::finish).isInstanceOf(JobLostException.class);

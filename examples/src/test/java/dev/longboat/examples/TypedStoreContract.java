@@ -340,7 +340,8 @@ abstract class TypedStoreContract extends JobQueueContract {
         }
     }
 
-    private static List<String> warningsOf(Runnable block) {
+    /// Returns the lines with some words that a block logs.
+    static List<String> warningsOf(String words, Runnable block) {
         ByteArrayOutputStream log = new ByteArrayOutputStream();
         PrintStream before = System.err;
         System.setErr(new PrintStream(log, true, UTF_8));
@@ -349,10 +350,7 @@ abstract class TypedStoreContract extends JobQueueContract {
         } finally {
             System.setErr(before);
         }
-        return log.toString(UTF_8)
-                .lines()
-                .filter(line -> line.contains("strict(true)"))
-                .toList();
+        return log.toString(UTF_8).lines().filter(line -> line.contains(words)).toList();
     }
 
     @Test
@@ -381,7 +379,7 @@ abstract class TypedStoreContract extends JobQueueContract {
         String prefix = prefix();
         StoreMap<String, String> outer = texts(prefix);
         List<FencedLock> locks = List.of(store().lock(prefix()), store().lock(prefix()));
-        assertThat(warningsOf(() -> {
+        assertThat(warningsOf("strict(true)", () -> {
                     for (int i = 0; i < 3; i++) {
                         store().map(prefix + i + "/", Codec.TEXT, Codec.TEXT).set("k", "");
                     }

@@ -54,6 +54,10 @@ final class LockDriver<P> implements FencedLock {
         var unused = lease.lost().thenAccept(reason -> lose("is lost: " + reason));
     }
 
+    String name() {
+        return name;
+    }
+
     boolean wasTakenByThisThread(String wanted) {
         return name.equals(wanted) && taker.equals(Thread.currentThread());
     }

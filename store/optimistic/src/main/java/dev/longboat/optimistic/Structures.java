@@ -6,11 +6,13 @@ import dev.longboat.concurrent.JobQueue;
 import dev.longboat.concurrent.StoreMap;
 import dev.longboat.concurrent.TypedStore;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /// The maps, locks and queues of one store or client, which hands its calls on to this class. Safe
@@ -27,6 +29,7 @@ public final class Structures<P> implements TypedStore {
     private final LeaseDriver leases;
     private final Overlaps overlaps;
     private final JobClaims<P> claims;
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
 
     public Structures(StorePort<P> port) {
         this.port = port;
@@ -99,9 +102,26 @@ public final class Structures<P> implements TypedStore {
     /// @param mayWait whether the calling thread may wait for the holders and the store
     public void close(boolean mayWait) {
         List<LockDriver<P>> held = locks.held();
+        warnOf(held);
         leases.loseAll();
         await(held.stream().map(LockDriver::noticed).toList(), mayWait ? NOTICE_WAIT : Duration.ZERO);
         await(leases.revokeAll(), mayWait ? RELEASE_WAIT : Duration.ZERO);
+    }
+
+    /// This comes before the notice of the loss, which may end the program. A strict store only
+    /// warns too, because a close must not fail.
+    private void warnOf(List<LockDriver<P>> held) {
+        Optional<String> first = held.stream().map(LockDriver::name).min(Comparator.naturalOrder());
+        if (first.isPresent() && !hasWarned.getAndSet(true)) {
+            System.getLogger(TypedStore.class.getPackageName())
+                    .log(
+                            System.Logger.Level.WARNING,
+                            "a store or client is closed while it still holds the lock " + first.get()
+                                    + (held.size() > 1 ? " and " + (held.size() - 1) + " more" : "")
+                                    + ". That runs the actions of lost(), and releases the lock. To end without a"
+                                    + " loss, close the lock first. To keep others away after the close, use"
+                                    + " putIfAbsent with a time to live in place of a lock");
+        }
     }
 
     /// Waits in spite of an interrupt, which is a holder's usual answer to a loss.
