@@ -3,12 +3,20 @@ package dev.longboat.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.api.RangeQuery;
+import dev.longboat.backup.BackupPart;
+import dev.longboat.backup.BackupRepository;
+import dev.longboat.backup.BackupSource;
+import dev.longboat.backup.ObjectStore;
+import dev.longboat.backup.RepositoryUpload;
+import dev.longboat.disk.Clock;
+import dev.longboat.disk.LinuxDisk;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,6 +44,19 @@ final class BackedUpStore {
     /// Returns the revision of the backup.
     long backUp() {
         return store.backup(place).revision();
+    }
+
+    /// Makes the place a repository, and adds a backup as a schedule would.
+    void addToRepository() throws IOException {
+        BackupRepository repository =
+                new BackupRepository(ObjectStore.on(LinuxDisk.at(Files.createDirectories(place))));
+        RepositoryUpload upload = repository.upload("test", Clock.system());
+        try (BackupSource source = new BackupSource(store.image(), upload.held())) {
+            for (Optional<BackupPart> part = source.next(); part.isPresent(); part = source.next()) {
+                upload.accept(part.get());
+            }
+        }
+        upload.publish(() -> {});
     }
 
     /// Runs the program, and returns both of its outputs.

@@ -4,12 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.api.Key;
 import dev.longboat.backup.ArchiveSource;
-import dev.longboat.backup.BackupPart;
 import dev.longboat.backup.BackupRepository;
-import dev.longboat.backup.BackupSource;
 import dev.longboat.backup.FinishedBackup;
 import dev.longboat.backup.ObjectStore;
-import dev.longboat.backup.RepositoryUpload;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.LinuxDisk;
 import dev.longboat.engine.StoreRestore;
@@ -46,25 +43,15 @@ final class BackupAdviceTest {
         it = new BackedUpStore(directory);
         repository = new BackupRepository(ObjectStore.on(LinuxDisk.at(Files.createDirectory(it.place))));
         it.store.put("s/price", "10");
-        backUp();
+        it.addToRepository();
         it.store.put("s/a", "wanted");
-        backUp();
-    }
-
-    private void backUp() throws IOException {
-        RepositoryUpload upload = repository.upload("test", Clock.system());
-        try (BackupSource source = new BackupSource(it.store.image(), upload.held())) {
-            for (Optional<BackupPart> part = source.next(); part.isPresent(); part = source.next()) {
-                upload.accept(part.get());
-            }
-        }
-        upload.publish(() -> {});
+        it.addToRepository();
     }
 
     private void editAndBackUpThrice() throws IOException {
         for (int price = 18; price <= 20; price++) {
             it.store.put("s/price", "" + price);
-            backUp();
+            it.addToRepository();
         }
     }
 
@@ -174,7 +161,7 @@ final class BackupAdviceTest {
                 .contains("wanted");
 
         it.run(0, "horizon 5");
-        backUp();
+        it.addToRepository();
         assertThat(it.run(0, "get s/a " + advice(it.run(3, "get s/a --backup BACKUP"))))
                 .contains("wanted");
         assertThat(it.run(0, "get s/a --rev 3 --backup BACKUP")).contains("wanted");

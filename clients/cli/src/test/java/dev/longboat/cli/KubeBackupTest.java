@@ -1,13 +1,16 @@
 package dev.longboat.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,6 +24,8 @@ final class KubeBackupTest {
     private static final String RESTORE = "kube restore ns shop --backup BACKUP --yes";
     private static final String SHOP = "namespaces/shop";
     private static final String MAP = "configmaps/shop/prices";
+    private static final String JOB = "jobs/shop/charge";
+    private static final String DONE = ", 'status': {'completionTime': '2026-01-01T00:00:00Z'}";
     private static final String OWNED =
             ", 'ownerReferences': [{'apiVersion': 'apps/v1', 'kind': 'ReplicaSet', 'name': 'web', 'uid': 'replicasets/shop/web', 'controller': true}]";
 
@@ -94,6 +99,103 @@ final class KubeBackupTest {
         assertThat(it.run(0, command + " --rerun-finished")).contains("3 of 3");
         assertThat(objects()).isEqualTo(all);
         assertThat(it.run(0, command)).contains("web-1").doesNotContain("objects restored");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {" --rev REVISION", " --as-of TIME", "/backups/0000000001"})
+    void work_comesBackWithTheStatusOfALaterBackup(String selection) throws IOException {
+        List.of(JOB, "cronjobs/shop/bill", "pods/shop/once", "jobs/shop/running")
+                .forEach(key -> put(key, "", ""));
+        Instant time = Instant.now().plusSeconds(1).truncatedTo(ChronoUnit.SECONDS);
+        await().until(() -> !selection.contains("TIME") || Instant.now().isAfter(time));
+        String moment = selection.replace("REVISION", "" + it.store.revision()).replace("TIME", "" + time);
+        it.addToRepository();
+        put(JOB, "", DONE);
+        put("cronjobs/shop/bill", "", ", 'status': {'lastScheduleTime': '2026-01-01T00:00:00Z'}");
+        put("pods/shop/once", "", ", 'status': {'phase': 'Succeeded'}");
+        put(MAP, "", ", 'data': {'currency': 'CHF'}");
+        it.run(0, "del /registry/cronjobs/shop/bill /registry/" + JOB);
+        it.addToRepository();
+        purgeAllButTheSystem();
+
+        assertThat(it.run(0, RESTORE.replace("BACKUP", "BACKUP" + moment))).contains("running\tthe backup cannot tell");
+
+        assertThat(objects().get(JOB)).contains("completionTime");
+        assertThat(objects().get("cronjobs/shop/bill")).contains("lastScheduleTime");
+        assertThat(objects().get("pods/shop/once")).contains("Succeeded");
+        assertThat(objects().get(MAP)).contains("EUR");
+        assertThat(objects()).doesNotContainKey("jobs/shop/running");
+    }
+
+    @Test
+    void endOfAJob_isFoundInTheOnlyBackupThatHasIt_andANamesakeTellsNothing() throws IOException {
+        List<String> jobs = List.of("jobs/shop/a", "jobs/shop/b", "jobs/shop/c", "jobs/shop/d");
+        jobs.forEach(key -> put(key, "", ""));
+        put(JOB, "", "");
+        long revision = it.store.revision();
+        it.addToRepository();
+        for (String job : jobs) {
+            put(job, "", DONE);
+            it.store.delete("/registry/" + job);
+            it.addToRepository();
+            it.run(0, "purge /registry/" + job);
+        }
+        String namesake = objects().getOrDefault(JOB, "").replace(JOB, "another");
+        purgeAllButTheSystem();
+        it.store.put("/registry/" + JOB, namesake);
+        it.store.delete("/registry/" + JOB);
+        it.addToRepository();
+
+        assertThat(it.run(0, RESTORE + " --rev " + revision)).contains("charge\tthe backup cannot tell");
+
+        assertThat(jobs).allSatisfy(job -> assertThat(objects().get(job)).contains("completionTime"));
+        assertThat(objects()).doesNotContainKey(JOB);
+    }
+
+    @Test
+    void undo_asksLaterBackupsToo_andPassesOverOneThatCannotBeRead() throws IOException {
+        put(JOB, "", "");
+        long revision = it.store.revision();
+        String deleting = ", 'deletionTimestamp': '2026-01-01T00:00:00Z'";
+        put(JOB, deleting, "");
+        it.addToRepository();
+        put(JOB, deleting, DONE);
+        it.addToRepository();
+        List<Path> sound = pieces();
+        it.store.delete("/registry/" + JOB);
+        it.addToRepository();
+        for (Path piece : pieces()) {
+            if (!sound.contains(piece)) {
+                Files.delete(piece);
+            }
+        }
+
+        assertThat(it.run(0, "kube undo job -n shop --yes --backup BACKUP/backups/0000000001 --after-rev " + revision))
+                .contains("warning: backup 3");
+
+        assertThat(objects().get(JOB)).contains("completionTime").doesNotContain("deletionTimestamp");
+    }
+
+    private List<Path> pieces() throws IOException {
+        try (Stream<Path> files = Files.walk(it.place.resolve("pieces"))) {
+            return files.filter(Files::isRegularFile).toList();
+        }
+    }
+
+    @Test
+    void laterBackup_isReadOnlyForWhatMayHaveEnded_suchAsAVolume() throws IOException {
+        String policy = ", 'spec': {'persistentVolumeReclaimPolicy': 'Delete'}";
+        put("persistentvolumes/disk", "", policy);
+        String moment = " --rev " + it.store.revision();
+        it.addToRepository();
+        put("persistentvolumes/disk", "", policy + ", 'status': {'phase': 'Released'}");
+        it.addToRepository();
+        purgeAllButTheSystem();
+
+        assertThat(it.run(0, RESTORE + moment)).containsOnlyOnce("reading the backup");
+        it.run(5, RESTORE.replace("ns shop", "pv disk") + moment);
+
+        assertThat(objects()).containsKey(MAP).doesNotContainKey("persistentvolumes/disk");
     }
 
     @Test

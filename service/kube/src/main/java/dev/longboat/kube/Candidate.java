@@ -85,6 +85,13 @@ record Candidate(
                 .orElseThrow(() -> new KubeException(Notice.Reason.FORGOTTEN.of(key)));
     }
 
+    /// Whether a version of this key belongs to the same object, and not to a namesake.
+    boolean isSameObject(Version version, KubeObject decoded) {
+        return decoded.isReadable() && !uid.isEmpty()
+                ? decoded.uid().equals(uid)
+                : version.createRevision() == createRevision;
+    }
+
     /// Whether the object has outlived a backup, which therefore does not know how it ended.
     boolean outlives(Storage storage) {
         return storage.isBackup()

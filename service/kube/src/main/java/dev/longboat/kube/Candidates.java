@@ -69,10 +69,7 @@ final class Candidates {
         return storage.history(then.key().key(), Long.MAX_VALUE)
                 .takeWhile(version -> version.revision() > then.revision())
                 .flatMap(version -> Stream.of(KubeObject.of(version))
-                        .filter(object -> isWanted.test(object)
-                                && ((object.isReadable() && !then.uid().isEmpty())
-                                        ? object.uid().equals(then.uid())
-                                        : version.createRevision() == then.createRevision()))
+                        .filter(object -> isWanted.test(object) && then.isSameObject(version, object))
                         .map(object -> Candidate.of(then.key(), version, object, kinds, false)))
                 .findFirst()
                 .orElse(then);

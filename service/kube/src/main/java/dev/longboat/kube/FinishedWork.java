@@ -13,17 +13,26 @@ import tools.jackson.databind.JsonNode;
 record FinishedWork(Draft draft) {
     private static final Set<String> ENDS = Set.of("Complete", "Completed", "Succeeded", "Failed");
 
-    void check(Step step, Candidate last) {
+    /// Whether an object may be work. Any custom resource may.
+    static boolean concerns(ObjectKey key) {
+        return isWork(key) || key.definition().isPresent();
+    }
+
+    private static boolean isWork(ObjectKey key) {
+        return key.isIn("jobs", "cronjobs", "pods");
+    }
+
+    void check(Step step, Outcome outcome) {
+        Candidate last = outcome.last();
         ObjectKey key = step.key();
-        boolean isWork = key.isIn("jobs", "cronjobs", "pods");
-        if (isWork && last.outlives(draft.source) && mayRunOnce(key, draft.read(last))) {
+        boolean isWork = isWork(key);
+        if (isWork && outcome.outlivesBackup() && mayRunOnce(key, draft.read(last))) {
             draft.leave(key, Reason.OUTCOME_UNKNOWN.of());
-        } else if (isWork && mayRunOnce(key, draft.read(last)) && draft.gaps.hideEndOf(draft.source, last)) {
+        } else if (isWork && outcome.endedInGap() && mayRunOnce(key, draft.read(last))) {
             draft.leave(key, Reason.GAP_OUTCOME.of());
-        } else if (key.isIn("jobs") && hasUncountedPods(last)) {
+        } else if (outcome.hasUncountedPods()) {
             draft.leave(key, Reason.MAY_RERUN.of());
-        } else if (last.revision() != step.object().revision()
-                && (isWork || key.definition().isPresent())) {
+        } else if (last.revision() != step.object().revision()) {
             KubeObject old = draft.read(step.object());
             KubeObject latest = draft.read(last);
             boolean hasEnded = isFinished(latest) && !isFinished(old) && !wasStopped(key, latest);
@@ -47,7 +56,7 @@ record FinishedWork(Draft draft) {
                 : !isFinished(object) && !object.text("/spec/restartPolicy").equals("Always");
     }
 
-    private static boolean isFinished(KubeObject object) {
+    static boolean isFinished(KubeObject object) {
         return ENDS.contains(object.text("/status/phase"))
                 || !object.text("/status/completionTime").isEmpty()
                 || end(object).isPresent();
@@ -71,13 +80,12 @@ record FinishedWork(Draft draft) {
     }
 
     /// Whether Pods of a Job had succeeded before its deletion, and its status does not say so yet.
-    private boolean hasUncountedPods(Candidate last) {
-        KubeObject job = draft.read(last);
+    static boolean hasUncountedPods(Storage storage, Candidate last, long moment) {
+        KubeObject job = KubeObject.of(last.version(storage, moment));
         if (!job.isReadable() || isFinished(job)) {
             return false;
         }
-        long alive = draft.source
-                .history(last.key().key(), Long.MAX_VALUE)
+        long alive = storage.history(last.key().key(), Long.MAX_VALUE)
                 .takeWhile(version -> version.revision() > last.revision())
                 .mapToLong(version -> version.revision() - 1)
                 .min()
@@ -86,7 +94,7 @@ record FinishedWork(Draft draft) {
                 + job.tree().at("/status/uncountedTerminatedPods/succeeded").size();
         String name = last.key().name();
         String start = name.substring(0, Math.min(name.length(), 50)); // The names of Pods are cut.
-        try (Stream<Version> pods = draft.source.range("pods/" + last.key().namespace() + "/" + start, alive, true)) {
+        try (Stream<Version> pods = storage.range("pods/" + last.key().namespace() + "/" + start, alive, true)) {
             return counted
                     < pods.map(KubeObject::of)
                             .filter(pod -> pod.text("/status/phase").equals("Succeeded")

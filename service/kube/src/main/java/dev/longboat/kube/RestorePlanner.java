@@ -3,6 +3,7 @@ package dev.longboat.kube;
 import dev.longboat.kube.Notice.Reason;
 import dev.longboat.kube.RestorePlan.Action;
 import dev.longboat.kube.RestorePlan.Item;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,9 @@ final class RestorePlanner {
     /// What is left out only because it needs an excluded object.
     private final Set<ObjectKey> excludedDependents = new HashSet<>();
 
+    /// The last versions of the work and the volumes that would come back.
+    private final List<Candidate> mayHaveEnded = new ArrayList<>();
+
     private RestorePlanner(Draft draft, Restore.Options options) {
         this.draft = draft;
         this.options = options;
@@ -33,6 +37,7 @@ final class RestorePlanner {
             observer.planned(from, total);
             planner.decide(losses.wanted.subList(from, Math.min(total, from + READ_TOGETHER)));
         }
+        OutcomeSearch.of(draft, planner.mayHaveEnded).forEach(planner::judge);
         if (!options.writesUnreadable()) {
             new Readability(draft).check();
         }
@@ -107,18 +112,22 @@ final class RestorePlanner {
         Step step = new Step(
                 loss.object(), new Item(key, Action.RESTORE, List.of(), remark), expected, List.of(), Optional.empty());
         draft.add(step);
-        if (key.isIn(ObjectKey.VOLUMES) && Volumes.isReclaimed(draft.read(loss.last()))) {
-            draft.leave(key, Reason.RECLAIMED.of());
-        } else if (key.isIn(ObjectKey.VOLUMES)
-                && Volumes.isRetained(draft.read(loss.last()))
-                && !loss.object().uid().isEmpty()) {
-            draft.add(step.keeping(loss.last(), "spec", "persistentVolumeReclaimPolicy"));
-        } else if (!options.rerunsFinished()
-                && key.isIn(ObjectKey.VOLUMES)
-                && draft.gaps.hideEndOf(draft.source, loss.last())) {
-            draft.leave(key, Reason.GAP_VOLUME.of());
-        } else if (!options.rerunsFinished()) {
-            new FinishedWork(draft).check(step, loss.last());
+        if (key.isIn(ObjectKey.VOLUMES) || (!options.rerunsFinished() && FinishedWork.concerns(key))) {
+            mayHaveEnded.add(loss.last());
+        }
+    }
+
+    private void judge(Outcome outcome) {
+        Candidate last = outcome.last();
+        Step step = draft.step(last.key()).orElseThrow();
+        if (!step.key().isIn(ObjectKey.VOLUMES)) {
+            new FinishedWork(draft).check(step, outcome);
+        } else if (Volumes.isReclaimed(draft.read(last))) {
+            draft.leave(step.key(), Reason.RECLAIMED.of());
+        } else if (Volumes.isRetained(draft.read(last)) && !step.object().uid().isEmpty()) {
+            draft.add(step.keeping(last, "spec", "persistentVolumeReclaimPolicy"));
+        } else if (!options.rerunsFinished() && outcome.endedInGap()) {
+            draft.leave(step.key(), Reason.GAP_VOLUME.of());
         }
     }
 

@@ -32,6 +32,17 @@ public interface Storage {
         return false;
     }
 
+    /// Returns the backups that were taken after this one, oldest first.
+    default List<LaterBackup> laterBackups() {
+        return List.of();
+    }
+
+    /// A backup that is fetched only when it is read, which may take long.
+    interface LaterBackup {
+        /// Lends its keys to a reader. Returns false if they could not be read to the end.
+        boolean read(Consumer<Storage> reader);
+    }
+
     /// Returns the newest revision.
     long revision();
 

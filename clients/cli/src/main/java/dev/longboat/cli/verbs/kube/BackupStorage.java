@@ -1,7 +1,9 @@
 package dev.longboat.cli.verbs.kube;
 
 import dev.longboat.api.RevisionException;
+import dev.longboat.backup.internal.IndexHeader;
 import dev.longboat.cli.source.Backup;
+import dev.longboat.cli.verbs.options.LaterBackups;
 import dev.longboat.client.KeyRange;
 import dev.longboat.kube.Storage;
 import dev.longboat.kube.Version;
@@ -17,20 +19,33 @@ import java.util.stream.Stream;
 /// The keys of Kubernetes in a backup. Confined to the main thread.
 final class BackupStorage extends SourceStorage {
     private final Backup backup;
+    private final Optional<LaterBackups> later;
 
-    BackupStorage(Backup backup, String prefix) {
+    BackupStorage(Backup backup, String prefix, Optional<LaterBackups> later) {
         super(backup, prefix);
         this.backup = backup;
+        this.later = later;
     }
 
     @Override
     public Storage root() {
-        return new BackupStorage(backup, "");
+        return new BackupStorage(backup, "", later);
     }
 
     @Override
     public boolean isBackup() {
         return true;
+    }
+
+    @Override
+    public List<LaterBackup> laterBackups() {
+        return later.stream()
+                .flatMap(backups -> backups.list().stream().map(header -> unread(backups, header)))
+                .toList();
+    }
+
+    private LaterBackup unread(LaterBackups backups, IndexHeader header) {
+        return reader -> backups.read(header, copy -> reader.accept(new BackupStorage(copy, prefix, Optional.empty())));
     }
 
     @Override

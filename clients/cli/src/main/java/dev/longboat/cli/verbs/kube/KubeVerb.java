@@ -223,7 +223,7 @@ public final class KubeVerb implements Verb {
 
     private ExitCode run(Call call, ClientStorage server) throws IOException {
         Storage storage = call.backup()
-                .<Storage>map(it -> new BackupStorage(it, server.prefix()))
+                .<Storage>map(it -> new BackupStorage(it, server.prefix(), backup.later()))
                 .orElse(server);
         ObjectPages pages = new ObjectPages(call, storage, new Rendering(showsSecrets, showsManagedFields));
         try (KubeProgress progress = new KubeProgress(call)) {

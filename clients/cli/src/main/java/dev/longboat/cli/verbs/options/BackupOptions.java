@@ -66,6 +66,8 @@ public final class BackupOptions {
     /// Present while a backup of a repository is read.
     private Optional<EarlierBackups> earlier = Optional.empty();
 
+    private Optional<LaterBackups> later = Optional.empty();
+
     /// What a verb does with [Call#source].
     public interface Reading {
         ExitCode run(Call call) throws IOException;
@@ -118,6 +120,11 @@ public final class BackupOptions {
         earlier.ifPresent(backups -> backups.suggest(isMissed));
     }
 
+    /// Returns the backups after the one that a verb reads, if that is in a repository.
+    public Optional<LaterBackups> later() {
+        return later;
+    }
+
     /// What is asked of a backup.
     ///
     /// @param revision 0 if none is named
@@ -157,6 +164,7 @@ public final class BackupOptions {
                 StoreBackup backup = download(call, reader, wanted, moment.keys())) {
             EarlierBackups others = new EarlierBackups(call, reader, backup, moment.keys(), list);
             earlier = Optional.of(others);
+            later = Optional.of(new LaterBackups(call, bucket, location, Optional.ofNullable(line), backup.revision()));
             ExitCode code = reading.run(call.reading(backup));
             if (code == ExitCode.NOT_FOUND || others.lacksKeys(View.at(moment.revisionIn(backup)))) {
                 call.stdout().flush();
@@ -165,10 +173,11 @@ public final class BackupOptions {
             return code;
         } finally {
             earlier = Optional.empty();
+            later = Optional.empty();
         }
     }
 
-    private static StoreBackup download(Call call, BackupReader reader, BackupMoment wanted, List<KeyRange> keys)
+    static StoreBackup download(Call call, BackupReader reader, BackupMoment wanted, List<KeyRange> keys)
             throws IOException {
         reader.deferPin(UNPINNED);
         return reader.restore(
