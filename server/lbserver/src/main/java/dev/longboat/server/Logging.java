@@ -20,13 +20,15 @@ import org.slf4j.bridge.SLF4JBridgeHandler;
 
 /// Writes the logs to standard error, one event a line, as text or as JSON. Until a format and a
 /// level are chosen, it writes warnings as text. Events of the JDK's loggers, which the engine and
-/// gRPC use, are written in the same way.
+/// gRPC use, are written in the same way. In the [SystemdJournal], a line begins with its priority
+/// in place of the time.
 ///
 /// Logback finds this class as a service when the first logger is requested, so no event is written
 /// in any other way. Safe for concurrent use.
 @ConfiguratorRank(ConfiguratorRank.CUSTOM_TOP_PRIORITY)
 public final class Logging extends ContextAwareBase implements Configurator {
-    private static final String PATTERN = "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{0} [%thread] %msg%n%ex";
+    private static final String TIME = "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} ";
+    private static final String PATTERN = "%-5level %logger{0} [%thread] %msg%n%ex";
 
     private static ServerConfig.LogFormat format = ServerConfig.LogFormat.TEXT;
     private static String level = "warn";
@@ -35,6 +37,9 @@ public final class Logging extends ContextAwareBase implements Configurator {
     /// Finds and starts the logging libraries on a separate thread, because the search through
     /// every jar takes a tenth of a second. Events that are logged meanwhile wait for it.
     static void begin() {
+        if (SystemdJournal.isStandardError()) {
+            System.setErr(SystemdJournal.withPriorities(System.err));
+        }
         System.setProperty("slf4j.internal.verbosity", "ERROR"); // It would warn about events that waited.
         Thread.ofPlatform().daemon().name("lb-logging").start(LoggerFactory::getILoggerFactory);
     }
@@ -64,7 +69,10 @@ public final class Logging extends ContextAwareBase implements Configurator {
         ConsoleAppender<ILoggingEvent> console = new ConsoleAppender<>();
         console.setContext(context);
         console.setTarget("System.err");
-        console.setEncoder(encoder(context));
+        console.setEncoder(
+                SystemdJournal.isStandardError()
+                        ? SystemdJournal.withPriorities(encoder(context, PATTERN))
+                        : encoder(context, TIME + PATTERN));
         console.addFilter(atPresentLevels(context));
         console.start();
         ch.qos.logback.classic.Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
@@ -96,12 +104,12 @@ public final class Logging extends ContextAwareBase implements Configurator {
         };
     }
 
-    private static Encoder<ILoggingEvent> encoder(LoggerContext context) {
+    private static Encoder<ILoggingEvent> encoder(LoggerContext context, String pattern) {
         return switch (format) {
             case TEXT -> {
                 PatternLayoutEncoder text = new PatternLayoutEncoder();
                 text.setContext(context);
-                text.setPattern(PATTERN);
+                text.setPattern(pattern);
                 text.start();
                 yield text;
             }

@@ -132,7 +132,8 @@ final class StartScreen {
                         + (config.site().isPresent()
                                 ? "site status"
                                 : config.node().isPresent() ? "cluster status" : "stat"),
-                "Ctrl-C stops the server; what was acknowledged is on disk at any moment.",
+                (SystemdJournal.isStandardError() ? "systemctl stop ends" : "Ctrl-C stops")
+                        + " the server; what was acknowledged is on disk at any moment.",
                 "",
                 String.format(
                         Locale.ROOT, "ready on %s in %.2f s", listening.names().getFirst(), seconds)));

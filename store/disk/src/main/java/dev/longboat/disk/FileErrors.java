@@ -32,6 +32,10 @@ public final class FileErrors {
     private static final String DENIED = "permission denied";
     private static final String READ_ONLY = "Read-only file system";
     private static final String NOT_PERMITTED = "Operation not permitted";
+    private static final String PROTECTED =
+            "systemd may forbid this service to write there, so add the directory to ReadWritePaths= (systemctl edit). Otherwise ";
+    private static final String HIDDEN =
+            ": systemd may hide %s from this service; use another place, or change ProtectHome= or InaccessiblePaths= (systemctl edit)";
 
     private FileErrors() {}
 
@@ -102,7 +106,8 @@ public final class FileErrors {
         String given = failure.getReason();
         if (given != null) {
             return switch (given) {
-                case READ_ONLY -> given + ": mount it for writing, or use another place";
+                case READ_ONLY ->
+                    given + ": " + (isUnderSystemd() ? PROTECTED : "") + "mount it for writing, or use another place";
                 case NOT_PERMITTED -> given + access(file, other);
                 default -> given;
             };
@@ -119,6 +124,11 @@ public final class FileErrors {
         };
     }
 
+    /// systemd gives this variable to the processes of each unit.
+    private static boolean isUnderSystemd() {
+        return System.getenv("INVOCATION_ID") != null;
+    }
+
     /// Says whose file or directory is in the way, and what helps.
     private static String access(@Nullable String file, @Nullable String other) {
         if (file == null) {
@@ -132,6 +142,9 @@ public final class FileErrors {
             PosixFileAttributes attributes = Files.readAttributes(obstacle, PosixFileAttributes.class);
             String owner = attributes.owner().getName();
             String user = user();
+            if (isUnderSystemd() && attributes.permissions().isEmpty() && !owner.equals(user)) {
+                return HIDDEN.formatted(obstacle);
+            }
             String remedy = owner.equals(user)
                     ? "allow its owner to use it (chmod u+rw%s)".formatted(attributes.isDirectory() ? "x" : "")
                     : "run it as %s, use another place, or give %s access (to a store: chown -R %s DATA_DIRECTORY)"
