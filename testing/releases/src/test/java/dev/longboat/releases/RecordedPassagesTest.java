@@ -48,7 +48,9 @@ final class RecordedPassagesTest {
 
     static Stream<Recording> sources() {
         return Recording.named(
-                Effort.isLong() ? "(?!cluster|restored|repository|archive).*" : "killed|backup-incremental");
+                Effort.isLong()
+                        ? "(?!cluster|restored|repository|archive|salvaged|diverged|live-copy).*"
+                        : "killed|backup-incremental");
     }
 
     static Stream<Recording> clusters() {

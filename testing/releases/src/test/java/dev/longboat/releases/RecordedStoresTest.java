@@ -38,7 +38,7 @@ final class RecordedStoresTest {
     private static final long REVISION_BUMP = 1000;
 
     static Stream<Recording> stores() {
-        return Recording.named("(?!backup-|repository|archive|etcd|secure|cluster|site).*");
+        return Recording.named("(?!backup-|repository|archive|etcd|secure|cluster|site|salvaged|diverged|live-copy).*");
     }
 
     static Stream<Recording> olderStores() {

@@ -30,7 +30,9 @@ record Recording(String release, String name) {
             "17e09a54",
             "77afe6f3aa3b11ba10d58509720a2114db1ec463f7e2ee18f1be07758bf7b475",
             "91d0823c",
-            "4f2725c0cfc96e9d2f69ceb9d94bba9792fb139cc77ff2172d6455a05423ce4f");
+            "4f2725c0cfc96e9d2f69ceb9d94bba9792fb139cc77ff2172d6455a05423ce4f",
+            "91a0c668",
+            "2daad8c3f9d98d1c10ad37d6309f8fd84803f4a5938f1fbb78fd3b781b5b62dc");
 
     /// Returns the recordings of all releases.
     static Stream<Recording> all() {

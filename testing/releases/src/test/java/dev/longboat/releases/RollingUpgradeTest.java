@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// A cluster of an earlier release is upgraded under load, by the recipe in `docs/cluster.md`.
 ///
 /// `scripts/build-release` builds that release, unless the variable with its name, such as
-/// `FIFTH_RELEASE`, names the directory of a build.
+/// `SIXTH_RELEASE`, names the directory of a build.
 @Tag("long")
 final class RollingUpgradeTest {
     private static final String NODES = "n1=127.0.0.1:7001,n2=127.0.0.1:7002,n3=127.0.0.1:7003";
@@ -39,9 +39,10 @@ final class RollingUpgradeTest {
         SECOND_RELEASE("241a98a9", "0.1.0-SNAPSHOT"),
         THIRD_RELEASE("aa32113c", "1.0.0"),
         FOURTH_RELEASE("17e09a54", "1.1.0"),
-        FIFTH_RELEASE("91d0823c", "1.2.0");
+        FIFTH_RELEASE("91d0823c", "1.2.0"),
+        SIXTH_RELEASE("91a0c668", "1.3.0");
 
-        private static final Features OF_THE_FIFTH = new Features(0x1d974);
+        private static final Features OF_THE_SIXTH = new Features(0x3d974);
 
         private final String commit;
         private final String version;
@@ -57,7 +58,7 @@ final class RollingUpgradeTest {
 
         /// What the status adds while only some nodes run this release.
         private String waitNotice() {
-            return this == FIFTH_RELEASE && OF_THE_FIFTH.containsAll(Features.SUPPORTED) ? "" : WAITING;
+            return this == SIXTH_RELEASE && OF_THE_SIXTH.containsAll(Features.SUPPORTED) ? "" : WAITING;
         }
     }
 

@@ -1,0 +1,428 @@
+# What scripts/record-release plays: a function record_NAME for each RECORDING that it takes.
+# That script reads this file, and has the variables and the common steps.
+
+record_single() {
+    write_store
+    stop
+    keep_store clean
+    start data "$port"
+    run <<<"set kept 'before the kill'"
+    note_moment
+    run <<<"set large --file large"
+    stop KILL
+    keep_store killed
+}
+
+# One run has a clock that is a month ahead. Its correction reaches a table.
+record_clock() {
+    start data "$port"
+    first_writes
+    stop
+    # The program faketime would not pass signals on, so its library is loaded directly.
+    LD_PRELOAD=$(faketime -m now printenv LD_PRELOAD) FAKETIME=+30d FAKETIME_DONT_FAKE_MONOTONIC=1 \
+        FAKETIME_FORCE_MONOTONIC_FIX=0 start data "$port"
+    run <<<"set short 'a month ahead'"
+    stop
+    start data "$port"
+    client clock correct >/dev/null
+    second_writes
+    stop
+    start data "$port"
+    last_writes
+    stop KILL
+    keep_store clock
+}
+
+record_compressed() {
+    for compression in lz4 zstd; do
+        revisions=() instants=()
+        write_store --compression $compression
+        stop KILL
+        keep_store $compression
+        rm -r data
+    done
+}
+
+record_backups() {
+    start data "$port"
+    first_writes
+    client backup --to backup >/dev/null
+    stop
+    keep_backup backup-full
+    start data "$port" --compression lz4
+    second_writes
+    last_writes
+    client backup --to backup --incremental >/dev/null
+    stop
+    keep_backup backup-incremental
+    rm -r data
+    client restore --from backup --data data --revision-bump 1000 >/dev/null
+    start data "$port"
+    run <<<"set kept 'after the restore'"
+    note_moment
+    stop
+    keep_store restored
+}
+
+has_backup_of_newest_revision() {
+    [ "$(client -o json verify --backup backup "${backup_key[@]}" | jq .revision)" = "$(client -o json stat | jq .revision)" ]
+}
+
+# Lets the stopped store take a scheduled backup.
+take_scheduled_backup() {
+    start data "$port" --backup-to backup --backup-every 5s "${backup_key[@]}"
+    await has_backup_of_newest_revision
+    stop
+}
+
+record_repository() {
+    start data "$port"
+    first_writes
+    stop
+    take_scheduled_backup
+    start data "$port"
+    second_writes
+    last_writes
+    stop
+    take_scheduled_backup
+    keep_backup repository data
+}
+
+# The newest backup has pieces under both keys of the file.
+record_encrypted() {
+    local backup_key=(--backup-key-file backup.key)
+    client backup-key backup.key >/dev/null
+    start data "$port"
+    first_writes
+    stop
+    take_scheduled_backup
+    client backup-key backup.key --rotate >/dev/null
+    start data "$port"
+    second_writes
+    last_writes
+    stop
+    take_scheduled_backup
+    keep_backup repository-encrypted data backup.key
+}
+
+etcd_client() { "$("$scripts/etcd-tool" etcd)/etcdctl" --endpoints "localhost:$((port + 2))" --command-timeout 60s "$@" >/dev/null; }
+
+record_archive() {
+    write_store --etcd-port $((port + 2))
+    etcd_client snapshot save backup
+    stop
+    keep_backup archive
+}
+
+# The import moves the revision ahead. One compaction reaches the manifest, and one only the journal.
+record_etcd() {
+    start source $((port + 1)) --etcd-port $((port + 3))
+    LB_ENDPOINT=localhost:$((port + 1)) client set imported yes >/dev/null
+    start data "$port" --etcd-port $((port + 2)) --etcd-history 3650d
+    client import "etcd://localhost:$((port + 3))" >/dev/null
+    etcd_client role add sender
+    etcd_client role grant-permission sender write inbox/ --prefix
+    etcd_client user add ada --no-password
+    etcd_client user grant-role ada sender
+    first_writes
+    etcd_client compact "${revisions[0]}"
+    second_writes
+    stop
+    start data "$port" --etcd-port $((port + 2))
+    etcd_client compact "${revisions[1]}"
+    etcd_client put compacted-at "${revisions[1]}"
+    last_writes "${revisions[0]}"
+    stop KILL
+    pack etcd data
+    start data "$port" --etcd-port $((port + 2))
+    { store_questions; printf '%s\n' 'history imported' 'get compacted-at' 'user list' 'role list'; } | ask >etcd.txt
+    stop
+    keep etcd
+}
+
+record_secure() {
+    start data "$port" --secure
+    mkdir secrets
+    sed -n 's/^The user root has the password *//p' "server-$port.log" >secrets/root.password
+    echo 'a password of ada' >secrets/ada.password
+    export LONGBOAT_CA=$work/data/tls/authority.crt
+    await client login root --password-file secrets/root.password
+    run <<END
+role set shop --write prefix:shop/ --read prefix:prices/
+user add ada --roles shop --password-file secrets/ada.password
+user add web --roles shop --no-password
+set prices/fig 3
+END
+    client token add web --note 'the web shop' --ttl 36500d >secrets/web.token
+    LONGBOAT_TOKEN=$(cat secrets/web.token) client set shop/cart figs >/dev/null
+    first_writes
+    stop
+    pack secure data secrets
+    start data "$port" --secure
+    { store_questions; printf '%s\n' 'history shop/cart' 'user list' 'role list' 'token list web'; } | ask >secure.txt
+    stop
+    unset LONGBOAT_CA
+    rm -r config
+    keep secure
+}
+
+# launch_node NUMBER [OPTION...]
+launch_node() {
+    local node=$1 nodes=n1=127.0.0.1:$((port + 4)),n2=127.0.0.1:$((port + 5)),n3=127.0.0.1:$((port + 6))
+    shift
+    launch "n$node" $((port + node - 1)) --node "n$node" --cluster "$nodes" "${node_options[@]}" "$@"
+}
+
+# start_cluster [OPTION...]: the options are for the first node.
+start_cluster() {
+    launch_node 1 "$@"
+    launch_node 2
+    launch_node 3
+    await client cluster status
+}
+
+# keep_cluster NAME [DIRECTORY...]: kills the nodes, records their directories, and reads them back.
+keep_cluster() {
+    stop KILL
+    pack "$@" n1 n2 n3
+    start_cluster
+    store_questions | ask >"$1.txt"
+    stop
+    keep "$1"
+}
+
+record_cluster() {
+    local -x LB_ENDPOINT=localhost:$port,localhost:$((port + 1)),localhost:$((port + 2))
+    start_cluster
+    first_writes
+    second_writes
+    stop
+    start_cluster
+    last_writes
+    keep_cluster cluster
+}
+
+record_founded() {
+    start data "$port"
+    first_writes
+    second_writes
+    stop
+    local -x LB_ENDPOINT=localhost:$port,localhost:$((port + 1)),localhost:$((port + 2))
+    start_cluster --found-from data
+    await bash -c "'$release/bin/lbclient' cluster status | grep 'One more node may fail'"
+    last_writes
+    keep_cluster cluster-founded
+}
+
+# Uses the features that are only announced: backup indexes of format 2, and a large commit.
+record_announced() {
+    local -x LB_ENDPOINT=localhost:$port,localhost:$((port + 1)),localhost:$((port + 2))
+    local node_options=(--backup-to backup --backup-every 5s)
+    start_cluster
+    first_writes
+    second_writes
+    printf 'KEY%s=x\n' {1..200} >many.env
+    echo KEY1=replaced >one.env
+    run <<<$'import many.env --prefix app/\nimport one.env --prefix app/ --replace'
+    last_writes
+    await has_backup_of_newest_revision
+    keep_cluster cluster-backups backup
+}
+
+# damage_manifest NODE
+damage_manifest() {
+    for file in "$1"/store-*/manifest/*; do
+        printf XXXX | dd of="$file" bs=1 seek=20 conv=notrunc status=none
+    done
+}
+
+# The first node has repaired itself by a checked snapshot. The third has only noted its damage.
+record_damaged() {
+    local -x LB_ENDPOINT=localhost:$port,localhost:$((port + 1)),localhost:$((port + 2))
+    start_cluster
+    first_writes
+    second_writes
+    stop
+    damage_manifest n1
+    start_cluster
+    await test -e n1/REPAIRS
+    last_writes
+    stop KILL
+    damage_manifest n3
+    launch_node 3
+    await grep -qx 'format 3' n3/NODE
+    keep_cluster cluster-damaged
+}
+
+start_broker() {
+    mosquitto -p $((port + 9)) >broker.log 2>&1 &
+    broker=$!
+}
+
+stop_broker() {
+    kill "$broker"
+    wait "$broker" || true
+    broker=
+}
+
+# keep_site NAME: records the site bergen, and reads it back without a broker.
+keep_site() {
+    stop
+    stop_broker
+    pack "$1" data
+    start data "$port" --site bergen --mqtt "mqtt://localhost:$((port + 9))"
+    { store_questions; printf '%s\n' 'history '{from/oslo,contested} 'site '{invite,list,conflicts}; } | ask >"$1.txt"
+    stop
+    keep "$1"
+}
+
+record_site() {
+    local mqtt=mqtt://localhost:$((port + 9)) oslo=localhost:$((port + 1))
+    start_broker
+    start data "$port" --site bergen --mqtt "$mqtt"
+    start oslo $((port + 1)) --site oslo --mqtt "$mqtt"
+    LB_ENDPOINT=$oslo client set from/oslo hello >/dev/null
+    await client get from/oslo
+    first_writes
+    LB_ENDPOINT=$oslo await client get leased/revoked
+    stop_broker
+    client set contested 'from bergen' >/dev/null
+    LB_ENDPOINT=$oslo run <<<$'set contested "from oslo"\nset from/oslo later'
+    start_broker
+    await bash -c "'$release/bin/lbclient' get from/oslo | grep later"
+    await client site status
+    keep_site site
+}
+
+# confine NAME HUB_PORT SHOP_PORT: the shop has a refused put, and one that loses to a trimmed key.
+confine() {
+    local mqtt=mqtt://localhost:$((port + 9)) hub=localhost:$2 shop=localhost:$3
+    start_broker
+    start data "$port" --site bergen --mqtt "$mqtt" --site-keys bergen-keys
+    start oslo $((port + 1)) --site oslo --mqtt "$mqtt" --site-keys oslo-keys
+    LB_ENDPOINT=$hub client site add "$(LB_ENDPOINT=$shop client site invite)" \
+        --read prefix:from/ --write key:contested --admin prefix:leased/ >/dev/null
+    LB_ENDPOINT=$shop client site add "$(LB_ENDPOINT=$hub client site invite)" >/dev/null
+    LB_ENDPOINT=$hub client set from/oslo hello >/dev/null
+    LB_ENDPOINT=$shop await client get from/oslo
+    first_writes
+    stop_broker
+    LB_ENDPOINT=$shop run <<<$'set contested "from the shop"\nset from/oslo refused'
+    LB_ENDPOINT=$hub run <<<$'set contested first\nset contested "from the hub"\ntrim contested'
+    start_broker
+    for site in "$hub" "$shop"; do
+        LB_ENDPOINT=$site await bash -c "'$release/bin/lbclient' site conflicts | grep 'from the shop'"
+    done
+    keep_site "$1"
+}
+
+record_hub() { confine site-hub "$port" $((port + 1)); }
+
+record_shop() { confine site-shop $((port + 1)) "$port"; }
+
+# After a lost commit, a salvage can vouch neither for the users nor for what the site knows.
+record_salvaged() {
+    local site=(--site bergen --mqtt "mqtt://localhost:$((port + 9))")
+    mkdir secrets
+    echo 'the lost password' >lost.password
+    echo 'a password of root' >secrets/root.password
+    echo 'a password of ada' >secrets/ada.password
+    start damaged "$port" "${site[@]}" --root-password-file lost.password
+    await client login root --password-file lost.password
+    run <<<$'role set reader --read all\nuser add ada --roles reader --password-file secrets/ada.password'
+    first_writes
+    run <<<"set kept 'cut off'"
+    stop
+    local segments=(damaged/journal/*.seg)
+    truncate -s "$(grep -abo 'cut off' "${segments[-1]}" | cut -d: -f1)" "${segments[-1]}"
+    rm -rf damaged/tables/* config
+    "$release/bin/lbserver" recover --data damaged --to data >/dev/null || [ $? -eq 65 ]
+    grep -q ^USERS data/LOSSES
+    grep -q ^SITE data/LOSSES
+    pack salvaged data secrets
+    start data "$port" "${site[@]}" --root-password-file secrets/root.password
+    await client login root --password-file secrets/root.password
+    printf '%s\n' "getprefix '' --keys-only" 'history '{kept,recreated,large} {lease,user,role}' list' | ask >salvaged.txt
+    stop
+    keep salvaged
+}
+
+# An old copy of the first node elects a leader without the writes that only the third still has.
+record_diverged() {
+    start_cluster
+    await client set kept first
+    await client cluster transfer n3
+    stop
+    cp -r n1 old
+    launch_node 1
+    launch_node 3
+    await client set lost/0 acknowledged
+    printf 'set lost/%s acknowledged\n' {1..20} | run
+    LB_ENDPOINT=localhost:$((port + 2)) await client get lost/20
+    stop
+    rm -r n1
+    mv old n1
+    launch_node 1
+    launch_node 2
+    await client set kept later
+    launch_node 3
+    await test -e n3/DIVERGED
+    printf '%s\n' "getprefix ''" 'history kept' | ask >diverged.txt
+    stop KILL
+    pack diverged n1 n2 n3
+    keep diverged
+}
+
+# Leaves a job in each state. The worker dies while it has one.
+record_queue() {
+    start data "$port"
+    cat >Worker.java <<'END'
+import dev.longboat.client.LongboatClient;
+import dev.longboat.concurrent.*;
+
+void main(String[] server) throws InterruptedException {
+    JobQueue<String> jobs = LongboatClient.connect(server[0]).queue("mail/", Codec.TEXT).withLease(Duration.ofDays(1));
+    List.of("finished", "set aside", "claimed", "tried", "waiting").forEach(jobs::add);
+    jobs.claim(Duration.ZERO).orElseThrow().finish();
+    jobs.withTries(1).claim(Duration.ZERO).orElseThrow().fail("no such address");
+    jobs.claim(Duration.ZERO).orElseThrow();
+    jobs.claim(Duration.ZERO).orElseThrow().fail("the mailbox is full");
+    Runtime.getRuntime().halt(0);
+}
+END
+    "$("$scripts/jdk")/bin/java" --enable-native-access=ALL-UNNAMED -cp "$release/target/lib/*" Worker.java "$LB_ENDPOINT"
+    printf '%s\n' stat "getprefix '' --keys-only" 'lease list' | ask >queue.txt
+    stop KILL
+    pack queue data
+    keep queue
+}
+
+# The store source stands for the etcd. It compacts while the copy is away, which leaves a gap.
+record_copy() {
+    local etcd=(source $((port + 1)) --etcd-port $((port + 2))) follow=(--follow "etcd://127.0.0.1:$((port + 2))")
+    local map=/registry/configmaps/shop object='{"apiVersion":"v1","kind":"ConfigMap","metadata":{"uid":"1"}}'
+    start "${etcd[@]}"
+    etcd_client put app/a first
+    etcd_client put $map/vanished "$object"
+    LB_ENDPOINT=localhost:$((port + 1)) run <<<$'lease grant 3650d --id 42\nset app/leased one --lease 42'
+    start data "$port" "${follow[@]}"
+    await client get app/leased
+    etcd_client put app/a second
+    await bash -c "'$release/bin/lbclient' get app/a | grep second"
+    stop
+    start "${etcd[@]}"
+    etcd_client put app/a unseen
+    etcd_client del $map/vanished
+    etcd_client put app/a third
+    etcd_client compact "$(LB_ENDPOINT=localhost:$((port + 1)) client -o json stat | jq .revision)"
+    start data "$port" "${follow[@]}"
+    await bash -c "'$release/bin/lbclient' get app/a | grep third"
+    etcd_client put app/b 'after the gap'
+    await client get app/b
+    stop KILL
+    pack live-copy data source
+    start data "$port"
+    ask <<<"getprefix ''" >live-copy.txt
+    stop
+    keep live-copy
+}
