@@ -87,7 +87,7 @@ record Candidate(
 
     /// Whether a version of this key belongs to the same object, and not to a namesake.
     boolean isSameObject(Version version, KubeObject decoded) {
-        return decoded.isReadable() && !uid.isEmpty()
+        return (decoded.isReadable() && !uid.isEmpty())
                 ? decoded.uid().equals(uid)
                 : version.createRevision() == createRevision;
     }

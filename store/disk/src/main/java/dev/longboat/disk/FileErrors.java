@@ -34,8 +34,6 @@ public final class FileErrors {
     private static final String NOT_PERMITTED = "Operation not permitted";
     private static final String PROTECTED =
             "systemd may forbid this service to write there, so add the directory to ReadWritePaths= (systemctl edit). Otherwise ";
-    private static final String HIDDEN =
-            ": systemd may hide %s from this service; use another place, or change ProtectHome= or InaccessiblePaths= (systemctl edit)";
 
     private FileErrors() {}
 
@@ -143,7 +141,8 @@ public final class FileErrors {
             String owner = attributes.owner().getName();
             String user = user();
             if (isUnderSystemd() && attributes.permissions().isEmpty() && !owner.equals(user)) {
-                return HIDDEN.formatted(obstacle);
+                return ": systemd may hide " + obstacle + " from this service; use another place, or change"
+                        + " ProtectHome= or InaccessiblePaths= (systemctl edit)";
             }
             String remedy = owner.equals(user)
                     ? "allow its owner to use it (chmod u+rw%s)".formatted(attributes.isDirectory() ? "x" : "")
