@@ -26,7 +26,7 @@ public interface WriteBackCalls {
     /// a server that does not tell is [RecordingState#NONE].
     RecordingState recording();
 
-    /// Returns the prefix of the copied keys; empty unless the server can revert any of them in etcd.
+    /// Returns the prefix of the copied keys; empty unless the server can revert them in etcd.
     Optional<Key> prefix();
 
     /// Fails unless the copy has all that etcd has below a prefix, within a few seconds.
