@@ -1,5 +1,6 @@
 package dev.longboat.releases;
 
+import dev.longboat.rig.Tool;
 import java.io.File;
 import java.io.IOException;
 import java.net.URL;
@@ -17,14 +18,36 @@ import java.util.stream.Stream;
 /// The compiled classes of one version of Longboat, with its libraries. Immutable.
 ///
 /// @param classPath jars and directories
-record Build(List<Path> classPath) {
+/// @param javaOptions further options for the JVMs of its programs
+public record Build(List<Path> classPath, List<String> javaOptions) {
     private static final String CLASS = ".class";
 
+    Build(List<Path> classPath) {
+        this(classPath, List.of());
+    }
+
     /// Returns the build on the class path of this process.
-    static Build present() {
+    public static Build present() {
         return new Build(Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
                 .map(entry -> Path.of(entry).toAbsolutePath())
                 .toList());
+    }
+
+    /// Returns the build of a release: the one in the directory that a variable names, or else one
+    /// that is made from the history of this repository, once.
+    public static Build ofRelease(String variable, String commit) throws IOException {
+        String directory = System.getenv(variable);
+        if (directory == null) {
+            directory = Tool.of(root().resolve("scripts/build-release").toString(), commit).run().lines().toList().getLast();
+        }
+        try (Stream<Path> files = Files.list(Path.of(directory, "target", "lib"))) {
+            return new Build(files.filter(file -> file.toString().endsWith(".jar")).map(Path::toAbsolutePath).toList());
+        }
+    }
+
+    /// Returns the root of the repository.
+    public static Path root() {
+        return RecipeShell.root();
     }
 
     /// Returns whether an entry of a class path is a module of Longboat, and not a library.
@@ -54,13 +77,14 @@ record Build(List<Path> classPath) {
                 "-cp",
                 option(),
                 mainClass));
+        command.addAll(1, javaOptions);
         command.addAll(arguments);
         return command;
     }
 
     /// Returns what starts a program of this build in a directory. The program sees no variable
     /// that would configure it, and has that directory as its home.
-    ProcessBuilder program(Path directory, String mainClass, List<String> arguments) {
+    public ProcessBuilder program(Path directory, String mainClass, List<String> arguments) {
         ProcessBuilder program = new ProcessBuilder(command(mainClass, arguments)).directory(directory.toFile());
         program.environment().clear();
         program.environment().put("HOME", directory.toString());

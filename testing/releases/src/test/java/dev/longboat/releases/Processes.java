@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.longboat.cli.LbClient;
+import dev.longboat.client.Key;
 import dev.longboat.rig.Child;
+import dev.longboat.rig.Peer;
+import dev.longboat.rig.ServerProcess;
+import dev.longboat.rig.Tool;
 import dev.longboat.server.LbServer;
 import dev.longboat.testkit.HangTimeout;
 import java.io.Closeable;
@@ -22,9 +26,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/// Runs `lbserver` and `lbclient` of this build as processes, in a directory. Confined to one
+/// Runs `lbserver` and `lbclient` of a build as processes, in a directory. Confined to one
 /// thread. Lifetime: ends its servers when closed.
-final class Processes implements Closeable {
+public final class Processes implements Closeable {
     static final Duration PATIENCE = HangTimeout.DURATION;
 
     private static final Pattern REASON = Pattern.compile("\\(([A-Z_]+)\\)$");
@@ -33,31 +37,57 @@ final class Processes implements Closeable {
     private static final String MARKER = "getprefix none/ --count -o raw";
 
     private final Path directory;
+    private final Build build;
     private final List<Child> servers = new ArrayList<>();
+
+    /// How much of each log is from earlier processes.
+    private final Map<String, Integer> loggedBefore = new HashMap<>();
 
     /// What `lbclient` printed, and its exit code.
     record Result(int exitCode, List<String> lines) {}
 
-    Processes(Path directory) {
+    public Processes(Path directory) {
+        this(directory, Build.present());
+    }
+
+    public Processes(Path directory, Build build) {
         this.directory = directory;
+        this.build = build;
+    }
+
+    /// Starts a real etcd in a directory, after installing it if needed.
+    public static ServerProcess startEtcd(Path directory) throws IOException {
+        if (Peer.ETCD.missing().isPresent()) {
+            Tool.of(Build.root().resolve("scripts/etcd-tool").toString(), "etcd").run();
+        }
+        return Peer.ETCD.launch(directory.resolve("etcd"), directory.resolve("etcd.log")).awaited(Key.of("absent"), PATIENCE);
     }
 
     /// Starts a server on a directory below this one.
-    void launch(String data, int port, String... options) throws IOException {
+    public void launch(String data, int port, String... options) throws IOException {
         List<String> arguments =
                 new ArrayList<>(List.of("--data", directory.resolve(data).toString()));
         arguments.addAll(List.of("--port", "" + port, "--http-port", "off", "--ballast", "0"));
         arguments.addAll(List.of(options));
+        loggedBefore.put(data, Files.exists(log(data)) ? Files.readString(log(data)).length() : 0);
         servers.add(new Child(command(LbServer.class, arguments), Map.of(), log(data)));
     }
 
     /// Waits until the server of a directory listens, and returns what it has printed.
-    String awaitReady(String data) throws IOException {
-        await().atMost(PATIENCE)
+    public String awaitReady(String data) throws IOException {
+        await().atMost(PATIENCE).dontCatchUncaughtExceptions()
                 .failFast(() ->
                         assertThat(servers).as(Files.readString(log(data))).allMatch(Child::isAlive))
-                .until(() -> Files.readString(log(data)).contains("\nready on "));
+                .until(() -> Files.readString(log(data)).indexOf("\nready on ", loggedBefore.getOrDefault(data, 0)) >= 0);
         return Files.readString(log(data));
+    }
+
+    /// Stops all servers as an operator does, and fails unless they exit with 0.
+    public void stop() throws IOException {
+        for (Child server : servers) {
+            server.stop(0);
+            server.close();
+        }
     }
 
     /// Waits until all servers have ended, and returns what that of a directory has printed.
@@ -115,8 +145,8 @@ final class Processes implements Closeable {
         return directory.resolve(data + ".log");
     }
 
-    private static List<String> command(Class<?> main, List<String> arguments) {
-        return Build.present().command(main.getName(), arguments);
+    private List<String> command(Class<?> main, List<String> arguments) {
+        return build.command(main.getName(), arguments);
     }
 
     @Override

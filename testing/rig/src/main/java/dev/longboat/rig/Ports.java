@@ -7,10 +7,37 @@ import java.net.Socket;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
-/// Ports of the loopback interface. Immutable.
+/// Ports of the loopback interface. Safe for concurrent use.
 public final class Ports {
+    /// Linux gives out ports from 32768 on by itself.
+    private static final int RESERVED_FIRST = 10_000;
+
+    private static final int RESERVED_COUNT = 22_000;
+
+    /// Processes begin far from each other.
+    private static final AtomicLong RESERVED = new AtomicLong(ProcessHandle.current().pid() * 7_919);
+
     private Ports() {}
+
+    /// Returns free ports for a server that stops and starts. The system gives them to no other
+    /// socket meanwhile, and this process not to the next callers.
+    public static List<Integer> reserve(int count) {
+        return Stream.generate(() -> RESERVED_FIRST + Math.floorMod(RESERVED.getAndIncrement(), RESERVED_COUNT))
+                .filter(Ports::canBind)
+                .limit(count)
+                .toList();
+    }
+
+    private static boolean canBind(int port) {
+        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+            return socket.isBound();
+        } catch (IOException _) {
+            return false;
+        }
+    }
 
     /// Returns a port on which no process listens now.
     public static int free() throws IOException {

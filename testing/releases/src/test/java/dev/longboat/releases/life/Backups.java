@@ -1,0 +1,66 @@
+package dev.longboat.releases.life;
+
+import static dev.longboat.releases.life.Waits.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longboat.rig.Scratch;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import tools.jackson.databind.JsonNode;
+
+/// The backups of a store: the scheduled ones if it has `--backup-to`, or else one by hand.
+/// Confined to one thread at a time.
+record Backups(Deployment store) {
+    private static final String OPTION = "--backup-to";
+
+    /// Lets the store take backups from its next start on.
+    void schedule() {
+        store.set(OPTION, store.directory().resolve("backups"));
+        store.set("--backup-every", "1s");
+    }
+
+    boolean areScheduled() {
+        return store.option(OPTION).isPresent();
+    }
+
+    /// Returns the option that names the scheduled ones, or nothing.
+    String option() {
+        return areScheduled() ? OPTION + " " + place() : "";
+    }
+
+    String place() {
+        return store.option(OPTION).orElse(store.first().data() + ".backup");
+    }
+
+    /// Returns the revision of a backup that has all that has been written.
+    long take() throws IOException {
+        long revision = store.revision();
+        if (!areScheduled()) {
+            Scratch.remove(Path.of(place()));
+            store.attempt("backup --to " + place()).exitedWith(store.reportsDamage() ? 11 : 0);
+            return revision;
+        }
+        eventually(() -> assertThat(newestRevision()).as("the newest backup").isGreaterThanOrEqualTo(revision));
+        return newestRevision();
+    }
+
+    /// Makes it as if the stopped store had taken no backup after that of a revision.
+    void dropAfter(long revision) throws IOException {
+        for (JsonNode backup : areScheduled() ? list() : List.<JsonNode>of()) {
+            if (backup.path("revision").asLong() > revision) {
+                Files.delete(Path.of(backup.path("name").asString()));
+            }
+        }
+    }
+
+    private long newestRevision() {
+        return list().stream().mapToLong(backup -> backup.path("revision").asLong()).max().orElse(0);
+    }
+
+    private List<JsonNode> list() {
+        return Output.ofClient("backups -o json " + place(), Map.of()).exitedWith(0).json().valueStream().toList();
+    }
+}

@@ -1,0 +1,67 @@
+package dev.longboat.releases.life;
+
+import dev.longboat.rig.Door;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+
+/// All events and uses. Holds no state.
+final class Catalog {
+    static final List<Event> EVENTS = List.of(
+            new Restart(false),
+            new Restart(true),
+            new Restore(),
+            new FoundFrom(),
+            new Salvage(false),
+            new Salvage(true),
+            new RepairFromBackups(),
+            new TrimAndVacuum(),
+            new FullStore(),
+            new NewLeader(),
+            new NodeRecovery(),
+            new SwitchFromEtcd(),
+            new Upgrade());
+
+    /// The stores of the table, which have all uses among them. A site cannot be a copy, and
+    /// backups would repair the damage.
+    enum Kind {
+        COPY,
+        SITE,
+        DAMAGED;
+
+        /// Returns new uses.
+        List<Use> uses() {
+            return switch (this) {
+                case COPY -> join(List.of(new LiveCopyUse("/"), new BackupsUse()), applications());
+                case SITE -> List.of(new SiteUse(), new BackupsUse(), new KubeUse());
+                case DAMAGED -> List.of(new DamageUse());
+            };
+        }
+    }
+
+    private Catalog() {}
+
+    /// Returns any uses that can share a store.
+    static List<Use> draw(Random random) {
+        int role = random.nextInt(4);
+        if (role == 0) { // The copy of a whole etcd has no other keys.
+            return join(List.of(new LiveCopyUse(""), new KubeUse()), some(List.of(new UsersUse(), new BackupsUse()), random));
+        }
+        List<Use> first = role == 1 ? List.of(new LiveCopyUse("/")) : role == 2 ? List.of(new SiteUse()) : List.of(new PastUse());
+        Use care = random.nextInt(3) == 0 ? new DamageUse() : new BackupsUse();
+        return join(first, some(join(List.of(care), applications()), random));
+    }
+
+    private static List<Use> applications() {
+        return List.of(new UsersUse(), new PastUse(), new WatchUse(), new LeaseUse(), new QueueUse(), new EtcdApiUse(), new KubeUse(),
+                new ClassicUse(Door.BASIC), new ClassicUse(Door.TIMESTAMP), new ClassicUse(Door.COUNTER), new ClassicUse(Door.TEXT));
+    }
+
+    private static List<Use> some(List<Use> uses, Random random) {
+        return uses.stream().filter(_ -> random.nextInt(4) > 0).toList();
+    }
+
+    private static List<Use> join(List<Use> first, List<Use> second) {
+        return Stream.concat(first.stream(), second.stream()).distinct().toList();
+    }
+}

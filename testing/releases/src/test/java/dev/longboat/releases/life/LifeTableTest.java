@@ -1,0 +1,86 @@
+package dev.longboat.releases.life;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longboat.releases.Build;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+
+/// Takes every kind of store through every event, and writes the table of uses by events to
+/// `target/life-table.txt`. `-Dlongboat.only=REGEX` chooses runs by their names, such as
+/// `SITE restore`.
+final class LifeTableTest {
+    /// The servers of a life often wait, so several lives share the processors.
+    private static final int THREADS = Integer.getInteger("longboat.threads", 3);
+
+    private static final String ONLY = System.getProperty("longboat.only", "");
+
+    @TestFactory
+    @Tag("ci")
+    Stream<DynamicTest> everyUse_survivesEveryEvent() {
+        ExecutorService threads = Executors.newFixedThreadPool(THREADS);
+        List<Cell> cells = new ArrayList<>();
+        List<DynamicTest> tests = new ArrayList<>();
+        for (Event event : Catalog.EVENTS) {
+            for (Catalog.Kind kind : Catalog.Kind.values()) {
+                List<Use> uses = kind.uses();
+                List<Cell> impossible = uses.stream()
+                        .flatMap(use -> use.excludes(event).map(why -> Cell.impossible(use, event, why)).stream())
+                        .toList();
+                cells.addAll(impossible);
+                String name = kind + " " + event.name();
+                if (impossible.isEmpty() && Pattern.compile(ONLY).matcher(name).find()) {
+                    Future<List<Cell>> life = threads.submit(() -> Life.play(uses, List.of(event), 1, new Random(name.hashCode())));
+                    tests.add(DynamicTest.dynamicTest(name, () -> cells.addAll(life.get())));
+                }
+            }
+        }
+        if (ONLY.isEmpty()) {
+            tests.add(DynamicTest.dynamicTest("no cell is empty", () -> write(cells)));
+        }
+        return tests.stream().onClose(threads::shutdownNow);
+    }
+
+    /// A use that is in several kinds of store gets the worst of its verdicts.
+    private static void write(List<Cell> cells) throws IOException {
+        StringBuilder table = new StringBuilder();
+        Map<Cell.Verdict, Integer> counts = new TreeMap<>();
+        for (String use : Stream.of(Catalog.Kind.values()).flatMap(kind -> kind.uses().stream()).map(Use::name).distinct().toList()) {
+            for (Event event : Catalog.EVENTS) {
+                List<Cell> found = cells.stream().filter(cell -> cell.use().equals(use) && cell.event().equals(event.name())).toList();
+                assertThat(found).as("%s by %s", use, event.name()).isNotEmpty();
+                Cell.Verdict verdict = Collections.max(found.stream().map(Cell::verdict).toList());
+                counts.merge(verdict, 1, Integer::sum);
+                String reasons = found.stream().flatMap(cell -> cell.reasons().stream()).distinct()
+                        .map(reason -> reason.page() + ": " + reason.words()).collect(Collectors.joining("; "));
+                table.append("%-18s %-18s %-11s %s%n".formatted(use, event.name(), verdict, reasons));
+            }
+        }
+        Files.writeString(Path.of("target", "life-table.txt"), table + "\n" + counts + "\n");
+    }
+
+    @Test
+    void everyReason_standsInTheManual() throws IOException {
+        for (Reason reason : Reason.values()) {
+            String page = Files.readString(Build.root().resolve("docs").resolve(reason.page()));
+            assertThat(page.replace('\n', ' ').contains(reason.words())).as("%s has: %s", reason.page(), reason.words()).isTrue();
+        }
+    }
+}

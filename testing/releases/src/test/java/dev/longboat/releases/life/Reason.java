@@ -1,0 +1,30 @@
+package dev.longboat.releases.life;
+
+/// Why something is refused, reported or impossible, in the words of the manual. A test checks that
+/// each page has them. Immutable.
+enum Reason {
+    AFTER_THE_BACKUP("backup.md", "the writes since the last backup are missing"),
+    SKIPPED_REVISION("backup.md", "Reads and resumed watches at the skipped revisions get `REVISION_LOST`"),
+    BELOW_THE_HORIZON("cli.md", "A moment below the horizon is refused"),
+    COMPACTED_BY_THE_SWITCH("migration.md", "It marks all older revisions as compacted"),
+    COMPACTED_BY_THE_COPY("migration.md", "the import compacts Longboat every minute"),
+    NAMED_LOSS("damage.md", "has a line for each loss"),
+    DAMAGED_VALUE("damage.md", "damage gives an error and never a wrong value"),
+    NO_IMPORT_AT_A_SITE("migration.md", "refused at a [site]");
+
+    private final String page;
+    private final String words;
+
+    Reason(String page, String words) {
+        this.page = page;
+        this.words = words;
+    }
+
+    String page() {
+        return page;
+    }
+
+    String words() {
+        return words;
+    }
+}

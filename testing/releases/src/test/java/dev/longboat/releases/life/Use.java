@@ -1,0 +1,42 @@
+package dev.longboat.releases.life;
+
+import java.util.Optional;
+
+/// Something that people do with a store: a row of the table. An object serves one life. Confined
+/// to one thread at a time.
+interface Use {
+    /// Looks at what a round has written, and works on with it. It runs after each later event, and
+    /// fails or fills in its cell.
+    interface Check {
+        Check NONE = (_, _) -> {};
+
+        /// @param pass how often it has run before; less than [Round#passes]
+        void run(Cell cell, int pass) throws Exception;
+    }
+
+    String name();
+
+    /// Sets options and starts companions, before the store's first start.
+    default void prepare(Deployment store) throws Exception {}
+
+    /// Does what is needed once, before any use works.
+    default void begin(Deployment store) throws Exception {}
+
+    /// Writes new data under keys that no other use or round has.
+    Check work(Deployment store, Round round) throws Exception;
+
+    /// Does what goes on elsewhere while the store is down or full.
+    default Check workElsewhere(Deployment store, Round round) throws Exception {
+        return Check.NONE;
+    }
+
+    /// Returns whether its data has damage now, which `health` must report.
+    default boolean hasDamage(Deployment store) {
+        return false;
+    }
+
+    /// Says why a store with this use cannot have an event.
+    default Optional<Reason> excludes(Event event) {
+        return Optional.empty();
+    }
+}
