@@ -297,6 +297,8 @@ final class JumpedCopyTest {
 
     @Test
     void kube_worksAcrossSeveralJumps_andFromATimeWithinOne() throws Exception {
+        etcd.put("/registry/configmaps/kube-system/earlier", object(""));
+        catchUp();
         long lost = copy.store().revision() + 100;
         restore(lastBackup(), OptionalLong.empty());
         catchUp();
@@ -309,6 +311,10 @@ final class JumpedCopyTest {
         for (String command : List.of("changes", "deleted", "changes --since " + away, "deleted --since " + away)) {
             assertThat(lbclient(0, "kube " + command)).contains("configmap");
         }
+        copy.store().backup(directory.resolve("later"));
+        assertThat(lbclient(0, "kube changes --since " + away + " --backup " + directory.resolve("later")))
+                .contains("configmap")
+                .doesNotContain("earlier");
         assertThat(undo(4, "--after-rev " + lost)).contains("REVISION_LOST");
         assertThat(lbclient(0, "kube restore cm a -n kube-system --yes --into " + url))
                 .contains("1 of 1");

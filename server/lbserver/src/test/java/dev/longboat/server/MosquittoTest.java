@@ -10,7 +10,6 @@ import dev.longboat.api.Keyspace;
 import dev.longboat.certs.Authority;
 import dev.longboat.certs.Certificates;
 import dev.longboat.client.LongboatClient;
-import dev.longboat.engine.StoreRestore;
 import dev.longboat.proto.v1.NodeState;
 import dev.longboat.proto.v1.SiteChange;
 import dev.longboat.proto.v1.SiteStatus;
@@ -349,27 +348,6 @@ final class MosquittoTest {
         site("bergen", Map.of(Setting.DATA, folder + "/twin"));
 
         await(() -> status(bergen).getVerdict().contains("perhaps another server runs as bergen"));
-    }
-
-    /// ME3.
-    @Test
-    void restoredSite_getsBackWhatItHadWrittenAfterItsBackup() throws Exception {
-        startBroker("");
-        RunningServer bergen = site("bergen", Map.of());
-        RunningServer oslo = site("oslo", Map.of());
-        bergen.store().put("before", "");
-        awaitKey(oslo, "before");
-        bergen.store().backup(folder.resolve("backup"));
-        bergen.store().put("after", "");
-        awaitKey(oslo, "after");
-        bergen.close();
-
-        StoreRestore.restore(folder.resolve("backup"), folder.resolve("restored"));
-        RunningServer restored = site("bergen", Map.of(Setting.DATA, folder + "/restored"));
-        restored.store().put("new", "");
-
-        awaitKey(restored, "after");
-        awaitKey(oslo, "new");
     }
 
     /// ME3.

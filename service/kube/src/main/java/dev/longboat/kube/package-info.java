@@ -14,7 +14,7 @@
 ///
 /// The storage may be a backup, which has not seen the deletion. Then all that it has of an object
 /// counts as lost, until the planner finds it in the target. What vanished in one of the [Gaps] of
-/// a live copy has an unknown end too.
+/// a live copy has an unknown end too. An [OutcomeSearch] asks later backups for such ends.
 ///
 /// **Files.** Only resources: `kinds.txt`, `fields.txt`, `fixed.txt`, and the schemas, which the
 /// build takes from Kubernetes' Java artifact and `newer.txt` completes.

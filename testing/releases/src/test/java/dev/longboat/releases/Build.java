@@ -38,10 +38,16 @@ public record Build(List<Path> classPath, List<String> javaOptions) {
     public static Build ofRelease(String variable, String commit) throws IOException {
         String directory = System.getenv(variable);
         if (directory == null) {
-            directory = Tool.of(root().resolve("scripts/build-release").toString(), commit).run().lines().toList().getLast();
+            directory = Tool.of(root().resolve("scripts/build-release").toString(), commit)
+                    .run()
+                    .lines()
+                    .toList()
+                    .getLast();
         }
         try (Stream<Path> files = Files.list(Path.of(directory, "target", "lib"))) {
-            return new Build(files.filter(file -> file.toString().endsWith(".jar")).map(Path::toAbsolutePath).toList());
+            return new Build(files.filter(file -> file.toString().endsWith(".jar"))
+                    .map(Path::toAbsolutePath)
+                    .toList());
         }
     }
 

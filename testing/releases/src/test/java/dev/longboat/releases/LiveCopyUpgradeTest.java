@@ -12,9 +12,7 @@ import dev.longboat.releases.RollingUpgradeTest.Earlier;
 import dev.longboat.rig.Answer;
 import dev.longboat.rig.Change;
 import dev.longboat.rig.Connection;
-import dev.longboat.rig.Peer;
 import dev.longboat.rig.ServerProcess;
-import dev.longboat.rig.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +38,7 @@ final class LiveCopyUpgradeTest {
     @ValueSource(booleans = {false, true})
     void server_takesOverTheCopy_withEachChangeOnce(boolean importOutlivesUpgrade, @TempDir Path directory)
             throws IOException {
-        try (ServerProcess etcd = startEtcd(directory);
+        try (ServerProcess etcd = Processes.startEtcd(directory);
                 Connection source = etcd.connect("", 1);
                 RecipeShell shell = new RecipeShell(directory);
                 LongboatClient copy = LongboatClient.connect(shell.localized("localhost:50051"))) {
@@ -76,16 +74,6 @@ final class LiveCopyUpgradeTest {
             assertThat(pairs(copy, "app/")).isEqualTo(expected);
             shell.run("kill $server; wait $server; bin/lbserver verify --data data", "verdict sound");
         }
-    }
-
-    private static ServerProcess startEtcd(Path directory) throws IOException {
-        if (Peer.ETCD.missing().isPresent()) {
-            Tool.of(RecipeShell.root().resolve("scripts/etcd-tool").toString(), "etcd")
-                    .run();
-        }
-        return Peer.ETCD
-                .launch(directory.resolve("etcd"), directory.resolve("etcd.log"))
-                .awaited(Key.of("absent"), ServerProcess.START_MAX);
     }
 
     /// Makes, overwrites and deletes keys at etcd.

@@ -58,9 +58,12 @@ public final class Processes implements Closeable {
     /// Starts a real etcd in a directory, after installing it if needed.
     public static ServerProcess startEtcd(Path directory) throws IOException {
         if (Peer.ETCD.missing().isPresent()) {
-            Tool.of(Build.root().resolve("scripts/etcd-tool").toString(), "etcd").run();
+            Tool.of(Build.root().resolve("scripts/etcd-tool").toString(), "etcd")
+                    .run();
         }
-        return Peer.ETCD.launch(directory.resolve("etcd"), directory.resolve("etcd.log")).awaited(Key.of("absent"), PATIENCE);
+        return Peer.ETCD
+                .launch(directory.resolve("etcd"), directory.resolve("etcd.log"))
+                .awaited(Key.of("absent"), PATIENCE);
     }
 
     /// Starts a server on a directory below this one.
@@ -69,16 +72,19 @@ public final class Processes implements Closeable {
                 new ArrayList<>(List.of("--data", directory.resolve(data).toString()));
         arguments.addAll(List.of("--port", "" + port, "--http-port", "off", "--ballast", "0"));
         arguments.addAll(List.of(options));
-        loggedBefore.put(data, Files.exists(log(data)) ? Files.readString(log(data)).length() : 0);
+        loggedBefore.put(
+                data, Files.exists(log(data)) ? Files.readString(log(data)).length() : 0);
         servers.add(new Child(command(LbServer.class, arguments), Map.of(), log(data)));
     }
 
     /// Waits until the server of a directory listens, and returns what it has printed.
     public String awaitReady(String data) throws IOException {
-        await().atMost(PATIENCE).dontCatchUncaughtExceptions()
+        await().atMost(PATIENCE)
+                .dontCatchUncaughtExceptions()
                 .failFast(() ->
                         assertThat(servers).as(Files.readString(log(data))).allMatch(Child::isAlive))
-                .until(() -> Files.readString(log(data)).indexOf("\nready on ", loggedBefore.getOrDefault(data, 0)) >= 0);
+                .until(() ->
+                        Files.readString(log(data)).indexOf("\nready on ", loggedBefore.getOrDefault(data, 0)) >= 0);
         return Files.readString(log(data));
     }
 

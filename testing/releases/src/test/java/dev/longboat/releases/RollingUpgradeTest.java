@@ -1,6 +1,5 @@
 package dev.longboat.releases;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -15,7 +14,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -205,21 +203,6 @@ final class RollingUpgradeTest {
     }
 
     static Build release(Earlier earlier) throws IOException {
-        String named = System.getenv(earlier.name());
-        try (Stream<Path> files = Files.list(Path.of(named == null ? build(earlier) : named, "target", "lib"))) {
-            return new Build(files.filter(file -> file.toString().endsWith(".jar"))
-                    .map(Path::toAbsolutePath)
-                    .toList());
-        }
-    }
-
-    private static String build(Earlier earlier) throws IOException {
-        Process script = new ProcessBuilder(
-                        RecipeShell.root().resolve("scripts/build-release").toString(), earlier.commit)
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(script.getInputStream().readAllBytes(), UTF_8);
-        assertThat(script.onExit().join().exitValue()).as(output).isZero();
-        return output.lines().toList().getLast();
+        return Build.ofRelease(earlier.name(), earlier.commit);
     }
 }

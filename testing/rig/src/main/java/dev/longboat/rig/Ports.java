@@ -18,7 +18,8 @@ public final class Ports {
     private static final int RESERVED_COUNT = 22_000;
 
     /// Processes begin far from each other.
-    private static final AtomicLong RESERVED = new AtomicLong(ProcessHandle.current().pid() * 7_919);
+    private static final AtomicLong RESERVED =
+            new AtomicLong(ProcessHandle.current().pid() * 7_919);
 
     private Ports() {}
 

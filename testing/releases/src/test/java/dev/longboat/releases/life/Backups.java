@@ -57,10 +57,17 @@ record Backups(Deployment store) {
     }
 
     private long newestRevision() {
-        return list().stream().mapToLong(backup -> backup.path("revision").asLong()).max().orElse(0);
+        return list().stream()
+                .mapToLong(backup -> backup.path("revision").asLong())
+                .max()
+                .orElse(0);
     }
 
     private List<JsonNode> list() {
-        return Output.ofClient("backups -o json " + place(), Map.of()).exitedWith(0).json().valueStream().toList();
+        return Output.ofClient("backups -o json " + place(), Map.of())
+                .exitedWith(0)
+                .json()
+                .valueStream()
+                .toList();
     }
 }

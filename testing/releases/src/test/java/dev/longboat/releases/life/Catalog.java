@@ -45,16 +45,29 @@ final class Catalog {
     static List<Use> draw(Random random) {
         int role = random.nextInt(4);
         if (role == 0) { // The copy of a whole etcd has no other keys.
-            return join(List.of(new LiveCopyUse(""), new KubeUse()), some(List.of(new UsersUse(), new BackupsUse()), random));
+            return join(
+                    List.of(new LiveCopyUse(""), new KubeUse()),
+                    some(List.of(new UsersUse(), new BackupsUse()), random));
         }
-        List<Use> first = role == 1 ? List.of(new LiveCopyUse("/")) : role == 2 ? List.of(new SiteUse()) : List.of(new PastUse());
+        List<Use> first =
+                role == 1 ? List.of(new LiveCopyUse("/")) : role == 2 ? List.of(new SiteUse()) : List.of(new PastUse());
         Use care = random.nextInt(3) == 0 ? new DamageUse() : new BackupsUse();
         return join(first, some(join(List.of(care), applications()), random));
     }
 
     private static List<Use> applications() {
-        return List.of(new UsersUse(), new PastUse(), new WatchUse(), new LeaseUse(), new QueueUse(), new EtcdApiUse(), new KubeUse(),
-                new ClassicUse(Door.BASIC), new ClassicUse(Door.TIMESTAMP), new ClassicUse(Door.COUNTER), new ClassicUse(Door.TEXT));
+        return List.of(
+                new UsersUse(),
+                new PastUse(),
+                new WatchUse(),
+                new LeaseUse(),
+                new QueueUse(),
+                new EtcdApiUse(),
+                new KubeUse(),
+                new ClassicUse(Door.BASIC),
+                new ClassicUse(Door.TIMESTAMP),
+                new ClassicUse(Door.COUNTER),
+                new ClassicUse(Door.TEXT));
     }
 
     private static List<Use> some(List<Use> uses, Random random) {

@@ -45,7 +45,9 @@ final class Cell {
     /// Fails unless a call is refused with an error's reason, such as `REVISION_LOST`.
     void refused(Reason why, String error, Runnable call) {
         assertThatThrownBy(call::run)
-                .isInstanceOfSatisfying(LongboatException.class, e -> assertThat(e.reason()).as("%s", e).isEqualTo(error));
+                .isInstanceOfSatisfying(
+                        LongboatException.class,
+                        e -> assertThat(e.reason()).as("%s", e).isEqualTo(error));
         refused(why);
     }
 

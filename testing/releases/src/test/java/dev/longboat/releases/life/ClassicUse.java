@@ -49,7 +49,8 @@ record ClassicUse(Door api) implements Use {
                 assertThat(get(program, prefix + "deleted")).isEmpty();
                 if (!fate.isLost(round)) {
                     put(program, key, "pass" + pass);
-                    assertThat(store.client().get(key).orElseThrow().version().ordinal()).isEqualTo(pass + 2);
+                    assertThat(store.client().get(key).orElseThrow().version().ordinal())
+                            .isEqualTo(pass + 2);
                     if (pass == 0 || !fate.isTrimmed(first.version().revision())) {
                         checkVersion(store, first);
                     }
@@ -64,14 +65,19 @@ record ClassicUse(Door api) implements Use {
         int port = store.first().port();
         if (api == Door.TIMESTAMP || api == Door.COUNTER) {
             String line = api == Door.TIMESTAMP
-                    ? "--porta %d get --chave %s --versao %d".formatted(port, key, first.version().stampMs())
+                    ? "--porta %d get --chave %s --versao %d"
+                            .formatted(port, key, first.version().stampMs())
                     : "-p %d -o consulta -k %s -e 1".formatted(port, key);
             assertThat(store.run("classic " + line).out()).contains("\"first\"");
         }
     }
 
     private Connection connect(Deployment store) throws IOException {
-        return api.open(api == Door.TEXT ? "127.0.0.1:" + store.first().textPort() : store.first().address(), 1);
+        return api.open(
+                api == Door.TEXT
+                        ? "127.0.0.1:" + store.first().textPort()
+                        : store.first().address(),
+                1);
     }
 
     private void put(Connection program, String key, String value) {

@@ -25,7 +25,10 @@ final class DamageUse implements Use {
     public void begin(Deployment store) throws IOException {
         store.client().put(KEY, BadDisk.marked(MARK, KEY));
         // Among so many live values, neither a start nor a compaction comes across it.
-        store.client().putAll(IntStream.range(0, 100).mapToObj(i -> Operation.put("damaged/beside/" + i, "x".repeat(20_000))).toList());
+        store.client()
+                .putAll(IntStream.range(0, 100)
+                        .mapToObj(i -> Operation.put("damaged/beside/" + i, "x".repeat(20_000)))
+                        .toList());
         store.stop();
         BadDisk.damageValues(store.first().data(), MARK);
         store.start();
@@ -39,23 +42,25 @@ final class DamageUse implements Use {
 
     @Override
     public Check work(Deployment store, Round round) {
-        return round.number() > 0 ? Check.NONE : (cell, pass) -> {
-            if (!hasDamage(store)) {
-                assertThat(store.get(KEY)).isEmpty();
-                store.run("scrub");
-                cell.refused(Reason.NAMED_LOSS);
-                return;
-            }
-            eventually(() -> store.attempt("scrub").exitedWith(11));
-            eventually(() -> store.attempt("get " + KEY).exitedWith(11));
-            cell.refused(Reason.DAMAGED_VALUE);
-            if (pass == round.passes() - 1) {
-                store.run("set " + KEY + " anew");
-                store.run("trim " + KEY);
-                store.run("vacuum");
-                isRemoved = true;
-                assertThat(store.get(KEY)).contains("anew");
-            }
-        };
+        return round.number() > 0
+                ? Check.NONE
+                : (cell, pass) -> {
+                    if (!hasDamage(store)) {
+                        assertThat(store.get(KEY)).isEmpty();
+                        store.run("scrub");
+                        cell.refused(Reason.NAMED_LOSS);
+                        return;
+                    }
+                    eventually(() -> store.attempt("scrub").exitedWith(11));
+                    eventually(() -> store.attempt("get " + KEY).exitedWith(11));
+                    cell.refused(Reason.DAMAGED_VALUE);
+                    if (pass == round.passes() - 1) {
+                        store.run("set " + KEY + " anew");
+                        store.run("trim " + KEY);
+                        store.run("vacuum");
+                        isRemoved = true;
+                        assertThat(store.get(KEY)).contains("anew");
+                    }
+                };
     }
 }

@@ -50,7 +50,7 @@ final class Deployment implements Closeable {
     private @Nullable EtcdClient etcd;
 
     Deployment(Path directory, Build build, Random random) throws IOException {
- this.build = build;
+        this.build = build;
         this.directory = directory;
         this.random = random;
         this.transcript = new PrintStream(directory.resolve("transcript").toFile(), UTF_8);
@@ -66,6 +66,11 @@ final class Deployment implements Closeable {
     /// Chooses among the variants of an event.
     Random random() {
         return random;
+    }
+
+    /// Returns the option for a short jump of the revision, or nothing for the usual one.
+    String drawJump() {
+        return random.nextInt(3) == 0 ? " --revision-bump 1000000000" : "";
     }
 
     Fate fate() {
@@ -130,7 +135,8 @@ final class Deployment implements Closeable {
                 .filter(option -> !unknownOptions.contains(option.getKey()))
                 .map(option -> option.getKey() + " " + option.getValue())
                 .collect(Collectors.joining(" ", once + " ", ""));
-        String nodes = machines.stream().map(it -> it.name() + "=" + it.peerAddress()).collect(Collectors.joining(","));
+        String nodes =
+                machines.stream().map(it -> it.name() + "=" + it.peerAddress()).collect(Collectors.joining(","));
         for (Server server : stopped) {
             note("starting " + server.data() + " " + shared);
             server.launch(build, isCluster ? shared + " --node " + server.name() + " --cluster " + nodes : shared);
@@ -142,7 +148,8 @@ final class Deployment implements Closeable {
         if (isCluster) {
             eventually(() -> assertThat(attempt("cluster status -o json").json().path("nodes"))
                     .hasSize(machines.size())
-                    .allMatch(node -> node.path("voter").asBoolean(false) && node.path("ready").asBoolean(false)));
+                    .allMatch(node -> node.path("voter").asBoolean(false)
+                            && node.path("ready").asBoolean(false)));
         }
     }
 
@@ -151,7 +158,9 @@ final class Deployment implements Closeable {
         disconnect();
         if (token.isEmpty() && options.containsKey("--root-password-file")) {
             try (LongboatClient nobody = connect("")) {
-                token = nobody.access().login("root", ROOT_PASSWORD, Duration.ofDays(1)).token();
+                token = nobody.access()
+                        .login("root", ROOT_PASSWORD, Duration.ofDays(1))
+                        .token();
             }
         }
         client = connect(token);
@@ -222,7 +231,8 @@ final class Deployment implements Closeable {
 
     /// Returns whether the store only has a copy of a key, which lives in [#etcd].
     boolean follows(String key) {
-        return options.containsKey("--follow") && fate.switchedAt() == 0
+        return options.containsKey("--follow")
+                && fate.switchedAt() == 0
                 && key.startsWith(option("--follow-prefix").orElse(""));
     }
 
@@ -238,17 +248,27 @@ final class Deployment implements Closeable {
 
     /// Runs `lbclient`.
     Output attempt(String line) {
-        Output output = Output.ofClient(line, Map.of("LB_ENDPOINT", addresses(), "LONGBOAT_TOKEN", token,
-                "LB_TIMEOUT", Waits.PATIENCE.toSeconds() + "s", "XDG_CONFIG_HOME", directory.toString()));
+        Output output = Output.ofClient(
+                line,
+                Map.of(
+                        "LB_ENDPOINT",
+                        addresses(),
+                        "LONGBOAT_TOKEN",
+                        token,
+                        "LB_TIMEOUT",
+                        Waits.PATIENCE.toSeconds() + "s",
+                        "XDG_CONFIG_HOME",
+                        directory.toString()));
         note(output);
         return output;
     }
 
     /// Runs `lbserver recover` from a directory into that of the first server.
     Output recover(Path from, String more) throws IOException {
-        String line = "recover --data " + from + " --to " + first().data() + " " + more;
+        String line = "recover --data " + from + " --to " + first().data() + " " + more + drawJump();
         Process process = build.program(directory, LbServer.class.getName(), Output.words(line))
-                .redirectErrorStream(true).start();
+                .redirectErrorStream(true)
+                .start();
         String printed = new String(process.getInputStream().readAllBytes(), UTF_8);
         Output output = new Output("lbserver " + line, process.onExit().join().exitValue(), printed, "");
         note(output);

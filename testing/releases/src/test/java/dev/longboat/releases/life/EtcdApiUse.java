@@ -33,9 +33,11 @@ record EtcdApiUse() implements Use {
             EtcdClient etcd = store.etcdApi();
             Fate fate = store.fate();
             Map<String, String> list = etcd.list(prefix);
-            Map.of("key", "second", "long", BadDisk.fragile(prefix), "leased/" + pass, "here").forEach((name, value) ->
-                    fate.check(cell, round, prefix + name, Optional.ofNullable(list.get(prefix + name)), value));
-            assertThat(etcd.putIf(prefix + "cached/" + pass, cached.get(pass), "new")).isEqualTo(!fate.isLost(round));
+            Map.of("key", "second", "long", BadDisk.fragile(prefix), "leased/" + pass, "here")
+                    .forEach((name, value) -> fate.check(
+                            cell, round, prefix + name, Optional.ofNullable(list.get(prefix + name)), value));
+            assertThat(etcd.putIf(prefix + "cached/" + pass, cached.get(pass), "new"))
+                    .isEqualTo(!fate.isLost(round));
             assertThat(etcd.put(prefix + "later", "x")).isGreaterThan(cached.getLast());
             if (!fate.isLost(round)) {
                 etcd.revoke(leases.get(pass));

@@ -61,13 +61,21 @@ final class EtcdClient implements Closeable {
     /// Puts a key if it was last changed at a revision, as Kubernetes does.
     boolean putIf(String key, long revision, String value) {
         return kv().txn(TxnRequest.newBuilder()
-                .addCompare(Compare.newBuilder().setKey(copyFromUtf8(key)).setTarget(Compare.CompareTarget.MOD).setModRevision(revision))
-                .addSuccess(RequestOp.newBuilder().setRequestPut(putOf(key, value)))
-                .build()).getSucceeded();
+                        .addCompare(Compare.newBuilder()
+                                .setKey(copyFromUtf8(key))
+                                .setTarget(Compare.CompareTarget.MOD)
+                                .setModRevision(revision))
+                        .addSuccess(RequestOp.newBuilder().setRequestPut(putOf(key, value)))
+                        .build())
+                .getSucceeded();
     }
 
     long delete(String key) {
-        return kv().deleteRange(DeleteRangeRequest.newBuilder().setKey(copyFromUtf8(key)).build()).getHeader().getRevision();
+        return kv().deleteRange(DeleteRangeRequest.newBuilder()
+                        .setKey(copyFromUtf8(key))
+                        .build())
+                .getHeader()
+                .getRevision();
     }
 
     Optional<String> get(String key) {
@@ -75,38 +83,60 @@ final class EtcdClient implements Closeable {
     }
 
     Optional<String> get(String key, long revision) {
-        return kv().range(RangeRequest.newBuilder().setKey(copyFromUtf8(key)).setRevision(revision).build())
-                .getKvsList().stream().map(pair -> pair.getValue().toStringUtf8()).findAny();
+        return kv()
+                .range(RangeRequest.newBuilder()
+                        .setKey(copyFromUtf8(key))
+                        .setRevision(revision)
+                        .build())
+                .getKvsList()
+                .stream()
+                .map(pair -> pair.getValue().toStringUtf8())
+                .findAny();
     }
 
     Map<String, String> list(String prefix) {
-        return kv().range(RangeRequest.newBuilder().setKey(copyFromUtf8(prefix)).setRangeEnd(copyFromUtf8(prefix + "~")).build())
-                .getKvsList().stream()
-                .collect(Collectors.toMap(pair -> pair.getKey().toStringUtf8(), pair -> pair.getValue().toStringUtf8()));
+        return kv()
+                .range(RangeRequest.newBuilder()
+                        .setKey(copyFromUtf8(prefix))
+                        .setRangeEnd(copyFromUtf8(prefix + "~"))
+                        .build())
+                .getKvsList()
+                .stream()
+                .collect(Collectors.toMap(
+                        pair -> pair.getKey().toStringUtf8(),
+                        pair -> pair.getValue().toStringUtf8()));
     }
 
     long grantAnHour() {
-        return LeaseGrpc.newBlockingStub(channel).leaseGrant(LeaseGrantRequest.newBuilder().setTTL(3600).build()).getID();
+        return LeaseGrpc.newBlockingStub(channel)
+                .leaseGrant(LeaseGrantRequest.newBuilder().setTTL(3600).build())
+                .getID();
     }
 
     void revoke(long lease) {
-        LeaseGrpc.newBlockingStub(channel).leaseRevoke(LeaseRevokeRequest.newBuilder().setID(lease).build());
+        LeaseGrpc.newBlockingStub(channel)
+                .leaseRevoke(LeaseRevokeRequest.newBuilder().setID(lease).build());
     }
 
     /// Returns the first value that a watch from a revision reports; empty if that is compacted.
     Optional<String> watch(String key, long revision) throws InterruptedException, StatusException {
-        BlockingClientCall<WatchRequest, WatchResponse> call =
-                WatchGrpc.newBlockingV2Stub(channel).withDeadlineAfter(Waits.PATIENCE).watch();
+        BlockingClientCall<WatchRequest, WatchResponse> call = WatchGrpc.newBlockingV2Stub(channel)
+                .withDeadlineAfter(Waits.PATIENCE)
+                .watch();
         try {
             call.write(WatchRequest.newBuilder()
-                    .setCreateRequest(WatchCreateRequest.newBuilder().setKey(copyFromUtf8(key)).setStartRevision(revision))
+                    .setCreateRequest(WatchCreateRequest.newBuilder()
+                            .setKey(copyFromUtf8(key))
+                            .setStartRevision(revision))
                     .build());
             WatchResponse response = call.read();
             while (response.getEventsCount() == 0 && response.getCompactRevision() == 0) {
                 assertThat(response.getCanceled()).as("%s", response).isFalse();
                 response = call.read();
             }
-            return response.getEventsList().stream().map(event -> event.getKv().getValue().toStringUtf8()).findFirst();
+            return response.getEventsList().stream()
+                    .map(event -> event.getKv().getValue().toStringUtf8())
+                    .findFirst();
         } finally {
             call.cancel("done", null);
         }

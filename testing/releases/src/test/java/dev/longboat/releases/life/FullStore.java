@@ -34,7 +34,11 @@ record FullStore() implements Event {
             fullness(store).ifPresent(full -> Output.adviceIn(full.nextStep()).forEach(it -> follow(store, it)));
             assertThat(fullness(store)).isEmpty();
         });
-        store.fate().trimTo(store.run("horizon -o json").json().path("oldest_revision").asLong());
+        store.fate()
+                .trimTo(store.run("horizon -o json")
+                        .json()
+                        .path("oldest_revision")
+                        .asLong());
     }
 
     private static void fill(Deployment store) throws IOException {
@@ -56,6 +60,8 @@ record FullStore() implements Event {
     }
 
     private static Optional<HealthCondition> fullness(Deployment store) {
-        return store.health().stream().filter(it -> it.name().equals("store_full")).findFirst();
+        return store.health().stream()
+                .filter(it -> it.name().equals("store_full"))
+                .findFirst();
     }
 }

@@ -52,7 +52,8 @@ record KubeUse() implements Use {
             } else {
                 restore.exitedWith(0);
                 assertThat(deleted).contains("settings" + pass);
-                assertThat(note(store, key("ConfigMap", space + "/settings" + pass))).isEqualTo("blue");
+                assertThat(note(store, key("ConfigMap", space + "/settings" + pass)))
+                        .isEqualTo("blue");
             }
             undoDeletion(store, cell, space, "db" + pass);
         };
@@ -75,8 +76,8 @@ record KubeUse() implements Use {
     private static void put(Deployment store, String kind, String path, String note) throws IOException {
         int slash = path.indexOf('/');
         String object = """
-                {"apiVersion":"v1","kind":"%s","metadata":{"name":"%s","namespace":"%s","uid":"%s"},"data":{"note":"%s"}}"""
-                .formatted(kind, path.substring(slash + 1), path.substring(0, Math.max(slash, 0)), kind + path, note);
+                {"apiVersion":"v1","kind":"%s","metadata":{"name":"%s","namespace":"%s","uid":"%s"},"data":{"note":"%s"}}""".formatted(
+                        kind, path.substring(slash + 1), path.substring(0, Math.max(slash, 0)), kind + path, note);
         store.homeOf(REGISTRY).put(key(kind, path), object);
         eventually(() -> assertThat(store.get(key(kind, path))).contains(object));
     }
@@ -87,7 +88,10 @@ record KubeUse() implements Use {
     }
 
     private static String note(Deployment store, String key) throws IOException {
-        return store.homeOf(key).get(key).map(it -> JsonMapper.shared().readTree(it).at("/data/note").asString()).orElse("nothing");
+        return store.homeOf(key)
+                .get(key)
+                .map(it -> JsonMapper.shared().readTree(it).at("/data/note").asString())
+                .orElse("nothing");
     }
 
     private static String key(String kind, String path) {

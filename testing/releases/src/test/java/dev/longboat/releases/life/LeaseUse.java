@@ -31,8 +31,10 @@ record LeaseUse() implements Use {
             leases.add(holder.grant(HOUR).id());
             Lifetime lifetime = Lifetime.ofLease(leases.getLast());
             holder.put(Operation.put(prefix + pass + "/short", "here").living(lifetime));
-            holder.put(Operation.put(prefix + pass + "/long", BadDisk.fragile(prefix)).living(lifetime));
-            locks.add(holder.tryLock(prefix + pass + "/lock", Duration.ZERO, HOUR).orElseThrow());
+            holder.put(Operation.put(prefix + pass + "/long", BadDisk.fragile(prefix))
+                    .living(lifetime));
+            locks.add(
+                    holder.tryLock(prefix + pass + "/lock", Duration.ZERO, HOUR).orElseThrow());
         }
         return (cell, pass) -> {
             Fate fate = store.fate();
@@ -43,15 +45,19 @@ record LeaseUse() implements Use {
             eventually(() -> holder.get(prefix));
             if (fate.isLost(round)) {
                 cell.refused(Reason.AFTER_THE_BACKUP, "LEASE_NOT_FOUND", () -> holder.renew(leases.get(pass)));
-                eventually(() -> assertThat(held.isHeld()).as("a lock that the store lacks is held").isFalse());
+                eventually(() -> assertThat(held.isHeld())
+                        .as("a lock that the store lacks is held")
+                        .isFalse());
             } else {
                 assertThat(holder.renew(leases.get(pass))).isEqualTo(HOUR);
                 holder.revoke(leases.get(pass));
                 assertThat(held.isHeld()).as("the lock is held").isTrue();
-                assertThat(store.client().tryLock(folder + "lock", Duration.ZERO)).isEmpty();
+                assertThat(store.client().tryLock(folder + "lock", Duration.ZERO))
+                        .isEmpty();
                 held.close();
             }
-            try (FencedLock next = store.client().tryLock(folder + "lock", Duration.ZERO).orElseThrow()) {
+            try (FencedLock next =
+                    store.client().tryLock(folder + "lock", Duration.ZERO).orElseThrow()) {
                 assertThat(next.token()).isGreaterThan(held.token());
             }
             assertThat(store.get(folder + "short")).isEmpty();

@@ -45,13 +45,14 @@ final class Life implements Event.Workload {
     ///
     /// @throws AssertionError with all wrong cells of the first event that has any
     static List<Cell> play(List<Use> uses, List<Event> candidates, int length, Random random) throws IOException {
-        try (Scratch scratch = new Scratch(); Deployment store = new Deployment(scratch.directory(), TrainedBuild.BUILD, random)) {
+        try (Scratch scratch = new Scratch();
+                Deployment store = new Deployment(scratch.directory(), TrainedBuild.BUILD, random)) {
             Life life = new Life(store, uses);
             life.step(OPERATOR, _ -> life.live(new ArrayList<>(candidates), length));
             if (life.hasFailed() || Boolean.getBoolean("longboat.keep")) {
- scratch.keep();
-}
-if (life.hasFailed()) {
+                scratch.keep();
+            }
+            if (life.hasFailed()) {
                 throw life.failure();
             }
             return life.cells;
@@ -73,7 +74,8 @@ if (life.hasFailed()) {
         work();
         checkHealth();
         for (; passesLeft > 0 && !hasFailed(); passesLeft--) {
-            Event next = candidates.stream().filter(it -> it.fits(store)).findFirst().orElseThrow();
+            Event next =
+                    candidates.stream().filter(it -> it.fits(store)).findFirst().orElseThrow();
             candidates.remove(next);
             pass(next);
         }
@@ -110,7 +112,8 @@ if (life.hasFailed()) {
         eventually(() -> {
             List<HealthCondition> conditions = store.health();
             if (hasDamage) {
-                assertThat(conditions).as("health of a damaged store")
+                assertThat(conditions)
+                        .as("health of a damaged store")
                         .anyMatch(it -> it.name().equals("damage"))
                         .allMatch(it -> WITH_DAMAGE.contains(it.name()));
             } else {
@@ -134,7 +137,8 @@ if (life.hasFailed()) {
     @Override
     public void workElsewhere() {
         Round round = new Round(rounds++, passesLeft);
-        uses.forEach(use -> step(use.name(), _ -> written.add(new Written(use, round, use.workElsewhere(store, round)))));
+        uses.forEach(use ->
+                step(use.name(), _ -> written.add(new Written(use, round, use.workElsewhere(store, round)))));
     }
 
     private void step(String row, Step step) {
@@ -154,10 +158,12 @@ if (life.hasFailed()) {
     }
 
     private AssertionError failure() {
-        StringBuilder text = new StringBuilder("after " + cells.stream().map(Cell::event).distinct().toList()
-                + "; the transcript and the logs are in " + store.directory());
-        cells.forEach(cell -> cell.failures().forEach(failure ->
-                text.append("%n[%s] %s: %.1200s".formatted(cell.use(), placeOf(failure), failure))));
+        StringBuilder text = new StringBuilder(
+                "after " + cells.stream().map(Cell::event).distinct().toList() + "; the transcript and the logs are in "
+                        + store.directory());
+        cells.forEach(cell -> cell.failures()
+                .forEach(
+                        failure -> text.append("%n[%s] %s: %.1200s".formatted(cell.use(), placeOf(failure), failure))));
         AssertionError all = new AssertionError(text.toString());
         cells.forEach(cell -> cell.failures().forEach(all::addSuppressed));
         return all;

@@ -47,7 +47,8 @@ final class LifeTableTest {
                 cells.addAll(impossible);
                 String name = kind + " " + event.name();
                 if (impossible.isEmpty() && Pattern.compile(ONLY).matcher(name).find()) {
-                    Future<List<Cell>> life = threads.submit(() -> Life.play(uses, List.of(event), 1, new Random(name.hashCode())));
+                    Future<List<Cell>> life =
+                            threads.submit(() -> Life.play(uses, List.of(event), 1, new Random(name.hashCode())));
                     tests.add(DynamicTest.dynamicTest(name, () -> cells.addAll(life.get())));
                 }
             }
@@ -62,14 +63,24 @@ final class LifeTableTest {
     private static void write(List<Cell> cells) throws IOException {
         StringBuilder table = new StringBuilder();
         Map<Cell.Verdict, Integer> counts = new TreeMap<>();
-        for (String use : Stream.of(Catalog.Kind.values()).flatMap(kind -> kind.uses().stream()).map(Use::name).distinct().toList()) {
+        for (String use : Stream.of(Catalog.Kind.values())
+                .flatMap(kind -> kind.uses().stream())
+                .map(Use::name)
+                .distinct()
+                .toList()) {
             for (Event event : Catalog.EVENTS) {
-                List<Cell> found = cells.stream().filter(cell -> cell.use().equals(use) && cell.event().equals(event.name())).toList();
+                List<Cell> found = cells.stream()
+                        .filter(cell -> cell.use().equals(use) && cell.event().equals(event.name()))
+                        .toList();
                 assertThat(found).as("%s by %s", use, event.name()).isNotEmpty();
-                Cell.Verdict verdict = Collections.max(found.stream().map(Cell::verdict).toList());
+                Cell.Verdict verdict =
+                        Collections.max(found.stream().map(Cell::verdict).toList());
                 counts.merge(verdict, 1, Integer::sum);
-                String reasons = found.stream().flatMap(cell -> cell.reasons().stream()).distinct()
-                        .map(reason -> reason.page() + ": " + reason.words()).collect(Collectors.joining("; "));
+                String reasons = found.stream()
+                        .flatMap(cell -> cell.reasons().stream())
+                        .distinct()
+                        .map(reason -> reason.page() + ": " + reason.words())
+                        .collect(Collectors.joining("; "));
                 table.append("%-18s %-18s %-11s %s%n".formatted(use, event.name(), verdict, reasons));
             }
         }
@@ -80,7 +91,9 @@ final class LifeTableTest {
     void everyReason_standsInTheManual() throws IOException {
         for (Reason reason : Reason.values()) {
             String page = Files.readString(Build.root().resolve("docs").resolve(reason.page()));
-            assertThat(page.replace('\n', ' ').contains(reason.words())).as("%s has: %s", reason.page(), reason.words()).isTrue();
+            assertThat(page.replace('\n', ' ').contains(reason.words()))
+                    .as("%s has: %s", reason.page(), reason.words())
+                    .isTrue();
         }
     }
 }

@@ -57,7 +57,9 @@ record LiveCopyUse(String followed) implements Use {
         etcd.put(prefix + "long", BadDisk.fragile(prefix));
         etcd.put(prefix + "short", "here");
         if (!store.follows(prefix)) {
-            return (_, _) -> assertThat(store.etcdApi().list(prefix)).as("keys after the switch").isEmpty();
+            return (_, _) -> assertThat(store.etcdApi().list(prefix))
+                    .as("keys after the switch")
+                    .isEmpty();
         }
         Map<String, String> written = etcd.list(prefix);
         return (cell, _) -> {
@@ -70,7 +72,9 @@ record LiveCopyUse(String followed) implements Use {
             assertThat(store.get(prefix + "deleted")).isEmpty();
             written.forEach((key, value) -> {
                 if (!store.get(key).equals(Optional.of(value))) {
-                    assertThat(store.fate().isNamed(key)).as("%s has %s", key, store.get(key)).isTrue();
+                    assertThat(store.fate().isNamed(key))
+                            .as("%s has %s", key, store.get(key))
+                            .isTrue();
                     cell.refused(Reason.NAMED_LOSS);
                 }
             });
@@ -80,13 +84,21 @@ record LiveCopyUse(String followed) implements Use {
     private static void undoInEtcd(Deployment store, String key) throws IOException {
         store.etcd().delete(key);
         awaitEqual(store, key);
-        long deletion = store.client().history(HistoryQuery.of(Key.of(key)).limit(1)).events().getFirst().revision();
-        assertThat(store.attempt("undo " + deletion).exitCode()).as("an undo that would end the recording").isNotZero();
+        long deletion = store.client()
+                .history(HistoryQuery.of(Key.of(key)).limit(1))
+                .events()
+                .getFirst()
+                .revision();
+        assertThat(store.attempt("undo " + deletion).exitCode())
+                .as("an undo that would end the recording")
+                .isNotZero();
         store.run("undo " + deletion + " --in-etcd --yes");
         awaitEqual(store, key);
     }
 
     private static void awaitEqual(Deployment store, String prefix) {
-        eventually(() -> assertThat(store.etcdApi().list(prefix)).as("the copy").isEqualTo(store.etcd().list(prefix)));
+        eventually(() -> assertThat(store.etcdApi().list(prefix))
+                .as("the copy")
+                .isEqualTo(store.etcd().list(prefix)));
     }
 }

@@ -33,8 +33,14 @@ record NewLeader() implements Event {
     }
 
     private static Server leader(Deployment store) {
-        String name = store.attempt("cluster status -o json").exitedWith(0, 12).json().path("leader").asString();
-        return store.servers().stream().filter(it -> it.name().equals(name)).findAny()
+        String name = store.attempt("cluster status -o json")
+                .exitedWith(0, 12)
+                .json()
+                .path("leader")
+                .asString();
+        return store.servers().stream()
+                .filter(it -> it.name().equals(name))
+                .findAny()
                 .orElseThrow(() -> new AssertionError("no node leads"));
     }
 }

@@ -16,9 +16,11 @@ record NodeRecovery() implements Event {
     public void happen(Deployment store, Workload uses) throws Exception {
         NewLeader.becomeCluster(store, uses);
         boolean isDamaged = store.reportsDamage();
-        Server survivor = store.servers().get(store.random().nextInt(store.servers().size()));
+        Server survivor =
+                store.servers().get(store.random().nextInt(store.servers().size()));
         // A read makes it catch up, so that it lacks no acknowledged write.
-        eventually(() -> store.attempt("get absent --endpoint " + survivor.address()).exitedWith(3));
+        eventually(() ->
+                store.attempt("get absent --endpoint " + survivor.address()).exitedWith(3));
         store.kill();
         uses.workElsewhere();
         Path node = survivor.data();

@@ -21,25 +21,41 @@ record Output(String command, int exitCode, String out, String err) {
     private static final Pattern WORD = Pattern.compile("'([^']*)'|\\S+");
 
     /// A command in backticks, or one at the end of a line that has options.
-    private static final Pattern ADVICE =
-            Pattern.compile("(?m)`lbclient ([^`]+)`|(?:^ +lbclient |(?<!`)lbclient (?=\\w+ --))([^#\n]+?)\\.? *(?:#.*)?$");
+    private static final Pattern ADVICE = Pattern.compile(
+            "(?m)`lbclient ([^`]+)`|(?:^ +lbclient |(?<!`)lbclient (?=\\w+ --))([^#\n]+?)\\.? *(?:#.*)?$");
 
     /// Runs `lbclient` in this process.
     static Output ofClient(String line, Map<String, String> environment) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        int exitCode = LbClient.run(words(line), new ProcessEnvironment(InputStream.nullInputStream(), out,
-                new PrintStream(err, true, UTF_8), environment, false, false, false, ZoneOffset.UTC, Words.ENGLISH));
+        int exitCode = LbClient.run(
+                words(line),
+                new ProcessEnvironment(
+                        InputStream.nullInputStream(),
+                        out,
+                        new PrintStream(err, true, UTF_8),
+                        environment,
+                        false,
+                        false,
+                        false,
+                        ZoneOffset.UTC,
+                        Words.ENGLISH));
         return new Output("lbclient " + line, exitCode, out.toString(UTF_8), err.toString(UTF_8));
     }
 
     static List<String> words(String line) {
-        return WORD.matcher(line).results().map(word -> word.group(word.group(1) == null ? 0 : 1)).toList();
+        return WORD.matcher(line)
+                .results()
+                .map(word -> word.group(word.group(1) == null ? 0 : 1))
+                .toList();
     }
 
     /// Returns the arguments of each command of `lbclient` that a text advises.
     static List<String> adviceIn(String text) {
-        return ADVICE.matcher(text).results().map(found -> found.group(found.group(1) == null ? 2 : 1)).toList();
+        return ADVICE.matcher(text)
+                .results()
+                .map(found -> found.group(found.group(1) == null ? 2 : 1))
+                .toList();
     }
 
     Output exitedWith(Integer... codes) {

@@ -37,7 +37,8 @@ record PastUse() implements Use {
             String edited = prefix + "edited/" + pass;
             if (fate.isTrimmed(first) || fate.isLost(round)) {
                 boolean isTrimmed = fate.isTrimmed(first);
-                cell.refused(isTrimmed ? Reason.BELOW_THE_HORIZON : Reason.SKIPPED_REVISION,
+                cell.refused(
+                        isTrimmed ? Reason.BELOW_THE_HORIZON : Reason.SKIPPED_REVISION,
                         isTrimmed ? "REVISION_TRIMMED" : "REVISION_LOST",
                         () -> store.client().get(Key.of(key), View.at(first)));
                 store.attempt("undo " + edits.get(pass)).exitedWith(4);
@@ -47,7 +48,8 @@ record PastUse() implements Use {
             }
             assertThat(store.run("get " + key + " --rev " + first).out()).isEqualTo("first");
             assertThat(store.client().history(HistoryQuery.of(Key.of(key))).events())
-                    .extracting(KeyEvent::revision).containsExactly(second, first);
+                    .extracting(KeyEvent::revision)
+                    .containsExactly(second, first);
             assertThat(store.run("diff " + key).out()).contains("-first", "+second");
             takeBack(store, edited, edits.get(pass));
         };

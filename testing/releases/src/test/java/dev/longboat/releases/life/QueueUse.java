@@ -36,10 +36,13 @@ record QueueUse() implements Use {
     }
 
     private static Check fill(Deployment store, Round round, LongboatClient worker, String prefix) throws Exception {
-        JobQueue<String> jobs = worker.queue(prefix + "jobs/", Codec.TEXT).withTries(1).withLease(Duration.ofHours(1));
+        JobQueue<String> jobs =
+                worker.queue(prefix + "jobs/", Codec.TEXT).withTries(1).withLease(Duration.ofHours(1));
         StoreMap<String, String> results = worker.map(prefix + "results/", Codec.TEXT, Codec.TEXT);
         JobQueue.JobHandler<String> handler = job -> job.finish(() -> results.merge(job.id(), "done", String::concat));
-        List<String> ids = Stream.of("finished", "failed", "running", BadDisk.fragile(prefix), "waiting").map(jobs::add).toList();
+        List<String> ids = Stream.of("finished", "failed", "running", BadDisk.fragile(prefix), "waiting")
+                .map(jobs::add)
+                .toList();
         jobs.runNext(Duration.ZERO, handler);
         try (ClaimedJob<String> failing = jobs.claim(Duration.ZERO).orElseThrow()) {
             failing.fail("no paper");
@@ -56,7 +59,9 @@ record QueueUse() implements Use {
             assertThat(jobs.failed().map(FailedJob::reason)).containsExactly("no paper");
             assertThat(jobs.retry(ids.get(1))).isTrue();
             while (jobs.runNext(Duration.ZERO, handler)) {
-                assertThat(results.get(running.id())).as("a job that another worker has").isNull();
+                assertThat(results.get(running.id()))
+                        .as("a job that another worker has")
+                        .isNull();
             }
             handler.handle(running);
             running.close();

@@ -20,7 +20,9 @@ final class RandomLifeTest {
             Random random = new Random(seed);
             List<Use> uses = Catalog.draw(random);
             List<Cell> cells = Life.play(uses, draw(uses, random), EVENTS, random);
-            System.out.println("seed " + seed + ": " + uses.stream().map(Use::name).toList() + " have passed " + cells.stream().map(Cell::event).distinct().toList());
+            System.out.println(
+                    "seed " + seed + ": " + uses.stream().map(Use::name).toList() + " have passed "
+                            + cells.stream().map(Cell::event).distinct().toList());
         });
     }
 
@@ -28,7 +30,8 @@ final class RandomLifeTest {
     private static List<Event> draw(List<Use> uses, Random random) {
         List<Event> events = new ArrayList<>(Catalog.EVENTS);
         events.addAll(Catalog.EVENTS);
-        events.removeIf(event -> uses.stream().anyMatch(use -> use.excludes(event).isPresent()));
+        events.removeIf(
+                event -> uses.stream().anyMatch(use -> use.excludes(event).isPresent()));
         Collections.shuffle(events, random);
         events.subList(1, events.size()).removeIf(Upgrade.class::isInstance);
         return events;

@@ -19,7 +19,8 @@ record Restore() implements Event {
         backups.dropAfter(revision);
         uses.workElsewhere();
         store.replaceDisks(false);
-        store.attempt("restore --from " + place + " --data " + store.first().data()).exitedWith(isDamaged ? 11 : 0);
+        store.attempt("restore --from " + place + " --data " + store.first().data() + store.drawJump())
+                .exitedWith(isDamaged ? 11 : 0);
         store.start();
     }
 }

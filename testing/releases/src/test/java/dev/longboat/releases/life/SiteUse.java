@@ -35,11 +35,14 @@ final class SiteUse implements Use {
     @Override
     public void prepare(Deployment store) throws IOException {
         Installed.program("mosquitto", "mosquitto");
-        Mosquitto broker = store.own(new Mosquitto(store.directory(), "127.0.0.1", Ports.reserve(1).getFirst(), it -> it));
+        Mosquitto broker = store.own(
+                new Mosquitto(store.directory(), "127.0.0.1", Ports.reserve(1).getFirst(), it -> it));
         Path keys = store.directory().resolve("site-keys");
-        Map.of("--site", "here", "--mqtt", broker.url(), "--site-keys", keys, "--share", "shared/").forEach(store::set);
+        Map.of("--site", "here", "--mqtt", broker.url(), "--site-keys", keys, "--share", "shared/")
+                .forEach(store::set);
         Server server = store.own(new Server("there", store.directory()));
-        server.launch(TrainedBuild.BUILD, "--site there --share shared/ --mqtt " + broker.url() + " --site-keys " + keys);
+        server.launch(
+                TrainedBuild.BUILD, "--site there --share shared/ --mqtt " + broker.url() + " --site-keys " + keys);
         server.awaitReady();
         other = LongboatClient.connect(server.address(), ClientOptions.DEFAULTS.deadline(Waits.PATIENCE));
         store.own(other::close);
@@ -67,19 +70,28 @@ final class SiteUse implements Use {
         site.delete(prefix + "deleted");
         site.put(prefix + "edited", "old");
         Map<String, String> written = Map.of(
-                prefix + "edited", BadDisk.fragile("new"), prefix + "long", BadDisk.fragile(prefix), prefix + "short", "here");
+                prefix + "edited",
+                BadDisk.fragile("new"),
+                prefix + "long",
+                BadDisk.fragile(prefix),
+                prefix + "short",
+                "here");
         written.forEach(site::put);
         return (_, _) -> {
-            eventually(() -> assertThat(list(store.client(), prefix)).as("this site").isEqualTo(written));
-            eventually(() -> assertThat(list(other(), prefix)).as("the other site").isEqualTo(written));
-            assertThat(store.run("site conflicts " + prefix + " -o json").json()).isEmpty();
+            eventually(() ->
+                    assertThat(list(store.client(), prefix)).as("this site").isEqualTo(written));
+            eventually(
+                    () -> assertThat(list(other(), prefix)).as("the other site").isEqualTo(written));
+            assertThat(store.run("site conflicts " + prefix + " -o json").json())
+                    .isEmpty();
         };
     }
 
     private static Map<String, String> list(LongboatClient site, String prefix) {
         Map<String, String> pairs = new HashMap<>();
         try (RangeCursor cursor = site.prefix(prefix)) {
-            cursor.forEachRemaining(pair -> pairs.put(pair.key().text(), pair.value().text()));
+            cursor.forEachRemaining(
+                    pair -> pairs.put(pair.key().text(), pair.value().text()));
         }
         return pairs;
     }

@@ -23,7 +23,8 @@ record SwitchFromEtcd() implements Event {
         boolean follows = store.option("--follow").isPresent();
         String prefix = follows ? store.option("--follow-prefix").orElse("") : PREFIX;
         store.etcd().put(prefix + "last", "from etcd");
-        store.run("import " + store.etcd().url() + (follows ? " --finish" : "") + (prefix.isEmpty() ? "" : " --prefix " + prefix));
+        store.run("import " + store.etcd().url() + (follows ? " --finish" : "")
+                + (prefix.isEmpty() ? "" : " --prefix " + prefix));
         store.fate().switchAt(store.revision());
         assertThat(store.get(prefix + "last")).contains("from etcd");
     }

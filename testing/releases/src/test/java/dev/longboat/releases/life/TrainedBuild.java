@@ -36,13 +36,15 @@ final class TrainedBuild {
             store.start();
             store.client().put("key", "first");
             store.etcdApi().put("key", "second");
-            List.of("history key", "timeline", "undo " + store.revision(), "getprefix k", "health").forEach(store::attempt);
+            List.of("history key", "timeline", "undo " + store.revision(), "getprefix k", "health")
+                    .forEach(store::attempt);
             backups.take();
             store.stop();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return new Build(jars, List.of("-XX:SharedArchiveFile=" + archive, "-XX:+UseTransparentHugePages", "-Xlog:disable"));
+        return new Build(
+                jars, List.of("-XX:SharedArchiveFile=" + archive, "-XX:+UseTransparentHugePages", "-Xlog:disable"));
     }
 
     /// Java archives no classes of a directory.

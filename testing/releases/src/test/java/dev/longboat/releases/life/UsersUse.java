@@ -24,7 +24,9 @@ record UsersUse() implements Use {
     }
 
     static void requireLogins(Deployment store) throws IOException {
-        store.set("--root-password-file", Files.writeString(store.directory().resolve("password"), Deployment.ROOT_PASSWORD));
+        store.set(
+                "--root-password-file",
+                Files.writeString(store.directory().resolve("password"), Deployment.ROOT_PASSWORD));
     }
 
     @Override
@@ -54,7 +56,10 @@ record UsersUse() implements Use {
 
     private static String addUser(Deployment store, String name, String role) {
         store.client().access().addUser(name, Optional.empty(), List.of(role));
-        return store.client().access().createToken(Optional.of(name), "", Duration.ofDays(1)).token();
+        return store.client()
+                .access()
+                .createToken(Optional.of(name), "", Duration.ofDays(1))
+                .token();
     }
 
     private static String read(Deployment store, String token, String key) {

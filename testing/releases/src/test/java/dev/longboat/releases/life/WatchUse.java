@@ -42,7 +42,9 @@ record WatchUse() implements Use {
             try {
                 if (ended.isEmpty()) {
                     assertThat(read(open, 1)).containsExactly(since.getLast());
-                    assertThat(fate.isLost(round)).as("a watch goes on after changes that are lost").isFalse();
+                    assertThat(fate.isLost(round))
+                            .as("a watch goes on after changes that are lost")
+                            .isFalse();
                 }
             } catch (LongboatException e) {
                 // It may have been told of progress up to a revision that no backup has.
@@ -66,8 +68,12 @@ record WatchUse() implements Use {
         return Waits.bounded(() -> {
             List<String> values = new ArrayList<>();
             while (values.size() < count) {
-                watch.next().events().forEach(event ->
-                        values.add(event instanceof WatchEvent.Put put ? put.now().value().text() : "deleted"));
+                watch.next()
+                        .events()
+                        .forEach(event -> values.add(
+                                event instanceof WatchEvent.Put put
+                                        ? put.now().value().text()
+                                        : "deleted"));
             }
             return values;
         });
