@@ -62,8 +62,10 @@ final class BackupStorage extends SourceStorage {
     public OptionalLong revisionAt(Instant time) {
         try {
             return backup.taken().isEmpty() ? OptionalLong.empty() : OptionalLong.of(backup.revisionAt(time));
-        } catch (RevisionException _) {
-            return OptionalLong.empty();
+        } catch (RevisionException e) {
+            // A time between a backup and its restore names the revision after the jump.
+            boolean isInJump = e.reason() != RevisionException.Reason.TRIMMED && e.asked() == e.limit();
+            return isInJump ? OptionalLong.of(e.limit()) : OptionalLong.empty();
         }
     }
 
