@@ -33,7 +33,7 @@ final class FollowedEtcdCalls implements WriteBackCalls {
                 BytesValue.getDefaultInstance(),
                 response -> RecordingState.valueOf(response.getValue().toStringUtf8()));
         return calls.startOnce(call, RECORDING_WAIT_MAX)
-                .exceptionally(_ -> RecordingState.NONE)
+                .exceptionally(failure -> RecordingState.NONE)
                 .join();
     }
 
