@@ -49,6 +49,7 @@ final class ConsoleServer implements AutoCloseable {
 
     private Child started(int start) throws IOException {
         Path log = data.resolveSibling("server-" + start + ".log");
+        Files.deleteIfExists(log); // Another server may have had this directory.
         Child child = new Child(PROGRAM.command(options()), Map.of(), log);
         await().pollInSameThread()
                 .atMost(START_MAX)

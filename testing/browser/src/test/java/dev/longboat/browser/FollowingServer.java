@@ -35,9 +35,10 @@ final class FollowingServer implements AutoCloseable {
 
     private final Path tools;
     private final ServerProcess etcd;
-    private final ConsoleServer server;
+    private final Path directory;
+    private ConsoleServer server;
     private final String token;
-    private final LongboatClient client;
+    private LongboatClient client;
     private int marks;
 
     FollowingServer(Path directory, String... options) throws IOException {
@@ -46,17 +47,13 @@ final class FollowingServer implements AutoCloseable {
                 .lines()
                 .toList()
                 .getLast());
-        Path password = Files.writeString(directory.resolve("password"), PASSWORD);
+        this.directory = directory;
+ Files.writeString(directory.resolve("password"), PASSWORD);
         etcd = EtcdApi.launchEtcd(tools.resolve("etcd"), Files.createDirectory(directory.resolve("etcd")));
         try {
             await().ignoreExceptions()
                     .until(() -> etcdctl("put", "/app/first", "first").equals("OK"));
-            server = new ConsoleServer(
-                    directory.resolve("data"),
-                    Stream.concat(
-                                    Stream.of("--follow=" + url(), "--root-password-file=" + password),
-                                    Stream.of(options))
-                            .toArray(String[]::new));
+            server = start(options);
         } catch (IOException | RuntimeException e) {
             etcd.close();
             throw e;
@@ -64,6 +61,18 @@ final class FollowingServer implements AutoCloseable {
         token = login("root");
         client = server.client(token);
         await().until(() -> client.get("/app/first").isPresent());
+    }
+
+    private ConsoleServer start(String... options) throws IOException {
+        Stream<String> always = Stream.of("--follow=" + url(), "--root-password-file=" + directory.resolve("password"));
+        return new ConsoleServer(directory.resolve("data"), Stream.concat(always, Stream.of(options)).toArray(String[]::new));
+    }
+
+    void restart(String... options) throws IOException {
+        client.close();
+        server.close();
+        server = start(options);
+        client = server.client(token);
     }
 
     String url() {

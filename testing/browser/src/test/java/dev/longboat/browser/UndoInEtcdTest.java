@@ -1,6 +1,7 @@
 package dev.longboat.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
@@ -282,6 +283,36 @@ final class UndoInEtcdTest {
             own.lbclient(0, "import " + own.url() + " --prefix /app/ --finish");
             assertThat(own.lbclient(0, "set /app/first mine")).doesNotContain(ENDS);
             assertThat(own.lbclient(0, "get /app/first")).isEqualTo("mine");
+        }
+    }
+
+    @Test
+    void switchedStore_withoutItsCheckpoint_takesWrites(@TempDir Path directory) throws IOException {
+        try (FollowingServer own = new FollowingServer(directory, "--follow-protect")) {
+            own.lbclient(0, "import " + own.url() + " --finish");
+            String deleted = own.lbclient(0, "del .longboat/import/checkpoint");
+            own.restart("--follow-protect");
+
+            assertThat(own.lbclient(0, "set /app/first mine") + deleted).doesNotContain(ENDS);
+            assertThat(own.lbclient(0, "get /app/first")).isEqualTo("mine");
+        }
+    }
+
+    @Test
+    void backupOfANarrowerCopy_revertsOnlyItsOwnKeys(@TempDir Path directory) throws IOException {
+        try (FollowingServer own = new FollowingServer(directory, "--follow-prefix=/app/")) {
+            own.etcdctl("put", "/other", "stays");
+            own.caughtUp();
+            own.lbclient(0, "backup --to " + directory.resolve("backup"));
+            own.etcdctl("del", "--prefix", "/app/");
+            await().until(() -> own.client().get("/app/first").isEmpty());
+            own.restart("--follow-prefix=/", "--follow-write");
+            own.caughtUp();
+            String revert = "revert --in-etcd --yes --backup " + directory.resolve("backup") + " --prefix /";
+
+            assertThat(own.lbclient(4, revert)).contains("did not have all of etcd's keys");
+            assertThat(own.lbclient(0, revert + "app/")).doesNotContain(ENDS);
+            assertThat(own.inEtcd("/")).contains("/app/first first", "/other stays");
         }
     }
 

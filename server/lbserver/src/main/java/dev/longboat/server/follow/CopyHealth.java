@@ -52,13 +52,7 @@ public final class CopyHealth implements HealthCheck {
 
     /// Whether a later copy has all keys of this one, as after `--follow-prefix` was dropped.
     private boolean isSuperseded(ByteString prefix, List<ByteString> all) {
-        return all.stream()
-                .anyMatch(wider ->
-                        !wider.equals(prefix) && prefix.startsWith(wider) && writtenAt(wider) > writtenAt(prefix));
-    }
-
-    private long writtenAt(ByteString prefix) {
-        return store.localStatus(prefix).stored().map(StoredKey::revision).orElse(0L);
+        return all.stream().anyMatch(wider -> prefix.startsWith(wider) && store.hasTakenOver(wider, prefix));
     }
 
     private Optional<HealthFinding> finding(ByteString prefix) {

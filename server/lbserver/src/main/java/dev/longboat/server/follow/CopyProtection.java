@@ -56,11 +56,12 @@ final class CopyProtection implements WriteFilter.Rule {
         return refusedIf(!isFinished && isGuarded(keys));
     }
 
+    /// A store with keys but no checkpoint records nothing, as when that was deleted after a switch.
     private Optional<String> refusedIf(boolean changesCopy) {
         if (changesCopy && status().isAt(Checkpoint.Stage.FINISHED)) {
             isFinished = true;
         }
-        return changesCopy && !isFinished ? Optional.of(why) : Optional.empty();
+        return changesCopy && !isFinished && (hasBegun() || !hasGuardedKey(KeyRange.all())) ? Optional.of(why) : Optional.empty();
     }
 
     private CopyStatus status() {
@@ -109,16 +110,7 @@ final class CopyProtection implements WriteFilter.Rule {
     }
 
     private boolean hasGuardedKey(KeyRange keys) {
-        try (Snapshot now = store.localSnapshot(View.NEWEST)) {
-            for (KeyRange range : guarded) {
-                try (KeyCursor first = now.keys(keys.startingAt(range.first()), Order.ASCENDING)) {
-                    if (first.next() && range.contains(first.current().key())) {
-                        return true;
-                    }
-                }
-            }
-            return false;
-        }
+        return new EngineStore(store).hasLocalKey(keys, guarded);
     }
 
     private boolean isNewest(Operation.Erase erase) {

@@ -71,6 +71,29 @@ record EngineStore(Store store) implements CopyStore {
         return prefixes;
     }
 
+    /// Whether the copy of a prefix has keys of another one, and was written after it.
+    boolean hasTakenOver(ByteString prefix, ByteString other) {
+        return !prefix.equals(other) && (prefix.startsWith(other) || other.startsWith(prefix)) && writtenAt(prefix) > writtenAt(other);
+    }
+
+    private long writtenAt(ByteString prefix) {
+        return localStatus(prefix).stored().map(StoredKey::revision).orElse(0L);
+    }
+
+    /// Whether this node has one of some keys within any of some ranges.
+    boolean hasLocalKey(KeyRange keys, List<KeyRange> ranges) {
+        try (Snapshot now = store.localSnapshot(View.NEWEST)) {
+            for (KeyRange range : ranges) {
+                try (KeyCursor first = now.keys(keys.startingAt(range.first()), Order.ASCENDING)) {
+                    if (first.next() && range.contains(first.current().key())) {
+                        return true;
+                    }
+                }
+            }
+            return false;
+        }
+    }
+
     /// Returns the state of a copy as far as this node knows it, and waits for no other.
     CopyStatus localStatus(ByteString prefix) {
         try (Snapshot now = store.localSnapshot(View.NEWEST)) {

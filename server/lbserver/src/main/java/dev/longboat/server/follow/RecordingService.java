@@ -29,6 +29,7 @@ import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServiceDescriptor;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -68,8 +69,10 @@ public final class RecordingService implements BindableService {
     }
 
     private RecordingState state() {
-        return Stream.concat(followed.stream(), copies.localPrefixes().stream())
+        List<ByteString> all = copies.localPrefixes();
+        return Stream.concat(followed.stream(), all.stream())
                 .distinct()
+                .filter(prefix -> all.stream().noneMatch(later -> copies.hasTakenOver(later, prefix)))
                 .map(prefix -> state(new CopiedKeys(prefix)))
                 .max(Comparator.naturalOrder())
                 .orElse(RecordingState.NONE);
@@ -84,7 +87,7 @@ public final class RecordingService implements BindableService {
         try {
             hasEnded = status.checkpoint()
                     .map(it -> hasForeignChange(keys, it.checked()))
-                    .orElseGet(() -> hadBegun(status));
+                    .orElseGet(() -> hadBegun(keys, status));
         } catch (RevisionException _) {
             hasEnded = status.isStopped();
         }
@@ -92,10 +95,11 @@ public final class RecordingService implements BindableService {
     }
 
     /// Whether a copy without a valid checkpoint has had one. A purge leaves no trace of it but the
-    /// revision, which every copy moves far ahead.
-    private boolean hadBegun(CopyStatus status) {
+    /// revision, which every copy moves far ahead. Keys without a lock are what a switch leaves.
+    private boolean hadBegun(CopiedKeys keys, CopyStatus status) {
         boolean waits = status.trouble().isPresent() && !status.isStopped();
-        return status.stored().isPresent() || (!waits && store.revision() >= Sides.REVISIONS_AHEAD_MIN);
+        boolean isSwitched = status.lock().isEmpty() && copies.hasLocalKey(KeyRange.all(), LiveCopies.ranges(keys, KeyRange.all()));
+        return status.stored().isPresent() || (!waits && !isSwitched && store.revision() >= Sides.REVISIONS_AHEAD_MIN);
     }
 
     /// Whether a revision after this one has changed a copied key without putting the checkpoint.

@@ -29,7 +29,9 @@ import dev.longboat.etcdproto.internal.copy.EtcdRevert.Candidate;
 import dev.longboat.kube.CopyGap;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import dev.longboat.etcdproto.internal.copy.CopyStatus;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -44,6 +46,10 @@ final class EtcdPlan {
     private final List<Interval> intervals;
     private final CopyHistory history;
     private final EtcdRevert revert;
+
+    /// Whether the source has only what a live copy has recorded.
+    private final boolean isCopy;
+
     private final List<Key> leftKeys = new ArrayList<>();
     private long left;
     private long unchanged;
@@ -52,7 +58,10 @@ final class EtcdPlan {
     EtcdPlan(Call call, EtcdEditor etcd, CopiedKeys keys, List<Interval> intervals, boolean isUndo) {
         this.call = call;
         this.intervals = intervals;
-        this.history = EtcdIntoOptions.history(call.source(), keys, repairs(call.source()));
+        List<CopiedKeys> copies = call.backup().isEmpty() ? List.of(keys) : copiesIn(call.source());
+        this.isCopy = !copies.isEmpty();
+        CopiedKeys copied = copies.stream().filter(it -> intervals.stream().allMatch(it::spans)).findFirst().orElse(keys);
+        this.history = EtcdIntoOptions.history(call.source(), copied, repairs(call.source()));
         Checkpoint seen = EtcdIntoOptions.history(new ServerSource(call.client()), keys, List.of())
                 .checkpoint(0)
                 .orElseThrow(EtcdException.Fenced::new);
@@ -64,6 +73,16 @@ final class EtcdPlan {
             return gaps.flatMap(pair -> CopyGap.decode(GapNotice.version(pair)).stream())
                     .filter(CopyGap::isRepair)
                     .map(gap -> new CopyHistory.Repair(gap.after(), gap.until()))
+                    .toList();
+        }
+    }
+
+    /// A backup may be from a time when other keys were followed. The last copy comes first.
+    private static List<CopiedKeys> copiesIn(KeySource backup) {
+        try (Stream<KeyValue> checkpoints = backup.range(RangeQuery.prefix(CopyStatus.CHECKPOINTS.toStringUtf8()))) {
+            return checkpoints
+                    .sorted(Comparator.comparingLong(it -> -it.version().revision()))
+                    .map(it -> new CopiedKeys(CopyStatus.prefixOf(wire(it.key()))))
                     .toList();
         }
     }
@@ -99,7 +118,6 @@ final class EtcdPlan {
 
     /// @param asked has a revision of the call's source
     void addRevert(Revert asked, boolean onlyMissing) throws IOException {
-        boolean isCopy = call.backup().isEmpty() || history.checkpoint(0).isPresent();
         long moment = isCopy ? history.wholeMoment(asked.revision()) : asked.revision();
         Function<KeyRange, Revert> within = keys -> new Revert(keys, moment, asked.keepsNewer(), 0);
         if (call.backup().isPresent()) {
