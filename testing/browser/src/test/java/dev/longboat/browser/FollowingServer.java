@@ -48,7 +48,7 @@ final class FollowingServer implements AutoCloseable {
                 .toList()
                 .getLast());
         this.directory = directory;
- Files.writeString(directory.resolve("password"), PASSWORD);
+        Files.writeString(directory.resolve("password"), PASSWORD);
         etcd = EtcdApi.launchEtcd(tools.resolve("etcd"), Files.createDirectory(directory.resolve("etcd")));
         try {
             await().ignoreExceptions()
@@ -65,7 +65,9 @@ final class FollowingServer implements AutoCloseable {
 
     private ConsoleServer start(String... options) throws IOException {
         Stream<String> always = Stream.of("--follow=" + url(), "--root-password-file=" + directory.resolve("password"));
-        return new ConsoleServer(directory.resolve("data"), Stream.concat(always, Stream.of(options)).toArray(String[]::new));
+        return new ConsoleServer(
+                directory.resolve("data"),
+                Stream.concat(always, Stream.of(options)).toArray(String[]::new));
     }
 
     void restart(String... options) throws IOException {

@@ -97,7 +97,7 @@ public final class Processes implements Closeable {
     }
 
     /// Waits until all servers have ended, and returns what that of a directory has printed.
-    String awaitEnd(String data) throws IOException {
+    public String awaitEnd(String data) throws IOException {
         await().atMost(PATIENCE).until(() -> servers.stream().noneMatch(Child::isAlive));
         return Files.readString(log(data));
     }

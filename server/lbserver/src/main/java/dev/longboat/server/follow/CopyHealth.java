@@ -7,7 +7,6 @@ import dev.longboat.engine.Store;
 import dev.longboat.etcdproto.internal.copy.Checkpoint;
 import dev.longboat.etcdproto.internal.copy.CopyStatus;
 import dev.longboat.etcdproto.internal.copy.Jumps;
-import dev.longboat.etcdproto.internal.copy.StoredKey;
 import dev.longboat.kube.Notice;
 import dev.longboat.server.config.FollowConfig;
 import dev.longboat.server.health.HealthCheck;

@@ -3,10 +3,8 @@ package dev.longboat.server.follow;
 import com.google.protobuf.ByteString;
 import dev.longboat.access.WriteFilter;
 import dev.longboat.api.Key;
-import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Operation;
-import dev.longboat.api.Order;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
 import dev.longboat.console.LiveCopies;
@@ -61,7 +59,9 @@ final class CopyProtection implements WriteFilter.Rule {
         if (changesCopy && status().isAt(Checkpoint.Stage.FINISHED)) {
             isFinished = true;
         }
-        return changesCopy && !isFinished && (hasBegun() || !hasGuardedKey(KeyRange.all())) ? Optional.of(why) : Optional.empty();
+        return changesCopy && !isFinished && (hasBegun() || !hasGuardedKey(KeyRange.all()))
+                ? Optional.of(why)
+                : Optional.empty();
     }
 
     private CopyStatus status() {

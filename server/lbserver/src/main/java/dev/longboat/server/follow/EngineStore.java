@@ -73,7 +73,9 @@ record EngineStore(Store store) implements CopyStore {
 
     /// Whether the copy of a prefix has keys of another one, and was written after it.
     boolean hasTakenOver(ByteString prefix, ByteString other) {
-        return !prefix.equals(other) && (prefix.startsWith(other) || other.startsWith(prefix)) && writtenAt(prefix) > writtenAt(other);
+        return !prefix.equals(other)
+                && (prefix.startsWith(other) || other.startsWith(prefix))
+                && writtenAt(prefix) > writtenAt(other);
     }
 
     private long writtenAt(ByteString prefix) {

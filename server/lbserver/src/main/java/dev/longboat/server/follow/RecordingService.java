@@ -98,7 +98,8 @@ public final class RecordingService implements BindableService {
     /// revision, which every copy moves far ahead. Keys without a lock are what a switch leaves.
     private boolean hadBegun(CopiedKeys keys, CopyStatus status) {
         boolean waits = status.trouble().isPresent() && !status.isStopped();
-        boolean isSwitched = status.lock().isEmpty() && copies.hasLocalKey(KeyRange.all(), LiveCopies.ranges(keys, KeyRange.all()));
+        boolean isSwitched =
+                status.lock().isEmpty() && copies.hasLocalKey(KeyRange.all(), LiveCopies.ranges(keys, KeyRange.all()));
         return status.stored().isPresent() || (!waits && !isSwitched && store.revision() >= Sides.REVISIONS_AHEAD_MIN);
     }
 

@@ -26,11 +26,6 @@ record Backups(Deployment store) {
         return store.option(OPTION).isPresent();
     }
 
-    /// Returns the option that names the scheduled ones, or nothing.
-    String option() {
-        return areScheduled() ? OPTION + " " + place() : "";
-    }
-
     String place() {
         return store.option(OPTION).orElse(store.first().data() + ".backup");
     }

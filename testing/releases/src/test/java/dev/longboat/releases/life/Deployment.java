@@ -131,16 +131,7 @@ final class Deployment implements Closeable {
     ///
     /// @param once options for this start alone
     void start(List<Server> stopped, String once) throws IOException {
-        String shared = options.entrySet().stream()
-                .filter(option -> !unknownOptions.contains(option.getKey()))
-                .map(option -> option.getKey() + " " + option.getValue())
-                .collect(Collectors.joining(" ", once + " ", ""));
-        String nodes =
-                machines.stream().map(it -> it.name() + "=" + it.peerAddress()).collect(Collectors.joining(","));
-        for (Server server : stopped) {
-            note("starting " + server.data() + " " + shared);
-            server.launch(build, isCluster ? shared + " --node " + server.name() + " --cluster " + nodes : shared);
-        }
+        launch(stopped, once);
         for (Server server : stopped) {
             server.awaitReady();
         }
@@ -150,6 +141,25 @@ final class Deployment implements Closeable {
                     .hasSize(machines.size())
                     .allMatch(node -> node.path("voter").asBoolean(false)
                             && node.path("ready").asBoolean(false)));
+        }
+    }
+
+    /// Starts the single server, which must refuse that, and returns its log.
+    String startInVain() throws IOException {
+        launch(servers(), "");
+        return first().awaitEnd();
+    }
+
+    private void launch(List<Server> stopped, String once) throws IOException {
+        String shared = options.entrySet().stream()
+                .filter(option -> !unknownOptions.contains(option.getKey()))
+                .map(option -> option.getKey() + " " + option.getValue())
+                .collect(Collectors.joining(" ", once + " ", ""));
+        String nodes =
+                machines.stream().map(it -> it.name() + "=" + it.peerAddress()).collect(Collectors.joining(","));
+        for (Server server : stopped) {
+            note("starting " + server.data() + " " + shared);
+            server.launch(build, isCluster ? shared + " --node " + server.name() + " --cluster " + nodes : shared);
         }
     }
 
@@ -201,7 +211,10 @@ final class Deployment implements Closeable {
     }
 
     private static ClientOptions clientOptions(String token) {
-        return ClientOptions.DEFAULTS.deadline(Waits.PATIENCE).withToken(token);
+        return ClientOptions.DEFAULTS
+                .deadline(Waits.PATIENCE)
+                .retryAttemptsMax(50)
+                .withToken(token);
     }
 
     private String addresses() {
@@ -263,9 +276,8 @@ final class Deployment implements Closeable {
         return output;
     }
 
-    /// Runs `lbserver recover` from a directory into that of the first server.
-    Output recover(Path from, String more) throws IOException {
-        String line = "recover --data " + from + " --to " + first().data() + " " + more + drawJump();
+    /// Runs a command of `lbserver` that starts no server.
+    Output offline(String line) throws IOException {
         Process process = build.program(directory, LbServer.class.getName(), Output.words(line))
                 .redirectErrorStream(true)
                 .start();

@@ -1,5 +1,6 @@
 package dev.longboat.releases.life;
 
+import static dev.longboat.releases.life.Waits.answered;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.StatusRuntimeException;
@@ -43,7 +44,7 @@ record EtcdApiUse() implements Use {
                 etcd.revoke(leases.get(pass));
                 assertThat(etcd.get(prefix + "leased/" + pass)).isEmpty();
             }
-            Optional<String> reported = etcd.watch(prefix + "key", first + 1);
+            Optional<String> reported = answered(() -> etcd.watch(prefix + "key", first + 1));
             try {
                 assertThat(etcd.get(prefix + "key", first)).contains("first");
                 assertThat(reported).contains("second");

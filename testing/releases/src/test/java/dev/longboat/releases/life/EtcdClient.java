@@ -1,6 +1,7 @@
 package dev.longboat.releases.life;
 
 import static com.google.protobuf.ByteString.copyFromUtf8;
+import static dev.longboat.releases.life.Waits.answered;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.etcdproto.Compare;
@@ -55,27 +56,28 @@ final class EtcdClient implements Closeable {
     }
 
     long put(String key, String value, long lease) {
-        return kv().put(putOf(key, value).setLease(lease).build()).getHeader().getRevision();
+        return answered(() ->
+                kv().put(putOf(key, value).setLease(lease).build()).getHeader().getRevision());
     }
 
     /// Puts a key if it was last changed at a revision, as Kubernetes does.
     boolean putIf(String key, long revision, String value) {
-        return kv().txn(TxnRequest.newBuilder()
+        return answered(() -> kv().txn(TxnRequest.newBuilder()
                         .addCompare(Compare.newBuilder()
                                 .setKey(copyFromUtf8(key))
                                 .setTarget(Compare.CompareTarget.MOD)
                                 .setModRevision(revision))
                         .addSuccess(RequestOp.newBuilder().setRequestPut(putOf(key, value)))
                         .build())
-                .getSucceeded();
+                .getSucceeded());
     }
 
     long delete(String key) {
-        return kv().deleteRange(DeleteRangeRequest.newBuilder()
+        return answered(() -> kv().deleteRange(DeleteRangeRequest.newBuilder()
                         .setKey(copyFromUtf8(key))
                         .build())
                 .getHeader()
-                .getRevision();
+                .getRevision());
     }
 
     Optional<String> get(String key) {
@@ -83,19 +85,20 @@ final class EtcdClient implements Closeable {
     }
 
     Optional<String> get(String key, long revision) {
-        return kv()
-                .range(RangeRequest.newBuilder()
-                        .setKey(copyFromUtf8(key))
-                        .setRevision(revision)
-                        .build())
-                .getKvsList()
-                .stream()
-                .map(pair -> pair.getValue().toStringUtf8())
-                .findAny();
+        return answered(
+                () -> kv()
+                        .range(RangeRequest.newBuilder()
+                                .setKey(copyFromUtf8(key))
+                                .setRevision(revision)
+                                .build())
+                        .getKvsList()
+                        .stream()
+                        .map(pair -> pair.getValue().toStringUtf8())
+                        .findAny());
     }
 
     Map<String, String> list(String prefix) {
-        return kv()
+        return answered(() -> kv()
                 .range(RangeRequest.newBuilder()
                         .setKey(copyFromUtf8(prefix))
                         .setRangeEnd(copyFromUtf8(prefix + "~"))
@@ -104,18 +107,18 @@ final class EtcdClient implements Closeable {
                 .stream()
                 .collect(Collectors.toMap(
                         pair -> pair.getKey().toStringUtf8(),
-                        pair -> pair.getValue().toStringUtf8()));
+                        pair -> pair.getValue().toStringUtf8())));
     }
 
     long grantAnHour() {
-        return LeaseGrpc.newBlockingStub(channel)
+        return answered(() -> LeaseGrpc.newBlockingStub(channel)
                 .leaseGrant(LeaseGrantRequest.newBuilder().setTTL(3600).build())
-                .getID();
+                .getID());
     }
 
     void revoke(long lease) {
-        LeaseGrpc.newBlockingStub(channel)
-                .leaseRevoke(LeaseRevokeRequest.newBuilder().setID(lease).build());
+        answered(() -> LeaseGrpc.newBlockingStub(channel)
+                .leaseRevoke(LeaseRevokeRequest.newBuilder().setID(lease).build()));
     }
 
     /// Returns the first value that a watch from a revision reports; empty if that is compacted.

@@ -1,5 +1,6 @@
 package dev.longboat.releases.life;
 
+import static dev.longboat.releases.life.Waits.answered;
 import static dev.longboat.releases.life.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -28,7 +29,7 @@ record LeaseUse() implements Use {
         List<Long> leases = new ArrayList<>();
         List<FencedLock> locks = new ArrayList<>();
         for (int pass = 0; pass < round.passes(); pass++) {
-            leases.add(holder.grant(HOUR).id());
+            leases.add(answered(() -> holder.grant(HOUR)).id());
             Lifetime lifetime = Lifetime.ofLease(leases.getLast());
             holder.put(Operation.put(prefix + pass + "/short", "here").living(lifetime));
             holder.put(Operation.put(prefix + pass + "/long", BadDisk.fragile(prefix))

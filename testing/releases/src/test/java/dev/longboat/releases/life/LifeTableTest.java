@@ -28,7 +28,7 @@ import org.junit.jupiter.api.TestFactory;
 /// `SITE restore`.
 final class LifeTableTest {
     /// The servers of a life often wait, so several lives share the processors.
-    private static final int THREADS = Integer.getInteger("longboat.threads", 3);
+    private static final int THREADS = Integer.getInteger("longboat.threads", 2);
 
     private static final String ONLY = System.getProperty("longboat.only", "");
 

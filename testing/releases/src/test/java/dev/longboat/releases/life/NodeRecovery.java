@@ -25,7 +25,8 @@ record NodeRecovery() implements Event {
         uses.workElsewhere();
         Path node = survivor.data();
         store.replaceDisks(false);
-        store.recover(node, "").exitedWith(isDamaged ? 65 : 0);
+        store.offline("recover --data " + node + " --to " + store.first().data() + store.drawJump())
+                .exitedWith(isDamaged ? 65 : 0);
         store.start();
     }
 }

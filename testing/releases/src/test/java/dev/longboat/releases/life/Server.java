@@ -68,6 +68,11 @@ final class Server implements Closeable {
         process.awaitReady(folder());
     }
 
+    /// Returns all that its processes on this directory have printed.
+    String awaitEnd() throws IOException {
+        return process.awaitEnd(folder());
+    }
+
     void stop() throws IOException {
         process.stop();
     }

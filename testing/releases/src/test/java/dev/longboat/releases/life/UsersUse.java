@@ -1,5 +1,6 @@
 package dev.longboat.releases.life;
 
+import static dev.longboat.releases.life.Waits.answered;
 import static dev.longboat.releases.life.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -33,10 +34,10 @@ record UsersUse() implements Use {
     public Check work(Deployment store, Round round) {
         String prefix = round.prefix("home");
         String name = "user" + round.number();
-        store.run("role set " + name + " --read prefix:" + prefix);
+        eventually(() -> store.run("role set " + name + " --read prefix:" + prefix));
         String token = addUser(store, name, name);
         String removed = addUser(store, "former-" + name, name);
-        store.run("user remove former-" + name);
+        answered(() -> store.client().access().deleteUser("former-" + name));
         return (cell, _) -> {
             if (store.fate().isLost(round)) {
                 assertThat(read(store, token, prefix)).isEqualTo("UNAUTHENTICATED");
@@ -49,16 +50,14 @@ record UsersUse() implements Use {
             assertThat(read(store, "", prefix)).isIn("UNAUTHENTICATED", "PERMISSION_DENIED");
             eventually(() -> assertThat(store.run("audit --limit 1000").out()).contains("former-" + name));
             if (round.number() == 0) {
-                store.client().access().login("root", Deployment.ROOT_PASSWORD, Duration.ofHours(1));
+                answered(() -> store.client().access().login("root", Deployment.ROOT_PASSWORD, Duration.ofHours(1)));
             }
         };
     }
 
     private static String addUser(Deployment store, String name, String role) {
-        store.client().access().addUser(name, Optional.empty(), List.of(role));
-        return store.client()
-                .access()
-                .createToken(Optional.of(name), "", Duration.ofDays(1))
+        answered(() -> store.client().access().putUser(name, Optional.empty(), Optional.of(List.of(role))));
+        return answered(() -> store.client().access().createToken(Optional.of(name), "", Duration.ofDays(1)))
                 .token();
     }
 

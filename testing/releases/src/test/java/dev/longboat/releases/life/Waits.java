@@ -3,7 +3,9 @@ package dev.longboat.releases.life;
 import static org.awaitility.Awaitility.await;
 
 import dev.longboat.client.LongboatException;
+import dev.longboat.rig.Answer;
 import dev.longboat.testkit.HangTimeout;
+import io.grpc.Status;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -27,6 +29,19 @@ final class Waits {
                 .dontCatchUncaughtExceptions()
                 .ignoreExceptionsInstanceOf(LongboatException.class)
                 .untilAsserted(assertion);
+    }
+
+    /// Makes a call that may be repeated, until it is answered. On a busy machine, a cluster also has
+    /// elections that no event has caused.
+    static <T> T answered(Callable<T> call) {
+        return await().atMost(PATIENCE)
+                .pollDelay(Duration.ZERO)
+                .pollInSameThread()
+                .dontCatchUncaughtExceptions()
+                .ignoreExceptionsMatching(failure -> failure instanceof LongboatException e
+                        ? Answer.isMissing(e)
+                        : Status.fromThrowable(failure).getCode() == Status.Code.UNAVAILABLE)
+                .until(call, _ -> true);
     }
 
     /// Makes a call that could block for ever.

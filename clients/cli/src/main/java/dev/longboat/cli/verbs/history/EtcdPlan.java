@@ -23,6 +23,7 @@ import dev.longboat.etcdproto.internal.copy.Checkpoint;
 import dev.longboat.etcdproto.internal.copy.CopiedKeys;
 import dev.longboat.etcdproto.internal.copy.CopiedKeys.Interval;
 import dev.longboat.etcdproto.internal.copy.CopyHistory;
+import dev.longboat.etcdproto.internal.copy.CopyStatus;
 import dev.longboat.etcdproto.internal.copy.EtcdEditor;
 import dev.longboat.etcdproto.internal.copy.EtcdRevert;
 import dev.longboat.etcdproto.internal.copy.EtcdRevert.Candidate;
@@ -31,7 +32,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import dev.longboat.etcdproto.internal.copy.CopyStatus;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -60,7 +60,10 @@ final class EtcdPlan {
         this.intervals = intervals;
         List<CopiedKeys> copies = call.backup().isEmpty() ? List.of(keys) : copiesIn(call.source());
         this.isCopy = !copies.isEmpty();
-        CopiedKeys copied = copies.stream().filter(it -> intervals.stream().allMatch(it::spans)).findFirst().orElse(keys);
+        CopiedKeys copied = copies.stream()
+                .filter(it -> intervals.stream().allMatch(it::spans))
+                .findFirst()
+                .orElse(keys);
         this.history = EtcdIntoOptions.history(call.source(), copied, repairs(call.source()));
         Checkpoint seen = EtcdIntoOptions.history(new ServerSource(call.client()), keys, List.of())
                 .checkpoint(0)
