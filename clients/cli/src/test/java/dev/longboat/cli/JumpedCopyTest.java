@@ -4,21 +4,38 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.protobuf.ByteString;
 import dev.longboat.api.Key;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
 import dev.longboat.backup.FinishedBackup;
+import dev.longboat.cli.source.ServerSource;
+import dev.longboat.cli.verbs.etcd.EtcdIntoOptions;
+import dev.longboat.client.LongboatClient;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.engine.StoreRecovery;
 import dev.longboat.engine.StoreRestore;
+import dev.longboat.etcdproto.KVGrpc;
+import dev.longboat.etcdproto.LeaseGrantRequest;
+import dev.longboat.etcdproto.LeaseGrpc;
+import dev.longboat.etcdproto.PutRequest;
+import dev.longboat.etcdproto.internal.connection.EtcdConnection;
+import dev.longboat.etcdproto.internal.connection.EtcdUrl;
+import dev.longboat.etcdproto.internal.copy.CopiedKeys;
+import dev.longboat.etcdproto.internal.copy.CopyHistory;
+import dev.longboat.etcdproto.internal.copy.EtcdEditor;
+import dev.longboat.etcdproto.internal.copy.EtcdRevert;
+import dev.longboat.etcdproto.internal.copy.EtcdRevert.Obstacle;
+import dev.longboat.etcdproto.internal.copy.EtcdSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -166,10 +183,16 @@ final class JumpedCopyTest {
         }
     }
 
-    private void outdateAAndLoseB() throws Exception {
+    private void copyFragile(String... keys) {
         NewValue fragile = NewValue.of(object(FRAGILE).getBytes(ISO_8859_1));
-        etcd.commit(Transaction.of(new Operation.Put(Key.of(A), fragile), new Operation.Put(Key.of(B), fragile)));
+        etcd.commit(Transaction.of(Stream.of(keys)
+                .map(key -> new Operation.Put(Key.of(key), fragile))
+                .toArray(Operation[]::new)));
         catchUp();
+    }
+
+    private void outdateAAndLoseB() throws Exception {
+        copyFragile(A, B);
         salvage();
         assertThat(List.of(value(copy.store(), A), value(copy.store(), B))).containsExactly(object("old"), "absent");
     }
@@ -207,6 +230,134 @@ final class JumpedCopyTest {
 
         assertThat(List.of(value(etcd, A), value(copy.store(), A), value(copy.store(), B)))
                 .containsOnly(object(FRAGILE));
+    }
+
+    private EtcdConnection connect() throws IOException {
+        return new EtcdConnection(EtcdUrl.parse(url), "", Optional.empty(), "");
+    }
+
+    /// Takes a key back to a revision as `--in-etcd` does, and returns what was in the way.
+    private List<Obstacle> takeBack(String key, long moment, boolean isUndo) throws IOException {
+        try (EtcdConnection connection = connect();
+                LongboatClient client = LongboatClient.connect("127.0.0.1:" + copy.port())) {
+            CopyHistory history = EtcdIntoOptions.history(
+                    new ServerSource(client), new CopiedKeys(ByteString.copyFromUtf8("/registry/")));
+            EtcdRevert revert = new EtcdRevert(
+                    EtcdEditor.of(connection, new EtcdSource(connection)),
+                    history,
+                    history.checkpoint(0).orElseThrow(),
+                    isUndo);
+            ByteString wire = ByteString.copyFromUtf8(key);
+            long revision = history.versions().get(wire, moment).isPresent() ? moment : 0;
+            revert.plan(List.of(new EtcdRevert.Candidate(wire, etcd.get(key).isPresent(), revision)), moment);
+            revert.write();
+            return List.copyOf(revert.left().values());
+        }
+    }
+
+    private long revisionOf(String key) {
+        return copy.store().get(key).orElseThrow().version().revision();
+    }
+
+    private String restoreA(int exitCode, long revision) {
+        return lbclient(exitCode, "kube restore cm a -n kube-system --at-rev " + revision + " --yes --into " + url);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "delete, copied",
+                "put, copied, compacted",
+                "delete, compacted",
+                "put, compacted",
+                "delete",
+                "delete, copied, flushed",
+                "delete, compacted, flushed"
+            })
+    void standInForALostVersion_isNotWrittenToEtcd(String next) throws Exception {
+        long old = revisionOf(A);
+        copyFragile(A, B);
+        long moment = copy.store().revision();
+        if (next.contains("delete")) {
+            etcd.delete(A);
+        } else {
+            etcd.put(A, object("third"));
+        }
+        etcd.put(B, object("third"));
+        List<String> expected = List.of(value(etcd, A), value(etcd, B));
+        if (next.contains("copied")) {
+            catchUp();
+        }
+        if (next.contains("flushed")) { // Then only values are lost, and not their whole revision.
+            lbclient(0, "vacuum");
+        }
+        salvage();
+        if (next.contains("compacted")) {
+            etcd.trimTo(etcd.put("other", "").revision());
+        }
+        catchUp();
+
+        for (String key : List.of(A, B)) {
+            assertThat(takeBack(key, moment, true)).containsExactly(Obstacle.STAND_IN);
+            assertThat(takeBack(key, moment, false)).containsExactly(Obstacle.STAND_IN);
+        }
+        if (!next.equals("delete")) { // There the repair has fetched the version before the delete.
+            assertThat(undo(5, "cm a -n kube-system --after-rev " + moment)).contains("may have lost");
+        }
+        if (next.contains("delete")) {
+            assertThat(restoreA(5, moment)).contains("may have lost", "has revision " + old);
+        }
+        assertThat(List.of(value(etcd, A), value(etcd, B))).isEqualTo(expected);
+
+        if (next.contains("delete")) {
+            restoreA(0, old);
+        } else {
+            assertThat(takeBack(A, old, false)).isEmpty();
+        }
+        assertThat(value(etcd, A)).isEqualTo(object("old"));
+    }
+
+    @Test
+    void versionBeforeAnErasedOne_andOneAfterALostOne_comeBack() throws Exception {
+        copyFragile(B);
+        etcd.put(A, object("leaked"));
+        etcd.put(B, object("last"));
+        catchUp();
+        long leaked = revisionOf(A);
+        etcd.delete(A);
+        etcd.delete(B);
+        catchUp();
+        copy.store().commit(Transaction.of(new Operation.Erase(Key.of(A), leaked)));
+        lbclient(0, "vacuum");
+        salvage();
+        catchUp();
+
+        undo(0, "--since 1h");
+
+        assertThat(List.of(value(etcd, A), value(etcd, B))).containsExactly(object("old"), object("last"));
+    }
+
+    @Test
+    void revert_leavesAKeyThatHasGotALeaseSince() throws IOException {
+        long moment = copy.store().revision();
+        try (EtcdConnection connection = connect()) {
+            long lease = connection
+                    .call(
+                            LeaseGrpc.getLeaseGrantMethod(),
+                            LeaseGrantRequest.newBuilder().setTTL(3600).build())
+                    .getID();
+            var _ = connection.call(
+                    KVGrpc.getPutMethod(),
+                    PutRequest.newBuilder()
+                            .setKey(ByteString.copyFromUtf8(A))
+                            .setValue(ByteString.copyFromUtf8("holder"))
+                            .setLease(lease)
+                            .build());
+        }
+        catchUp();
+
+        assertThat(takeBack(A, moment, false)).containsExactly(Obstacle.LEASE);
+        assertThat(value(etcd, A)).isEqualTo("holder");
     }
 
     @Test

@@ -1,9 +1,12 @@
 package dev.longboat.console;
 
 import com.google.protobuf.ByteString;
+import dev.longboat.access.GuardedSnapshot;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.api.Key;
+import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.KeyValue;
 import dev.longboat.api.Revert;
 import dev.longboat.api.Reverted;
 import dev.longboat.api.Revisions;
@@ -17,9 +20,10 @@ import dev.longboat.etcdproto.internal.copy.CopyHistory;
 import dev.longboat.etcdproto.internal.copy.EtcdEditor;
 import dev.longboat.etcdproto.internal.copy.EtcdRevert;
 import dev.longboat.etcdproto.internal.copy.EtcdRevert.Candidate;
+import dev.longboat.etcdproto.internal.copy.StandIns;
 import dev.longboat.grpc.Failure;
 import dev.longboat.grpc.RefusedException;
-import dev.longboat.kube.CopyGap;
+import dev.longboat.kube.Gaps;
 import dev.longboat.kube.Storage;
 import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.survey.Preview;
@@ -34,6 +38,7 @@ import java.util.stream.Stream;
 record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
     private static final int ITEMS_MAX = 1000;
     private static final int NAMED_MAX = 100;
+    private static final int HISTORY_PAGE = 100;
 
     /// The most that the keys of a plan may take, each with [#KEY_OVERHEAD_BYTES].
     private static final int PLAN_BYTES_MAX = 16 << 20;
@@ -83,6 +88,21 @@ record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
         return Key.of(wire.toByteArray());
     }
 
+    private static List<StandIns.Change> changes(GuardedStore store, ByteString key, long before) {
+        try (GuardedSnapshot now = store.snapshot()) {
+            return now.history(key(key), before, HISTORY_PAGE).stream()
+                    .map(event -> switch (event) {
+                        case KeyEvent.Put(KeyValue pair) ->
+                            new StandIns.Change(
+                                    event.revision(),
+                                    pair.version().createRevision(),
+                                    pair.version().ordinal());
+                        case KeyEvent.Deleted gone -> new StandIns.Change(gone.revision(), 0, gone.ordinal());
+                    })
+                    .toList();
+        }
+    }
+
     /// The work of one call. Confined to its thread.
     private static final class Planning {
         private final Question question;
@@ -102,14 +122,12 @@ record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
             this.isUndo = question.has("revisions");
             EtcdEditor editor =
                     etcd.open(store.principal(), question.request().visitor().origin(), etcd.prefix());
+            Storage copy = new KubeStorage(question, etcd.prefix());
             this.history = new CopyHistory(
                     new CopiedKeys(ByteString.copyFromUtf8(etcd.prefix())),
                     (key, revision) ->
                             question.store().get(key(key), View.at(revision)).map(LiveCopies::stored),
-                    CopyGap.of(new KubeStorage(question, etcd.prefix())).stream()
-                            .filter(CopyGap::isRepair)
-                            .map(gap -> new CopyHistory.Repair(gap.after(), gap.until()))
-                            .toList());
+                    Gaps.of(copy).standIns(copy, (key, before) -> changes(question.store(), key, before)));
             this.revert = new EtcdRevert(
                     editor, history, history.checkpoint(0).orElseThrow(EtcdException.Fenced::new), isUndo);
         }

@@ -2,6 +2,7 @@ package dev.longboat.kube;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.longboat.etcdproto.internal.copy.StandIns;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -56,6 +57,11 @@ public record CopyGap(String prefix, long after, long until, Instant from, Insta
                 Instant.ofEpochSecond(Long.parseLong(line.group(2)) / 1000),
                 Instant.ofEpochSecond(Math.ceilDiv(stored.stampMs(), 1000)),
                 line.group(3) != null));
+    }
+
+    /// Returns its revisions.
+    public StandIns.Gap revisions() {
+        return new StandIns.Gap(after, until, isRepair);
     }
 
     /// Whether some keys of a folder are among the copied ones.

@@ -32,7 +32,7 @@ final class DeletionLosses {
         this.storage = storage;
         this.deletion = deletion;
         this.candidates = new Candidates(storage, deletion);
-        this.losses = new Losses(deletion.moment());
+        this.losses = new Losses(deletion.moment(), deletion.isChosen());
         losses.elsewhere.addAll(Gaps.of(storage)
                 .between(deletion.moment(), deletion.isChosen() ? Long.MAX_VALUE : deletion.moment() + 1));
     }

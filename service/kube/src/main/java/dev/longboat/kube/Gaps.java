@@ -1,10 +1,13 @@
 package dev.longboat.kube;
 
+import dev.longboat.etcdproto.internal.copy.StandIns;
 import dev.longboat.kube.Notice.Reason;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// The [CopyGap]s of a storage, and what a reader is told of them. Immutable.
 public record Gaps(List<CopyGap> all) {
@@ -27,6 +30,22 @@ public record Gaps(List<CopyGap> all) {
                 .filter(isMeant)
                 .map(gap -> Reason.GAP.of(gap.from(), gap.to()))
                 .toList();
+    }
+
+    /// Returns the stand-ins of the storage that has these gaps.
+    public StandIns standIns(Storage storage, StandIns.History history) {
+        List<StandIns.Gap> revisions = all.stream().map(CopyGap::revisions).toList();
+        if (!storage.root().mayRead(StandIns.FOLDER)) {
+            return new StandIns(revisions, List.of(), history); // Such a caller cannot write to etcd.
+        }
+        try (Stream<Version> records = storage.root().range(StandIns.FOLDER, 0, true)) {
+            return new StandIns(
+                    revisions,
+                    records.flatMap(it ->
+                                    StandIns.decode(it.revision(), new String(it.value(), StandardCharsets.UTF_8)))
+                            .toList(),
+                    history);
+        }
     }
 
     /// Returns the gap whose net result a revision belongs to.

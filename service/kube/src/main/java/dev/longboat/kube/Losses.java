@@ -38,6 +38,9 @@ final class Losses {
     /// A revision at which the oldest of the versions can be read.
     final long moment;
 
+    /// Whether the caller has asked for the versions of that very revision.
+    final boolean isExact;
+
     final List<Loss> wanted = new ArrayList<>();
 
     /// The objects that the plan only names.
@@ -48,7 +51,8 @@ final class Losses {
     /// What else was lost then, each with the command that brings it back.
     final List<Notice> elsewhere = new ArrayList<>();
 
-    Losses(long moment) {
+    Losses(long moment, boolean isExact) {
+        this.isExact = isExact;
         this.moment = moment;
     }
 

@@ -1,5 +1,7 @@
 package dev.longboat.kube;
 
+import com.google.protobuf.ByteString;
+import dev.longboat.etcdproto.internal.copy.StandIns;
 import dev.longboat.kube.Notice.Reason;
 import dev.longboat.kube.RestorePlan.Action;
 import dev.longboat.kube.RestorePlan.Item;
@@ -14,6 +16,7 @@ import java.util.Set;
 /// to one thread.
 final class RestorePlanner {
     private static final int READ_TOGETHER = 32;
+    private static final int HISTORY_PAGE = 16;
 
     private final Draft draft;
     private final Restore.Options options;
@@ -38,6 +41,7 @@ final class RestorePlanner {
             planner.decide(losses.wanted.subList(from, Math.min(total, from + READ_TOGETHER)));
         }
         OutcomeSearch.of(draft, planner.mayHaveEnded).forEach(planner::judge);
+        planner.leaveOutStandIns(losses);
         if (!options.writesUnreadable()) {
             new Readability(draft).check();
         }
@@ -176,6 +180,26 @@ final class RestorePlanner {
         } else {
             difference.takeFields(Action.REVERT);
         }
+    }
+
+    private void leaveOutStandIns(Losses losses) {
+        StandIns standIns = draft.gaps.standIns(draft.source, this::changes);
+        for (Losses.Loss loss : losses.wanted) {
+            Candidate object = loss.object();
+            ByteString key =
+                    ByteString.copyFromUtf8(draft.source.prefix() + object.key().key());
+            long moment = Math.max(losses.moment, object.revision());
+            if (draft.step(object.key()).isPresent()
+                    && standIns.has(key, moment, losses.isExact && moment == losses.moment)) {
+                draft.leave(object.key(), Reason.STAND_IN.of(object.revision()));
+            }
+        }
+    }
+
+    private List<StandIns.Change> changes(ByteString key, long before) {
+        return draft.source.root().historyPage(key.toStringUtf8(), before, HISTORY_PAGE).stream()
+                .map(it -> new StandIns.Change(it.revision(), it.createRevision(), it.ordinal()))
+                .toList();
     }
 
     /// Leaves out what would lack its namespace or definition, or be collected for lack of owners.

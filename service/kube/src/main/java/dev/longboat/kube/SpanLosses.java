@@ -23,7 +23,7 @@ final class SpanLosses {
     private SpanLosses(Storage storage, Span span, List<Change> changes) {
         this.storage = storage;
         this.span = span;
-        this.losses = new Losses(span.start().after());
+        this.losses = new Losses(span.start().after(), false);
         this.origins = span.isBurst() ? originsOfBurst(changes, losses.moment + 1, span.until()) : Set.of();
     }
 

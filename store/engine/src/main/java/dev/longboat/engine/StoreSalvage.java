@@ -53,7 +53,7 @@ record StoreSalvage(
             SalvageReport report;
             try (LossFile file = new LossFile(staged.disk());
                     MendedFiles mended = new MendedFiles(store, staged.disk(), out)) {
-                report = fill(store, mended, staged.disk(), new Losses(file.andThen(listener), recovery.lostKeys));
+                report = fill(store, mended, staged.disk(), file.andThen(listener));
                 file.finish();
             } catch (UncheckedIOException e) {
                 throw e.getCause();
@@ -66,7 +66,10 @@ record StoreSalvage(
         }
     }
 
-    private SalvageReport fill(Disk store, MendedFiles mended, Disk target, Losses losses) throws IOException {
+    private SalvageReport fill(Disk store, MendedFiles mended, Disk target, Consumer<SalvageLoss> listener)
+            throws IOException {
+        CopyLosses ofCopy = new CopyLosses();
+        Losses losses = new Losses(listener.andThen(ofCopy), recovery.lostKeys);
         SalvageProgress progress = new SalvageProgress(ports.clock(), out);
         SalvageJob job = new SalvageJob(
                 new Mending(mended, recovery.backups, out),
@@ -90,6 +93,7 @@ record StoreSalvage(
         }
         DataDirectory.settle(target, ports.renewed(new Identity(job.store(), 1, Identity.FORMAT_VERSION, now)));
         try (Store opened = StoreRestore.openFrozen(target, ports, options)) {
+            ofCopy.recordIn(opened);
             Quarantine.impose(opened, losses.touchUsers(), losses.touchSite());
             revision = opened.revision();
         }

@@ -6,7 +6,10 @@ import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.source.KeySource;
+import dev.longboat.cli.verbs.options.GapNotice;
+import dev.longboat.client.HistoryQuery;
 import dev.longboat.client.Key;
+import dev.longboat.client.KeyEvent;
 import dev.longboat.client.KeyRange;
 import dev.longboat.client.KeyValue;
 import dev.longboat.client.LongboatException;
@@ -23,6 +26,8 @@ import dev.longboat.etcdproto.internal.copy.CopyCheck;
 import dev.longboat.etcdproto.internal.copy.CopyHistory;
 import dev.longboat.etcdproto.internal.copy.EtcdEditor;
 import dev.longboat.etcdproto.internal.copy.EtcdSource;
+import dev.longboat.etcdproto.internal.copy.StandIns;
+import dev.longboat.kube.CopyGap;
 import dev.longboat.kube.CopyState;
 import dev.longboat.kube.EtcdObjects;
 import dev.longboat.kube.Storage;
@@ -37,6 +42,8 @@ import picocli.CommandLine.Option;
 /// The part of `lbclient kube` that writes to an etcd, from its live copy or from a backup.
 /// Confined to the main thread.
 public final class EtcdIntoOptions {
+    private static final int HISTORY_PAGE = 100;
+
     @Option(
             names = "--into",
             paramLabel = "URL",
@@ -102,7 +109,7 @@ public final class EtcdIntoOptions {
     }
 
     /// Returns the past of a live copy, in the server or in a backup.
-    public static CopyHistory history(KeySource source, CopiedKeys keys, List<CopyHistory.Repair> repairs) {
+    public static CopyHistory history(KeySource source, CopiedKeys keys) {
         return new CopyHistory(
                 keys,
                 (key, revision) -> {
@@ -112,7 +119,41 @@ public final class EtcdIntoOptions {
                         return found.toList().stream().findFirst().map(ServerStore::stored);
                     }
                 },
-                repairs);
+                standIns(source));
+    }
+
+    private static StandIns standIns(KeySource source) {
+        StandIns.History history = (key, before) -> changes(source, key, before);
+        List<StandIns.Gap> gaps;
+        try (Stream<KeyValue> stored = source.range(RangeQuery.prefix(CopyGap.FOLDER))) {
+            gaps = stored.flatMap(pair -> CopyGap.decode(GapNotice.version(pair)).stream())
+                    .map(CopyGap::revisions)
+                    .toList();
+        }
+        try (Stream<KeyValue> records = source.range(RangeQuery.prefix(StandIns.FOLDER))) {
+            return new StandIns(
+                    gaps,
+                    records.flatMap(it -> StandIns.decode(
+                                    it.version().revision(), it.value().text()))
+                            .toList(),
+                    history);
+        }
+    }
+
+    private static List<StandIns.Change> changes(KeySource source, ByteString key, long before) {
+        return source
+                .history(new HistoryQuery(ServerStore.key(key), View.NEWEST, before, HISTORY_PAGE, true))
+                .events()
+                .stream()
+                .map(event -> switch (event) {
+                    case KeyEvent.Put(KeyValue pair) ->
+                        new StandIns.Change(
+                                event.revision(),
+                                pair.version().createRevision(),
+                                pair.version().ordinal());
+                    case KeyEvent.Deleted gone -> new StandIns.Change(gone.revision(), 0, gone.ordinal());
+                })
+                .toList();
     }
 
     /// Says what a failure of etcd means, and returns its exit code.

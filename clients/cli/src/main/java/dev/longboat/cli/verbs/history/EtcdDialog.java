@@ -213,9 +213,9 @@ record EtcdDialog(Call call, int limit, boolean dryRun, boolean isConfirmed) {
                     call.say(
                             "keys left alone, because they have or had a lease in etcd: %d (%s)",
                             keys.size(), names(keys));
-                case REPAIRED ->
+                case STAND_IN ->
                     call.say(
-                            "keys left alone, because the copy had them wrong after a restore or a salvage: %d (%s)",
+                            "keys left alone, because a salvage or a restore of the copy may have lost what they were then: %d (%s)",
                             keys.size(), names(keys));
                 case TOO_LARGE ->
                     call.say("keys left alone, because they are too large for etcd: %d (%s)", keys.size(), names(keys));

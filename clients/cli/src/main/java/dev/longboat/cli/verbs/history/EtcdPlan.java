@@ -1,11 +1,10 @@
 package dev.longboat.cli.verbs.history;
 
+import dev.longboat.cli.source.KeySource;
 import com.google.protobuf.ByteString;
 import dev.longboat.cli.run.Call;
-import dev.longboat.cli.source.KeySource;
 import dev.longboat.cli.source.ServerSource;
 import dev.longboat.cli.verbs.etcd.EtcdIntoOptions;
-import dev.longboat.cli.verbs.options.GapNotice;
 import dev.longboat.client.Key;
 import dev.longboat.client.KeyRange;
 import dev.longboat.client.KeyValue;
@@ -27,7 +26,6 @@ import dev.longboat.etcdproto.internal.copy.CopyStatus;
 import dev.longboat.etcdproto.internal.copy.EtcdEditor;
 import dev.longboat.etcdproto.internal.copy.EtcdRevert;
 import dev.longboat.etcdproto.internal.copy.EtcdRevert.Candidate;
-import dev.longboat.kube.CopyGap;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -64,20 +62,11 @@ final class EtcdPlan {
                 .filter(it -> intervals.stream().allMatch(it::spans))
                 .findFirst()
                 .orElse(keys);
-        this.history = EtcdIntoOptions.history(call.source(), copied, repairs(call.source()));
-        Checkpoint seen = EtcdIntoOptions.history(new ServerSource(call.client()), keys, List.of())
+        this.history = EtcdIntoOptions.history(call.source(), copied);
+        Checkpoint seen = EtcdIntoOptions.history(new ServerSource(call.client()), keys)
                 .checkpoint(0)
                 .orElseThrow(EtcdException.Fenced::new);
         this.revert = new EtcdRevert(etcd, history, seen, isUndo);
-    }
-
-    private static List<CopyHistory.Repair> repairs(KeySource source) {
-        try (Stream<KeyValue> gaps = source.range(RangeQuery.prefix(CopyGap.FOLDER))) {
-            return gaps.flatMap(pair -> CopyGap.decode(GapNotice.version(pair)).stream())
-                    .filter(CopyGap::isRepair)
-                    .map(gap -> new CopyHistory.Repair(gap.after(), gap.until()))
-                    .toList();
-        }
     }
 
     /// A backup may be from a time when other keys were followed. The last copy comes first.

@@ -23,6 +23,10 @@ public record CopiedKeys(ByteString prefix) {
             return new Interval(key.concat(EtcdSource.ZERO_BYTE), to);
         }
 
+        boolean contains(ByteString key) {
+            return !isBefore(key, from) && (to.isEmpty() || isBefore(key, to));
+        }
+
         private Interval intersection(Interval other) {
             return new Interval(
                     isBefore(from, other.from) ? other.from : from,

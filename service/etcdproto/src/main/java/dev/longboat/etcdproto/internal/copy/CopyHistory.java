@@ -3,7 +3,6 @@ package dev.longboat.etcdproto.internal.copy;
 import com.google.protobuf.ByteString;
 import dev.longboat.etcdproto.internal.connection.EtcdException;
 import dev.longboat.etcdproto.internal.connection.Sentence;
-import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -11,10 +10,7 @@ import java.util.stream.Collectors;
 
 /// The past of a live copy, or of a backup, from which keys are written back to etcd. Its
 /// checkpoints tell what its revisions were in etcd. Confined to one thread.
-public record CopyHistory(CopiedKeys keys, Versions versions, List<Repair> repairs) {
-    /// The revisions that have corrected the copy after a restore or a salvage. Immutable.
-    public record Repair(long after, long until) {}
-
+public record CopyHistory(CopiedKeys keys, Versions versions, StandIns standIns) {
     /// Reads single keys.
     public interface Versions {
         /// Returns a key with its value at a revision, or 0 for the newest.
@@ -24,16 +20,6 @@ public record CopyHistory(CopiedKeys keys, Versions versions, List<Repair> repai
     /// Returns the checkpoint at a revision, or 0 for the newest.
     public Optional<Checkpoint> checkpoint(long revision) {
         return versions.get(keys.checkpoint(), revision).flatMap(Checkpoint::decode);
-    }
-
-    /// Whether a key had to be corrected after a revision. What the copy has of it before that may
-    /// never have been so in etcd.
-    boolean wasRepairedAfter(ByteString key, long revision) {
-        return repairs.stream()
-                .filter(it -> revision < it.until())
-                .anyMatch(it -> it.until() == Long.MAX_VALUE
-                        || CopyStatus.revision(versions.get(key, it.until()))
-                                != CopyStatus.revision(versions.get(key, Math.max(revision, it.after()))));
     }
 
     /// Returns a revision, or the one before the transaction of etcd of which it has only a part.

@@ -41,7 +41,7 @@ public final class EtcdRevert {
     public enum Obstacle {
         CHANGED,
         LEASE,
-        REPAIRED,
+        STAND_IN,
         TOO_LARGE
     }
 
@@ -71,8 +71,8 @@ public final class EtcdRevert {
     /// @param moment the oldest revision to which any of them goes back
     public void plan(List<Candidate> candidates, long moment) {
         candidates.stream()
-                .filter(it -> history.wasRepairedAfter(it.key(), Math.max(moment, it.revision())))
-                .forEach(it -> left.put(it.key(), Obstacle.REPAIRED));
+                .filter(it -> history.standIns().has(it.key(), Math.max(moment, it.revision()), !isUndo))
+                .forEach(it -> left.put(it.key(), Obstacle.STAND_IN));
         candidates.stream()
                 .filter(it -> !left.containsKey(it.key()))
                 .gather(Gatherers.windowFixed(EtcdKeys.VALUES_MAX))
@@ -118,9 +118,12 @@ public final class EtcdRevert {
     /// @param now has only zeros if etcd lacks the key
     private void judge(Candidate candidate, KeyValue now, Optional<Long> leaseThen) {
         long lease = leaseThen.orElse(now.getLease());
+        boolean isHeld = isUndo
+                ? lease != 0 && (candidate.isDelete() || lease != now.getLease())
+                : lease != 0 || now.getLease() != 0;
         if (now.getModRevision() > seen.revision() || candidate.exists() != (now.getModRevision() != 0)) {
             left.put(candidate.key(), Obstacle.CHANGED);
-        } else if (lease != 0 && (!isUndo || candidate.isDelete() || lease != now.getLease())) {
+        } else if (isHeld) {
             left.put(candidate.key(), Obstacle.LEASE);
         } else {
             steps.add(new Step(candidate, now.getModRevision(), lease != 0));
