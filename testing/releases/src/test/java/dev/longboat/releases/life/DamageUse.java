@@ -42,25 +42,32 @@ final class DamageUse implements Use {
 
     @Override
     public Check work(Deployment store, Round round) {
-        return round.number() > 0
-                ? Check.NONE
-                : (cell, pass) -> {
-                    if (!hasDamage(store)) {
-                        assertThat(store.get(KEY)).isEmpty();
-                        store.run("scrub");
-                        cell.refused(Reason.NAMED_LOSS);
-                        return;
-                    }
-                    eventually(() -> store.attempt("scrub").exitedWith(11));
-                    eventually(() -> store.attempt("get " + KEY).exitedWith(11));
-                    cell.refused(Reason.DAMAGED_VALUE);
-                    if (pass == round.passes() - 1) {
-                        store.run("set " + KEY + " anew");
-                        store.run("trim " + KEY);
-                        store.run("vacuum");
-                        isRemoved = true;
-                        assertThat(store.get(KEY)).contains("anew");
-                    }
-                };
+        String key = round.prefix("damaged") + "long";
+        store.client().put(key, BadDisk.fragile(key));
+        return (cell, pass) -> {
+            store.fate().check(cell, round, key, store.get(key), BadDisk.fragile(key));
+            if (round.number() == 0) {
+                check(store, cell, pass == round.passes() - 1);
+            }
+        };
+    }
+
+    private void check(Deployment store, Cell cell, boolean isLast) {
+        if (!hasDamage(store)) {
+            assertThat(store.get(KEY)).isEmpty();
+            store.run("scrub");
+            cell.refused(Reason.NAMED_LOSS);
+            return;
+        }
+        eventually(() -> store.attempt("scrub").exitedWith(11));
+        eventually(() -> store.attempt("get " + KEY).exitedWith(11));
+        cell.refused(Reason.DAMAGED_VALUE);
+        if (isLast) {
+            store.run("set " + KEY + " anew");
+            store.run("trim " + KEY);
+            store.run("vacuum");
+            isRemoved = true;
+            assertThat(store.get(KEY)).contains("anew");
+        }
     }
 }

@@ -36,6 +36,11 @@ final class Fate {
         return losses.stream().anyMatch(line -> line.matches("(LOST|OUTDATED) .*") && line.contains(key));
     }
 
+    /// Returns whether a salvage has said that an earlier version of a key is lost.
+    boolean hasLostHistory(String key) {
+        return losses.stream().anyMatch(line -> line.startsWith("HISTORY ") && line.contains(key));
+    }
+
     void trimTo(long revision) {
         horizon = revision;
     }

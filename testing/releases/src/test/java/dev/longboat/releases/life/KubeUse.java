@@ -33,6 +33,9 @@ record KubeUse() implements Use {
         for (int pass = 0; pass < round.passes(); pass++) {
             put(store, "Secret", space + "/db" + pass, "old");
             put(store, "Secret", space + "/db" + pass, BadDisk.fragile("new"));
+            put(store, "Secret", space + "/gone" + pass, "old");
+            put(store, "Secret", space + "/gone" + pass, BadDisk.fragile("new"));
+            delete(store, key("Secret", space + "/gone" + pass));
             put(store, "ConfigMap", space + "/settings" + pass, "blue");
             delete(store, key("ConfigMap", space + "/settings" + pass));
         }
@@ -54,9 +57,26 @@ record KubeUse() implements Use {
                 assertThat(deleted).contains("settings" + pass);
                 assertThat(note(store, key("ConfigMap", space + "/settings" + pass)))
                         .isEqualTo("blue");
+                restoreFragile(store, cell, space, "gone" + pass);
             }
             undoDeletion(store, cell, space, "db" + pass);
         };
+    }
+
+    /// Restores a Secret whose last version a salvage may have lost. Beside etcd, the one before
+    /// must not take its place. A store that is itself the original has only that, as it has said.
+    private static void restoreFragile(Deployment store, Cell cell, String space, String name) throws IOException {
+        String key = key("Secret", space + "/" + name);
+        Output restore = store.attempt("kube restore secret " + name + " -n " + space + " --yes");
+        String password = note(store, key);
+        restore.exitedWith(password.equals("nothing") ? 5 : 0);
+        if (!password.equals(BadDisk.fragile("new"))) {
+            assertThat(store.fate().hasLostHistory(key))
+                    .as("%s has %s", key, password)
+                    .isTrue();
+            assertThat(password).isIn("nothing", store.follows(key) ? "nothing" : "old");
+            cell.refused(Reason.NAMED_LOSS);
+        }
     }
 
     /// Deletes a Secret now, and takes that back by a span that begins before all events.

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /// A seed chooses uses that share a store, and several events in a row. It does not
 /// repeat the timing of the servers.
-@Tag("ci")
+@Tag("long")
 final class RandomLifeTest {
     private static final int EVENTS = 4;
 

@@ -1,8 +1,8 @@
 package dev.longboat.cli.verbs.history;
 
-import dev.longboat.cli.source.KeySource;
 import com.google.protobuf.ByteString;
 import dev.longboat.cli.run.Call;
+import dev.longboat.cli.source.KeySource;
 import dev.longboat.cli.source.ServerSource;
 import dev.longboat.cli.verbs.etcd.EtcdIntoOptions;
 import dev.longboat.client.Key;

@@ -95,7 +95,7 @@ public record CopyCheck(Sides sides, ByteString folder) {
 
     private static EtcdException noCopy() {
         return EtcdException.refused(Sentence.of(
-                "--into needs a live copy of all keys of Kubernetes, as import --follow keeps it until --finish"));
+                "writing to etcd needs a live copy of all these keys, as --follow keeps it until --finish"));
     }
 
     private static EtcdException lags(long revisions) {
