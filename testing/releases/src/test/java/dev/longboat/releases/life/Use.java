@@ -10,6 +10,8 @@ interface Use {
     interface Check {
         Check NONE = (_, _) -> {};
 
+        /// Runs it.
+        ///
         /// @param pass how often it has run before; less than [Round#passes]
         void run(Cell cell, int pass) throws Exception;
     }
