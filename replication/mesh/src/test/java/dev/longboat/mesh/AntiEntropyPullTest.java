@@ -82,6 +82,70 @@ final class AntiEntropyPullTest {
         assertThat(store(oslo).get("a")).isPresent();
     }
 
+    /// A repeated request opens a new cursor, whose first page ends elsewhere because of a purge.
+    @Test
+    void lenderThatRestartsDuringAPull_skipsNoUpdate() {
+        List<String> keys = IntStream.range(0, 50).mapToObj(i -> "k" + i).toList();
+        String value = "v".repeat(MessageLimits.USUAL.pageBytesMin() / 10);
+        stations.forEach(SimulatedSite::start);
+        world.pass(3000);
+        List<Envelope> requests = new ArrayList<>();
+        broker.sieve((envelope, receiver) -> {
+            if (receiver.equals(bergen) && envelope.message() instanceof Message.PullRequest request) {
+                requests.add(envelope);
+                if (requests.size() == 2) {
+                    assertThat(request.page()).isEqualTo(1);
+                    store(bergen).commit(Transaction.of(new Operation.Purge(KeyRange.only(Key.of("purged")))));
+                    bergen.cutPower();
+                    bergen.start();
+                    bergen.take(requests.getFirst());
+                }
+            }
+            return true;
+        });
+
+        missed(() -> {
+            store(bergen).put("purged", value.repeat(5));
+            keys.forEach(key -> store(bergen).put(key, value));
+        });
+        world.pass(10_000);
+
+        assertThat(requests).hasSizeGreaterThan(2);
+        assertThat(keys).allMatch(key -> text(oslo, key).equals(value));
+    }
+
+    /// Oslo must read both writes between two of its heartbeats, so two times are tried.
+    @ParameterizedTest
+    @CsvSource({"3000", "3500"})
+    void writeThatARestoredSiteHasLost_isNotLeftOutUnderItsNewWatermark(int startMillis) {
+        stations.forEach(SimulatedSite::start);
+        world.pass(startMillis);
+        bergen.backUp();
+        store(bergen).put("a", "lost");
+        world.pass(250);
+        long lost = store(oslo).get("a").orElseThrow().version().revision();
+        List<Watermark> vouching = new ArrayList<>();
+        broker.sieve((envelope, _) -> {
+            if (envelope.message() instanceof Message.Push push && push.after() < lost) {
+                Optional.ofNullable(push.batch().omitted().get("bergen")).ifPresent(vouching::add);
+            }
+            return true;
+        });
+
+        bergen.restore();
+        bergen.start();
+        for (int i = 0; i < 10; i++) {
+            store(bergen).put("b", "new");
+            world.pass(100);
+        }
+        world.pass(5000);
+
+        assertThat(vouching)
+                .extracting(Watermark::epoch)
+                .doesNotContain(bergen.site().orElseThrow().epoch());
+        assertThat(text(bergen, "a")).isEqualTo("lost");
+    }
+
     @Test
     void siteThatDoesNotHearThisOne_isNamedInTheVerdict() {
         stations.forEach(SimulatedSite::start);

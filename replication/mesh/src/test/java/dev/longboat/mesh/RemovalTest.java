@@ -472,6 +472,54 @@ final class RemovalTest {
     }
 
     @Test
+    void repriseOfADeleteThatAnEraseHasCovered_isNotTakenForAnOriginal() {
+        SimulatedSite bergen = station("bergen", ROOMY);
+        SimulatedSite oslo = station("oslo", ROOMY);
+        meet();
+        long first = store(bergen).put("a", "1").revision();
+        world.pass(1000);
+        broker.cut(oslo);
+        store(bergen).put("a", "2");
+        eraseNewest(bergen);
+        store(oslo).delete("a");
+        broker.mend();
+        world.pass(10_000);
+
+        List<Update> sent = new ArrayList<>();
+        broker.sieve((envelope, _) -> {
+            if (envelope.message() instanceof Message.Push push) {
+                push.batch().parts().forEach(part -> sent.add(part.update()));
+            }
+            return true;
+        });
+        commit(bergen, new Operation.Erase(A, first));
+        world.pass(3000);
+
+        assertThat(sent)
+                .filteredOn(it -> it.kind() == Update.Kind.DELETE && it.rank().ordinal() > 1)
+                .extracting(Update::author)
+                .containsOnly("version 1 again (oslo)");
+    }
+
+    @Test
+    void horizonAtASiteWhoseClockWasAhead_failsNoMergeOfTables() {
+        SimulatedSite bergen = station("bergen", StoreOptions.tiny());
+        meet();
+        store(bergen).put("a", "ahead");
+        bergen.cutPower();
+        bergen.jumpWall(-3_600_000);
+        meet();
+
+        try (LoggedBugs _ = new LoggedBugs()) {
+            for (int i = 0; i < 100; i++) {
+                store(bergen).trimTo(store(bergen).put("b", "").revision());
+            }
+        }
+
+        assertThat(text(bergen, A)).isEqualTo("ahead");
+    }
+
+    @Test
     void deleteThatARepriseHasCovered_isNotTakenForAReprise() {
         SimulatedSite bergen = station("bergen", ROOMY);
         SimulatedSite ship = station("ship", KEEPS_NEWEST);

@@ -17,7 +17,7 @@ final class SitesTest {
     @Tag("ci")
     void sites_underEveryFault_becomeEqualAndLoseNothing() {
         Map<String, Long> tally = new ConcurrentHashMap<>();
-        Seeds.of(SitesTest.class).runOnThreads(200, seed -> {
+        Seeds.of(SitesTest.class).runOnThreads(320, seed -> {
             Simulation.run(seed).tally().forEach((what, count) -> tally.merge(what, count, Long::sum));
             tally.merge("seeds", 1L, Long::sum);
         });
