@@ -61,7 +61,6 @@ final class Simulation {
         samples = world.samples();
         broker = new SimulatedBroker(world, stations);
         ledger = new Ledger(world);
-        // These modes are not drawn, so that the seeds which are kept tell their old stories.
         boolean renews = Math.floorMod(seed, 6) == 1;
         boolean mixesRetentions = Math.floorMod(seed, 12) == 2;
         hasQuietSite = Math.floorMod(seed, 7) == 3;
@@ -302,12 +301,7 @@ final class Simulation {
         List<List<String>> views = sites().map(this::sight).toList();
         return views.stream().distinct().count() == 1
                 ? Optional.empty()
-                : Optional.of("the sites differ in "
-                        + views.stream()
-                                .map(one -> one.stream()
-                                        .filter(line -> !views.stream().allMatch(other -> other.contains(line)))
-                                        .toList())
-                                .toList());
+                : Optional.of("the sites differ in " + SiteViews.differences(views));
     }
 
     private List<String> sight(SiteStore site) {

@@ -50,7 +50,12 @@ final class SiteViews {
 
     /// Returns all updates, the conflicts, and what reads up to each ordinal see.
     static List<String> past(SiteStore site) {
-        List<Held> updates = updates(site, KeyRange.all());
+        return past(site, KeyRange.all());
+    }
+
+    /// Returns what [#past(SiteStore)] has of some keys.
+    static List<String> past(SiteStore site, KeyRange range) {
+        List<Held> updates = updates(site, range);
         List<String> lines = new ArrayList<>();
         updates.stream()
                 .map(held -> held.update().key() + " " + held.update().kind() + " "
@@ -59,16 +64,25 @@ final class SiteViews {
                 .forEach(lines::add);
         Conflicts.visit(
                 site.store(),
-                KeyRange.all(),
+                range,
                 conflict -> lines.add("conflict " + conflict.key()
                         + conflict.rivals().stream().map(Conflict.Rival::rank).toList()));
         updates.stream()
                 .map(held -> held.update().rank().ordinal())
                 .distinct()
                 .sorted()
-                .forEach(ordinal -> upTo(site.store(), ordinal, KeyRange.all())
+                .forEach(ordinal -> upTo(site.store(), ordinal, range)
                         .forEach(pair -> lines.add("up to " + ordinal + ": " + line(pair))));
         return lines;
+    }
+
+    /// Returns the lines of each view that another one lacks.
+    static List<List<String>> differences(List<List<String>> views) {
+        return views.stream()
+                .map(one -> one.stream()
+                        .filter(line -> !views.stream().allMatch(other -> other.contains(line)))
+                        .toList())
+                .toList();
     }
 
     /// Returns the puts and deletes of a key.
