@@ -17,7 +17,7 @@ final class ClusterTest {
     @Tag("ci")
     void cluster_underEveryFault_keepsItsPromises() {
         Map<String, Long> tally = new ConcurrentHashMap<>();
-        Seeds.of(ClusterTest.class).runOnThreads(100, seed -> {
+        Seeds.of(ClusterTest.class).runOnThreads(200, seed -> {
             Simulation.run(seed).tally().forEach((what, count) -> tally.merge(what, count, Long::sum));
             tally.merge("seeds", 1L, Long::sum);
         });

@@ -1,5 +1,10 @@
 package dev.longboat.raft;
 
+import dev.longboat.api.Commit;
+import dev.longboat.api.Key;
+import dev.longboat.api.NewValue;
+import dev.longboat.api.Operation;
+import dev.longboat.api.Transaction;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.Randomness;
 import dev.longboat.engine.Store;
@@ -7,6 +12,7 @@ import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashSet;
@@ -177,6 +183,22 @@ final class Trio implements NodeRunner, AutoCloseable {
     /// Loses these messages from now on.
     void lose(Predicate<Envelope> envelopes) {
         isLost = envelopes;
+    }
+
+    /// Hands a message to its receiver, as when one that seemed lost arrives late.
+    void deliver(Envelope envelope) {
+        node(envelope.to()).receive(MessageCodec.encode(envelope));
+    }
+
+    /// Begins a put at a node, and lets no time pass.
+    CompletableFuture<Commit> putAsync(NodeId at, String key, String value) {
+        NewValue bytes = NewValue.of(value.getBytes(StandardCharsets.UTF_8));
+        return store(at).commitAsync(Transaction.of(new Operation.Put(Key.of(key), bytes)));
+    }
+
+    /// Reads the value of a key at a node.
+    Optional<String> text(NodeId at, String key) {
+        return store(at).get(key).map(found -> found.value().text());
     }
 
     /// Makes work that needs a thread of its own, such as a revert, last until this has been done.
