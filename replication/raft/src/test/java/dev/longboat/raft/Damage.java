@@ -48,7 +48,8 @@ record Damage(Trio trio) implements AutoCloseable {
         return mark(number) + "\0".repeat(number % 5 == 0 ? 10_000 : 3500);
     }
 
-    private static String mark(int number) {
+    /// The text by which a value is found in the files.
+    static String mark(int number) {
         return "<value " + number + ">";
     }
 
