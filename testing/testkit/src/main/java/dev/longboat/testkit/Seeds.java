@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 ///
 ///     Seeds.of(JournalModelTest.class).run(200, seed -> replayFindsWhatWasAcknowledged(seed));
 ///
-/// The first seeds are those with which the property once failed. They are kept for good in the
+/// The first seeds are those with which the property once failed. They are kept in the
 /// resource `seeds/<simple class name>.txt`, one number in each line, with `#` for comments. After
 /// them come as many others as were asked for in `make test-long`, and an eighth of them otherwise.
 /// They are the same in every run, so that only the code decides whether a build passes.

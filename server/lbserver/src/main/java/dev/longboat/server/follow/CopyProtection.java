@@ -54,7 +54,7 @@ final class CopyProtection implements WriteFilter.Rule {
         return refusedIf(!isFinished && isGuarded(keys));
     }
 
-    /// A store with keys but no checkpoint records nothing, as when that was deleted after a switch.
+    /// A store with keys but no checkpoint records nothing, as may be so after a switch.
     private Optional<String> refusedIf(boolean changesCopy) {
         if (changesCopy && status().isAt(Checkpoint.Stage.FINISHED)) {
             isFinished = true;

@@ -31,8 +31,8 @@ final class Waits {
                 .untilAsserted(assertion);
     }
 
-    /// Makes a call that may be repeated, until it is answered. On a busy machine, a cluster also has
-    /// elections that no event has caused.
+    /// Makes a call that may be repeated, until it is answered. On a busy machine, a cluster also
+    /// has elections that no event has caused.
     static <T> T answered(Callable<T> call) {
         return await().atMost(PATIENCE)
                 .pollDelay(Duration.ZERO)
