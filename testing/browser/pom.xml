@@ -54,7 +54,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- The short part. All others take minutes: make console-test. -->
-          <includes><include>**/ConsoleTest.java</include><include>**/ProxyTest.java</include></includes>
+          <includes><include>**/ConsoleTest.java</include><include>**/ProxyTest.java</include><include>**/UndoInEtcdTest.java</include></includes>
         </configuration>
       </plugin>
     </plugins>

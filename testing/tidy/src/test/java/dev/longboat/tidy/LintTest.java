@@ -36,7 +36,7 @@ final class LintTest {
         Path shellcheck = Installed.tool("shellcheck", "shellcheck");
         Path mistake = Files.writeString(directory.resolve("mistake"), "#!/bin/sh\nrm $1\n");
 
-        List<String> findings = run(checked(LintTest::isScript, mistake), shellcheck, "--format=gcc");
+        List<String> findings = run(checked(LintTest::isScript, mistake), shellcheck, "-xa", "--format=gcc");
 
         assertThat(findings).singleElement().asString().contains("mistake", "SC2086");
     }
