@@ -266,8 +266,8 @@ final class OpenApiTest {
         ConsoleSite usual = console.site;
         console.site = console.site(Optional.of(new EmptyEtcd("e/")));
         put(".longboat/import/checkpoint:e/", "stage=following revision=7 events=0 cluster=1 checked=1 version=1");
+        put("e/repaired", "wrong"); // At its own revision it was right, so the moment is a later one.
         put("e/deleted", "right");
-        put("e/repaired", "wrong");
         long then = console.store.revision();
         console.store.delete("e/repaired");
         put(".longboat/import/gap/2:e/", "closed since=5000 repair=" + then);
