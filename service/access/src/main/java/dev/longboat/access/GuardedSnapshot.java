@@ -12,6 +12,7 @@ import dev.longboat.api.KeyValue;
 import dev.longboat.api.LargeChange;
 import dev.longboat.api.Order;
 import dev.longboat.api.PartialCount;
+import dev.longboat.api.PrefixHorizons;
 import dev.longboat.api.SearchBudget;
 import dev.longboat.api.Tally;
 import dev.longboat.api.View;
@@ -45,6 +46,11 @@ public final class GuardedSnapshot implements AutoCloseable {
     /// See [Snapshot#revision].
     public long revision() {
         return snapshot.revision();
+    }
+
+    /// See [Snapshot#prefixHorizons].
+    public PrefixHorizons prefixHorizons() {
+        return snapshot.prefixHorizons();
     }
 
     /// See [Snapshot#isInTheWay].

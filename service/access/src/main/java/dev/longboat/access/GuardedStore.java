@@ -17,6 +17,7 @@ import dev.longboat.api.Lookup;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
+import dev.longboat.api.PrefixHorizons;
 import dev.longboat.api.Rank;
 import dev.longboat.api.Revert;
 import dev.longboat.api.Reverted;
@@ -356,15 +357,25 @@ public final class GuardedStore {
 
     /// See [Store#revert(Revert, String)].
     public Reverted revert(Revert revert) {
+        return revert(revert, List.of());
+    }
+
+    /// See [Store#revert(Revert, List, String)].
+    public Reverted revert(Revert revert, List<Key> leftOut) {
         require(Right.WRITE, revert.keys());
         filter.check(revert.keys());
-        return store.revert(revert, principal.name());
+        return store.revert(revert, leftOut, principal.name());
     }
 
     /// See [Store#foreseeRevert(Revert, Consumer)].
     public Reverted foreseeRevert(Revert revert, Consumer<Key> changed) {
+        return foreseeRevert(revert, List.of(), changed);
+    }
+
+    /// See [Store#foreseeRevert(Revert, List, Consumer)].
+    public Reverted foreseeRevert(Revert revert, List<Key> leftOut, Consumer<Key> changed) {
         require(Right.READ, revert.keys());
-        return store.foreseeRevert(revert, changed);
+        return store.foreseeRevert(revert, leftOut, changed);
     }
 
     /// See [Store#undo]. The principal must be allowed to write every key that the revision has
@@ -524,6 +535,12 @@ public final class GuardedStore {
     public long oldestRevision() {
         requireSomewhere(Right.READ);
         return store.oldestRevision();
+    }
+
+    /// See [Store#prefixHorizons]. Any right shows all, because each may refuse an undo.
+    public PrefixHorizons prefixHorizons() {
+        requireSomewhere(Right.READ);
+        return store.prefixHorizons();
     }
 
     /// See [Store#revisionAt].

@@ -8,6 +8,8 @@ import dev.longboat.api.Undo;
 import dev.longboat.api.UndoBatch;
 import dev.longboat.api.Undone;
 import dev.longboat.engine.Store;
+import dev.longboat.engine.Undos;
+import java.util.List;
 import java.util.function.ObjLongConsumer;
 
 /// Takes revisions back as one principal may. They need the right to every key that the revisions
@@ -19,33 +21,44 @@ public final class GuardedUndos {
     private static final int ROWS_MAX = 1_000_000;
 
     private final Store store;
+    private final Undos undos;
     private final GuardedStore guard;
     private final Principal principal;
     private final WriteFilter filter;
 
     GuardedUndos(Store store, GuardedStore guard, WriteFilter filter) {
+        this(store, store.undos(), guard, filter);
+    }
+
+    private GuardedUndos(Store store, Undos undos, GuardedStore guard, WriteFilter filter) {
         this.store = store;
+        this.undos = undos;
         this.guard = guard;
         this.principal = guard.principal();
         this.filter = filter;
     }
 
-    /// See [dev.longboat.engine.Undos#run].
+    /// See [Undos#without].
+    public GuardedUndos without(List<Key> prefixes) {
+        return new GuardedUndos(store, undos.without(prefixes), guard, filter);
+    }
+
+    /// See [Undos#run].
     public Undone run(Undo undo) {
         require(Right.WRITE, undo);
-        return store.undos().run(undo, principal.name());
+        return undos.run(undo, principal.name());
     }
 
-    /// See [dev.longboat.engine.Undos#batch].
+    /// See [Undos#batch].
     public UndoBatch batch(Undo undo) {
         require(Right.WRITE, undo);
-        return store.undos().batch(undo, principal.name());
+        return undos.batch(undo, principal.name());
     }
 
-    /// See [dev.longboat.engine.Undos#foresee].
+    /// See [Undos#foresee].
     public Undone foresee(Undo undo, ObjLongConsumer<Key> changed) {
         require(Right.READ, undo);
-        return store.undos().foresee(undo, changed);
+        return undos.foresee(undo, changed);
     }
 
     Undone undo(long revision) {
@@ -58,9 +71,9 @@ public final class GuardedUndos {
     private void require(Right right, Undo undo) {
         guard.requireSomewhere(right);
         if (!principal.rights().allow(right, undo.keys())) {
-            store.undos().forEachKey(undo, ROWS_MAX, key -> require(right, undo.revisions(), key));
+            undos.forEachKey(undo, ROWS_MAX, key -> require(right, undo.revisions(), key));
         } else if (right == Right.WRITE && filter.refuses(undo.keys())) {
-            store.undos().forEachKey(undo, Long.MAX_VALUE, key -> filter.check(KeyRange.only(key)));
+            undos.forEachKey(undo, Long.MAX_VALUE, key -> filter.check(KeyRange.only(key)));
         }
     }
 

@@ -1,7 +1,9 @@
 package dev.longboat.api;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 
 /// The keys from `from` (inclusive) to `to` (exclusive), in unsigned byte order. A range whose `to`
@@ -89,6 +91,21 @@ public final class KeyRange {
     public KeyRange startingAt(byte[] first) {
         byte[] stored = place(from[0], first);
         return Arrays.compareUnsigned(stored, from) <= 0 ? this : new KeyRange(stored, to);
+    }
+
+    /// Returns the parts of the range that lie under none of these prefixes, in order.
+    public List<KeyRange> without(List<Key> prefixes) {
+        List<KeyRange> parts = new ArrayList<>();
+        KeyRange rest = this;
+        for (Key prefix : prefixes.stream().sorted().toList()) {
+            KeyRange under = new KeyRange(prefix.stored(), endOfPrefix(prefix.stored()));
+            if (rest.overlaps(under)) {
+                parts.add(new KeyRange(rest.from, under.from));
+                rest = new KeyRange(under.to, to);
+            }
+        }
+        parts.add(rest);
+        return parts.stream().filter(part -> !part.isEmpty()).toList();
     }
 
     /// Returns the bytes at which the range begins. There are none when it begins with the first

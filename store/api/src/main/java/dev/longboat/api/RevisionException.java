@@ -1,19 +1,24 @@
 package dev.longboat.api;
 
+import java.util.Optional;
 /// Thrown when a view asks for a revision that cannot be read, or for a version that has been
 /// forgotten.
+import org.jspecify.annotations.Nullable;
+
 public final class RevisionException extends StoreException {
     private static final long serialVersionUID = 1L;
 
     private final Reason reason;
     private final long asked;
     private final long limit;
+    private final byte @Nullable [] prefix;
 
     /// Says why the read is refused.
     public enum Reason {
         /// The revision lies in the future. The limit is the newest revision.
         FUTURE,
-        /// The revision lies below the horizon. The limit is the oldest readable revision.
+        /// The revision lies below the horizon of the store, or of a prefix among the keys. The
+        /// limit is the oldest readable revision.
         TRIMMED,
         /// The revision lies between that of a backup and the one at which the restored store
         /// continued, which is the limit. It is unknown what the store was then. Readers that still
@@ -27,7 +32,12 @@ public final class RevisionException extends StoreException {
 
     /// Creates an exception with the figures that [#asked()] and [#limit()] return.
     public RevisionException(Reason reason, long asked, long limit, String message) {
+        this(reason, asked, limit, message, null);
+    }
+
+    private RevisionException(Reason reason, long asked, long limit, String message, byte @Nullable [] prefix) {
         super(message);
+        this.prefix = prefix;
         this.reason = reason;
         this.asked = asked;
         this.limit = limit;
@@ -46,6 +56,17 @@ public final class RevisionException extends StoreException {
                 asked,
                 horizon,
                 "revision " + asked + " has been trimmed, the oldest readable is " + horizon);
+    }
+
+    /// Returns the exception for a revision below the horizon of a prefix.
+    public static RevisionException trimmed(long asked, long horizon, Key prefix) {
+        return new RevisionException(
+                Reason.TRIMMED,
+                asked,
+                horizon,
+                "revision " + asked + " has been trimmed under the prefix " + prefix + ", the oldest readable there is "
+                        + horizon,
+                prefix.bytes());
     }
 
     /// Returns the exception for a time at which the store had not reached the horizon. Which
@@ -91,6 +112,11 @@ public final class RevisionException extends StoreException {
     /// Says why the read is refused.
     public Reason reason() {
         return reason;
+    }
+
+    /// The prefix whose [RetentionRule] is the cause; empty if there is another cause.
+    public Optional<Key> prefix() {
+        return Optional.ofNullable(prefix).map(Key::of);
     }
 
     /// The revision that was asked for.

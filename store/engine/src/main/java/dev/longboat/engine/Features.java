@@ -49,6 +49,9 @@ public record Features(long bits) {
     /// Users or a site in quarantine after a salvage. No entry names it.
     static final Features QUARANTINE = new Features(ManifestState.QUARANTINE);
 
+    /// Rules of retention for prefixes, and reverts that leave prefixes out.
+    public static final Features PREFIX_RETENTION = new Features(ManifestState.PREFIX_RETENTION);
+
     /// What this release announces.
     public static final Features SUPPORTED = LEASE_UPKEEP
             .union(TRIM_STATE)
@@ -58,6 +61,7 @@ public record Features(long bits) {
             .union(CLOCK_CORRECTIONS)
             .union(WRITE_IDS)
             .union(QUARANTINE)
+            .union(PREFIX_RETENTION)
             .union(BACKUP_LINES)
             .union(CHECKED_SNAPSHOTS)
             .union(LARGE_COMMITS);

@@ -185,7 +185,8 @@ final class ReplicaWriter implements Writer, Replicator, Leader {
             case Proposal.Transact it -> ask(it, Optional.empty());
             case Proposal.Trim it -> ask(new Request.Trim(it.revision()), it, it.done());
             case Proposal.Advance it -> ask(Features.ETCD_SETUP, new Request.Advance(it.revision()), it, it.done());
-            case Proposal.ChangeTrim it -> ask(Features.TRIM_STATE, new Request.ChangeTrim(it.change()), it, it.done());
+            case Proposal.ChangeTrim it ->
+                ask(it.change().feature(), new Request.ChangeTrim(it.change()), it, it.done());
             case Proposal.Ahead _,
                     Proposal.Adopt _,
                     Proposal.Configure _,

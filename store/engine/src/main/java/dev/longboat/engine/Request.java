@@ -6,6 +6,7 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.LeaseRights;
 import dev.longboat.api.LeaseStatus;
+import dev.longboat.api.RetentionRule;
 import dev.longboat.api.Revert;
 import dev.longboat.api.Reverted;
 import dev.longboat.api.Revisions;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 
 /// Something that only the leader of several replicas can do. Each kind knows how it is carried
 /// out, and how it and its result travel between nodes. `docs/formats/node.md` has the bytes.
@@ -54,6 +56,11 @@ sealed interface Request<T> {
     byte COMMIT_LARGE = 32;
     byte TRANSACT_WITH_ID = 40;
     byte RESOLVE = 41;
+    byte CONFIGURE_RULES = 48;
+    byte TRIM_PREFIXES = 49;
+
+    /// Stands with a list of prefixes before a revert or an undo that leaves them out.
+    byte WITHOUT = 50;
 
     /// Writes the kind and the fields.
     void pack(Packer target);
@@ -68,7 +75,9 @@ sealed interface Request<T> {
     ///
     /// @param uploads the large values that have gone ahead of it, by their ids
     static Request<?> of(Unpacker source, Map<Long, UploadedValue> uploads) {
-        byte kind = source.u8();
+        byte first = source.u8();
+        List<Key> leftOut = first == WITHOUT ? source.list(() -> Key.ofStored(source.bytes())) : List.of();
+        byte kind = first == WITHOUT ? source.u8() : first;
         return switch (kind) {
             case TRANSACT -> new Transact(TransactionCodec.unpack(source, uploads), Optional.empty());
             case TRANSACT_WITH_ID ->
@@ -79,10 +88,11 @@ sealed interface Request<T> {
             case REVERT ->
                 new RevertRange(
                         new Revert(TransactionCodec.range(source), source.u64(), source.flag(), source.u64()),
+                        leftOut,
                         source.text());
             case UNDO -> {
                 Undo one = new Undo(source.u64(), source.text());
-                yield one.revision() == 0 ? UndoSet.unpack(source, one.author()) : one;
+                yield one.revision() == 0 ? UndoSet.unpack(source, leftOut, one.author()) : one;
             }
             case DELETE_ALL -> new DeleteAll(TransactionCodec.range(source), source.text());
             case COMMIT_LARGE ->
@@ -99,8 +109,27 @@ sealed interface Request<T> {
             case CONFIGURE_TRIM ->
                 new ChangeTrim(
                         new TrimChange.Configure(TrimState.decode(source.view()).settings()));
+            case CONFIGURE_RULES -> new ChangeTrim(new TrimChange.Rules(source.list(() -> unpackRule(source))));
+            case TRIM_PREFIXES ->
+                new ChangeTrim(new TrimChange.Horizons(
+                        source.list(() -> Map.entry(unpackRule(source), source.u64())).stream()
+                                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Math::max))));
             default -> throw new IllegalArgumentException("a request of unknown kind " + kind);
         };
+    }
+
+    private static RetentionRule unpackRule(Unpacker source) {
+        return new RetentionRule(Key.ofStored(source.bytes()), Duration.ofSeconds(source.u64()));
+    }
+
+    private static Packer packRule(RetentionRule rule, Packer target) {
+        return target.put(rule.prefix().stored()).put(rule.age().toSeconds());
+    }
+
+    private static void packLeftOut(List<Key> prefixes, Packer target) {
+        if (!prefixes.isEmpty()) {
+            target.put(WITHOUT).put(prefixes, prefix -> target.put(prefix.stored()));
+        }
     }
 
     /// A request that takes its turn in a batch.
@@ -210,7 +239,7 @@ sealed interface Request<T> {
         }
     }
 
-    /// Raises the compacted revision, or changes the settings for trimming.
+    /// Changes the trim state.
     record ChangeTrim(TrimChange change) implements Batched<Void> {
         @Override
         public Proposal proposal(Caller caller, CompletableFuture<Void> done) {
@@ -221,9 +250,18 @@ sealed interface Request<T> {
         public void pack(Packer target) {
             switch (change) {
                 case TrimChange.Compact(long revision) -> target.put(COMPACT).put(revision);
+                case TrimChange.Rules(List<RetentionRule> rules) ->
+                    target.put(CONFIGURE_RULES).put(rules, rule -> packRule(rule, target));
+                case TrimChange.Horizons(Map<RetentionRule, Long> revisions) ->
+                    target.put(TRIM_PREFIXES)
+                            .put(
+                                    List.copyOf(revisions.entrySet()),
+                                    each -> packRule(each.getKey(), target)
+                                            .put(each.getValue().longValue()));
                 case TrimChange.Configure(TrimSettings settings) -> {
-                    ByteBuffer bytes = ByteBuffer.allocate(TrimState.BYTES).order(ByteOrder.LITTLE_ENDIAN);
-                    new TrimState(0, 0, settings).encode(bytes);
+                    TrimState state = TrimState.NONE.with(settings, 0);
+                    ByteBuffer bytes = ByteBuffer.allocate(state.bytes()).order(ByteOrder.LITTLE_ENDIAN);
+                    state.encode(bytes);
                     target.put(CONFIGURE_TRIM).put(bytes.flip());
                 }
             }
@@ -264,14 +302,15 @@ sealed interface Request<T> {
     }
 
     /// Brings the keys of a range back to what they were.
-    record RevertRange(Revert revert, String author) implements Work<Reverted> {
+    record RevertRange(Revert revert, List<Key> leftOut, String author) implements Work<Reverted> {
         @Override
         public Reverted run(Store store) {
-            return store.reverts.revert(revert, author);
+            return store.reverts.revert(revert, leftOut, author);
         }
 
         @Override
         public void pack(Packer target) {
+            packLeftOut(leftOut, target);
             TransactionCodec.pack(revert.keys(), target.put(REVERT));
             target.put(revert.revision())
                     .put(revert.keepsNewer())
@@ -306,7 +345,7 @@ sealed interface Request<T> {
     record Undo(long revision, String author) implements Work<Undone> {
         @Override
         public Undone run(Store store) {
-            return store.reverts.undoer().undo(revision, author, _ -> {}, Integer.MAX_VALUE);
+            return store.reverts.undoer(List.of()).undo(revision, author, _ -> {}, Integer.MAX_VALUE);
         }
 
         @Override
@@ -337,10 +376,10 @@ sealed interface Request<T> {
     /// Takes back a set of revisions, for as many keys as fit. It begins like an [Undo] of revision
     /// 0, which earlier releases refuse. So it needs no announcement, and works while a member is
     /// down.
-    record UndoSet(dev.longboat.api.Undo undo, String author) implements Work<UndoBatch> {
+    record UndoSet(dev.longboat.api.Undo undo, List<Key> leftOut, String author) implements Work<UndoBatch> {
         @Override
         public UndoBatch run(Store store) {
-            return store.reverts.undoer().batch(undo, author);
+            return store.reverts.undoer(leftOut).batch(undo, author);
         }
 
         private Undo header() {
@@ -349,6 +388,7 @@ sealed interface Request<T> {
 
         @Override
         public void pack(Packer target) {
+            packLeftOut(leftOut, target);
             header().pack(target);
             target.put(
                     undo.revisions().spans(), span -> target.put(span.first()).put(span.last()));
@@ -361,9 +401,9 @@ sealed interface Request<T> {
             target.put(result.next().stream().toList(), key -> target.put(key.stored()));
         }
 
-        static UndoSet unpack(Unpacker source, String author) {
+        static UndoSet unpack(Unpacker source, List<Key> leftOut, String author) {
             Revisions revisions = new Revisions(source.list(() -> new Revisions.Span(source.u64(), source.u64())));
-            return new UndoSet(new dev.longboat.api.Undo(revisions, TransactionCodec.range(source)), author);
+            return new UndoSet(new dev.longboat.api.Undo(revisions, TransactionCodec.range(source)), leftOut, author);
         }
 
         @Override

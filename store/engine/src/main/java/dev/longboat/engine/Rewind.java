@@ -13,6 +13,7 @@ import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
 import dev.longboat.backup.internal.MomentLostException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -58,35 +59,38 @@ final class Rewind {
     /// Makes the keys what they were at a revision.
     ///
     /// @param hasDamage whether files of the store are known to be damaged
+    /// @param skipped the prefixes whose keys stay as they are
     /// @return how many keys are missing because their lease has ended
     /// @throws BackupException when the version that a key had then is forgotten or damaged
-    static long to(Store store, long revision, boolean hasDamage, Consumer<String> progress) {
+    static long to(Store store, long revision, boolean hasDamage, List<Key> skipped, Consumer<String> progress) {
         Rewind rewind = new Rewind(store, revision, hasDamage);
         try {
-            Optional<byte[]> from = Optional.of(new byte[0]);
-            for (int ranges = 1; from.isPresent(); ranges++) {
-                KeyRange range = rewind.rangeFrom(from.get());
-                rewind.bringBack(range);
-                from = range.end();
-                if (ranges % RANGES_PER_PROGRESS == 0) {
-                    progress.accept("brought back about " + (long) ranges * RANGE_KEYS_MAX + " keys");
+            long ranges = 0;
+            for (KeyRange part : KeyRange.all().without(skipped)) {
+                for (KeyRange rest = part; !rest.isEmpty(); ) {
+                    KeyRange range = rewind.firstPartOf(rest);
+                    rewind.bringBack(range);
+                    rest = KeyRange.ofStored(range.storedTo(), rest.storedTo());
+                    if (++ranges % RANGES_PER_PROGRESS == 0) {
+                        progress.accept("brought back about " + ranges * RANGE_KEYS_MAX + " keys");
+                    }
                 }
             }
             return rewind.leftOut;
         } catch (RevisionException e) {
             throw new BackupException(
                     "the backup no longer has all keys of that moment: " + e.getMessage(),
-                    new MomentLostException(revision));
+                    new MomentLostException(revision).initCause(e));
         }
     }
 
     /// Returns a range with few keys, both then and now.
-    private KeyRange rangeFrom(byte[] from) {
+    private KeyRange firstPartOf(KeyRange rest) {
         return Stream.of(View.at(revision), View.NEWEST)
-                .flatMap(view -> firstKeyBeyond(KeyRange.from(from), view).stream())
+                .flatMap(view -> firstKeyBeyond(rest, view).stream())
                 .min(Key::compareTo)
-                .map(end -> KeyRange.between(from, end.bytes()))
-                .orElseGet(() -> KeyRange.from(from));
+                .map(end -> KeyRange.ofStored(rest.storedFrom(), end.stored()))
+                .orElse(rest);
     }
 
     private Optional<Key> firstKeyBeyond(KeyRange rest, View view) {

@@ -182,11 +182,17 @@ public final class SiteStore {
     /// Makes sure that a store has never dropped a deleted key. Sites rank the changes of a key by
     /// their ordinals, which must therefore never begin anew.
     ///
-    /// @throws IllegalArgumentException when it drops deleted keys, or has done so
+    /// @throws IllegalArgumentException when it drops deleted keys, or has done so, or when a
+    ///     prefix has a shorter history
     public static void checkMayBeSite(Store store) {
         if (store.trimSettings().dropsDeletedKeys()
-                || store.parts.state().reach().droppedBelow() > 0) {
+                || store.parts.state().reach().droppedBelow() > 0
+                || store.parts.state().reach().prefixes().stream().anyMatch(each -> each.droppedBelow() > 0)) {
             throw new IllegalArgumentException("a store that drops deleted keys, or has done so, cannot be a site");
+        }
+        if (!store.prefixHorizons().all().isEmpty()) {
+            throw new IllegalArgumentException("a store in which a prefix has a shorter history cannot be a site:"
+                    + " remove its rules, and move the store's horizon past theirs");
         }
     }
 

@@ -12,6 +12,7 @@ import dev.longboat.api.Keyspace;
 import dev.longboat.api.LargeChange;
 import dev.longboat.api.Order;
 import dev.longboat.api.PartialCount;
+import dev.longboat.api.PrefixHorizons;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.SearchBudget;
 import dev.longboat.api.StoreClosedException;
@@ -83,6 +84,12 @@ public final class Snapshot implements AutoCloseable {
         return revision;
     }
 
+    /// Returns the horizons of prefixes as they were when this snapshot was taken. A read that
+    /// touches a prefix whose horizon lies above [#revision()] throws a [RevisionException].
+    public PrefixHorizons prefixHorizons() {
+        return read.reach().prefixHorizons();
+    }
+
     /// Returns whether this snapshot or one of its cursors keeps files that the store would delete,
     /// and whose room it needs. It needs that room while it refuses new values, and while all
     /// readers together keep more than is left on the disk or of the quota.
@@ -128,12 +135,16 @@ public final class Snapshot implements AutoCloseable {
         if (key.isIn(Keyspace.DATA)) {
             dataCheck.run();
         }
+        if (view.revision() != 0) {
+            read.reach().checkKept(KeyRange.only(key), revision);
+        }
     }
 
     private void checkServed(KeyRange range) {
         if (range.overlaps(KeyRange.all())) {
             dataCheck.run();
         }
+        read.reach().checkKept(range, revision);
     }
 
     private SiteKeyHistory history() {

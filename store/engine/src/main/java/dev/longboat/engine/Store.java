@@ -17,8 +17,10 @@ import dev.longboat.api.Lookup;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
+import dev.longboat.api.PrefixHorizons;
 import dev.longboat.api.RangeQuery;
 import dev.longboat.api.ResourceExhaustedException;
+import dev.longboat.api.RetentionRule;
 import dev.longboat.api.Revert;
 import dev.longboat.api.Reverted;
 import dev.longboat.api.RevisionException;
@@ -47,6 +49,7 @@ import dev.longboat.backup.internal.MarkedImage;
 import dev.longboat.engine.internal.base.Failures;
 import dev.longboat.engine.internal.base.MemoryBudget;
 import dev.longboat.engine.internal.base.Threads;
+import dev.longboat.engine.internal.commit.Committer;
 import dev.longboat.engine.internal.commit.Compressor;
 import dev.longboat.engine.internal.commit.Copies;
 import dev.longboat.engine.internal.commit.Intake;
@@ -68,6 +71,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -458,8 +462,26 @@ public final class Store implements AtomicOperations, AutoCloseable {
     ///     was done, or when there is no room on the disk
     /// @throws RevisionException when one of the revisions cannot be read
     public Reverted revert(Revert revert, String author) {
-        Reverted done = parts.leader().perform(new Request.RevertRange(revert, afterOwn(author)), this);
-        return port.noted(revert.keys(), done, Reverted::revision);
+        return revert(revert, List.of(), author);
+    }
+
+    /// Like [#revert(Revert, String)], but the keys under some prefixes are neither changed nor
+    /// counted. A transaction may then be taken back only in part.
+    ///
+    /// @param leftOut usually the prefixes that are [PrefixHorizons#forgottenAt] the revision
+    public Reverted revert(Revert revert, List<Key> leftOut, String author) {
+        Reverted done =
+                parts.leader().perform(new Request.RevertRange(revert, sendable(leftOut), afterOwn(author)), this);
+        revert.keys().without(leftOut).forEach(keys -> port.noted(keys, done, Reverted::revision));
+        return done;
+    }
+
+    /// Returns the prefixes that a request leaves out, if every node would understand it.
+    List<Key> sendable(List<Key> leftOut) {
+        if (!leftOut.isEmpty() && !parts.replicator().mayUse(Features.PREFIX_RETENTION, parts.log())) {
+            throw Committer.notAnnounced();
+        }
+        return List.copyOf(leftOut);
     }
 
     /// Returns what [#revert(KeyRange, long)] would do now. May block on disk.
@@ -472,8 +494,13 @@ public final class Store implements AtomicOperations, AutoCloseable {
     /// @param changed is told each key that would change, in order
     /// @return what would be done, with the revision at which the keys were read
     public Reverted foreseeRevert(Revert revert, Consumer<Key> changed) {
+        return foreseeRevert(revert, List.of(), changed);
+    }
+
+    /// Like [#foreseeRevert(Revert, Consumer)], for [#revert(Revert, List, String)].
+    public Reverted foreseeRevert(Revert revert, List<Key> leftOut, Consumer<Key> changed) {
         checkOpen();
-        return reverts.foresee(revert, changed);
+        return reverts.foresee(revert, leftOut, changed);
     }
 
     /// Takes back what one revision did to the keys of programs, all of it in one new revision. A
@@ -490,9 +517,9 @@ public final class Store implements AtomicOperations, AutoCloseable {
     public Undone undo(long revision, String author, Consumer<Key> check, int rowsMax) {
         String name = afterOwn(author);
         if (!isReplica()) {
-            return reverts.undoer().undo(revision, name, check, rowsMax);
+            return reverts.undoer(List.of()).undo(revision, name, check, rowsMax);
         }
-        reverts.undoer().checkedKeys(revision, check, rowsMax);
+        reverts.undoer(List.of()).checkedKeys(revision, check, rowsMax);
         return parts.leader().perform(new Request.Undo(revision, name), this);
     }
 
@@ -503,7 +530,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
 
     /// Returns the other forms of [#undo(Undo)]: with an author, as a preview, and in batches.
     public Undos undos() {
-        return new Undos(this);
+        return new Undos(this, List.of());
     }
 
     /// Waits for what this thread has asked for before, and returns the name as the store keeps it.
@@ -524,7 +551,24 @@ public final class Store implements AtomicOperations, AutoCloseable {
         intake.trimTo(revision);
     }
 
-    /// Like [#trimTo], without waiting, on behalf of a caller.
+    /// Like [#trimTo(long)], for a prefix with a rule, whatever its age. A lower revision than the
+    /// horizon of the prefix changes nothing.
+    ///
+    /// @throws InvalidRequestException when no rule has exactly this prefix
+    /// @throws RevisionException when the revision is above the newest one, or was lost
+    public void trimTo(Key prefix, long revision) {
+        try (Snapshot now = snapshot()) {
+            RetentionRule rule = now.prefixHorizons().rules().stream()
+                    .filter(each -> each.prefix().equals(prefix))
+                    .findAny()
+                    .orElseThrow(() -> new InvalidRequestException(
+                            InvalidRequestException.Reason.CONFLICT, "there is no rule for the prefix " + prefix));
+            parts.state().past().checkKnown(revision);
+            intake.change(new TrimChange.Horizons(Map.of(rule, revision)));
+        }
+    }
+
+    /// Like [#trimTo(long)], without waiting, on behalf of a caller.
     public CompletableFuture<Void> trimToAsync(long revision, Caller caller) {
         return intake.trimToAsync(revision, caller);
     }
@@ -584,6 +628,24 @@ public final class Store implements AtomicOperations, AutoCloseable {
         intake.change(new TrimChange.Configure(settings));
     }
 
+    /// Returns the rules for prefixes, and how far back each prefix can be read. Never blocks, so a
+    /// replica may not have the newest.
+    public PrefixHorizons prefixHorizons() {
+        return parts.state().reach().prefixHorizons();
+    }
+
+    /// Replaces all rules for prefixes. This takes no revision, and is durable when it returns.
+    /// What a rule has forgotten does not come back. The names of deleted keys stay, unless the
+    /// store [drops them][TrimSettings#dropsDeletedKeys].
+    ///
+    /// For a day after each [#compactAsync], rules hide nothing from the compacted revision on.
+    ///
+    /// @throws InvalidRequestException when [RetentionRule#checked] refuses the rules, at a site,
+    ///     and until every node of a cluster has announced that it knows rules
+    public void configureRetentionRules(List<RetentionRule> rules) {
+        WishedSettings.configureRules(this, rules);
+    }
+
     /// The settings of the store, which are the same for everybody who opens it.
     public StoreSettings settings() {
         return parts.state().settings();
@@ -597,6 +659,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
     ///
     /// @throws dev.longboat.api.CompressionException when another compression is chosen which is
     ///     not on the class path, or does not work
+    /// @throws InvalidRequestException when versions are to be counted while prefixes have rules
     public void configure(StoreSettings settings) {
         checkOpen();
         compressor.check(settings);

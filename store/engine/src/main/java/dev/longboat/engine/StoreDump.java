@@ -173,7 +173,10 @@ public final class StoreDump {
         Totals totals = applied.totals();
         return "applied to " + applied.position() + ": index " + applied.index() + "  revision " + applied.revision()
                 + "  keys " + totals.keys() + "  puts " + totals.puts() + "  deletes " + totals.deletes()
-                + (applied.horizon() == 0 ? "" : "  trimmed to " + applied.horizon());
+                + (applied.horizon() == 0 ? "" : "  trimmed to " + applied.horizon())
+                + (applied.trimState().prefixes().isEmpty()
+                        ? ""
+                        : "  " + applied.trimState().prefixes());
     }
 
     private static String segment(ChainedSegment segment) {

@@ -1,7 +1,5 @@
 package dev.longboat.engine;
 
-import dev.longboat.api.NotLeadingException;
-import dev.longboat.api.StoreException;
 import dev.longboat.api.StoreSettings;
 import dev.longboat.disk.Ballast;
 import dev.longboat.disk.Clock;
@@ -249,36 +247,10 @@ final class StoreOpening implements FrameVisitor {
                     new StoreOpening(directory, ports.apply(directory), options, compressions, replicator);
             Optional<Store> store = opening.open(withBallast);
             if (store.isPresent()) {
-                return configured(store.get(), options);
+                return WishedSettings.grant(store.get(), options);
             }
             withBallast = withBallast && opening.hasJumped;
         }
-    }
-
-    /// Changes the settings of an open store to those that the options ask for. Where another node
-    /// leads, the store keeps its own.
-    private static Store configured(Store store, StoreOptions options) {
-        StoreSettings wished = options.settings(store.settings());
-        if (wished.equals(store.settings())) {
-            return store;
-        }
-        long oldest = store.oldestRevision();
-        try {
-            store.parts.configure(wished);
-            LOGGER.log(System.Logger.Level.INFO, "the settings of the store are now: " + wished);
-            if (store.oldestRevision() > oldest) {
-                LOGGER.log(
-                        System.Logger.Level.WARNING,
-                        "the earlier retention may have forgotten versions that the new one would keep, so the past"
-                                + " before revision " + store.oldestRevision() + " can no longer be read");
-            }
-        } catch (NotLeadingException _) {
-            // The settings of a store are changed where it is led.
-        } catch (StoreException e) {
-            store.close();
-            throw e;
-        }
-        return store;
     }
 
     /// Replays the journal and puts the store together.

@@ -1,20 +1,26 @@
 package dev.longboat.engine;
 
 import dev.longboat.api.Retention;
+import dev.longboat.api.RetentionRule;
 import dev.longboat.api.StoreSettings;
+import dev.longboat.api.TrimSettings;
 import dev.longboat.disk.Disk;
 import dev.longboat.engine.internal.base.MemoryBudget;
 import dev.longboat.journal.JournalOptions;
 import dev.longboat.table.TableOptions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
 /// The options with which a store is opened. A store can be opened with any options, whatever it
 /// was written with.
 ///
-/// Most options belong to the process that opens the store. Three of them are wishes for the
-/// [StoreSettings], which the store keeps itself: [Builder#retention], [Builder#leasesMax] and
-/// [Builder#compression]. Without a wish, a setting stays as it is. Immutable.
+/// Most options belong to the process that opens the store. Some are wishes for settings that the
+/// store keeps itself: [Builder#retention], [Builder#retentionFor], [Builder#dropsDeletedKeys],
+/// [Builder#leasesMax] and [Builder#compression]. Without a wish, a setting stays as it is.
+/// Immutable.
 ///
 /// ```java
 /// StoreOptions options = StoreOptions.builder()
@@ -180,6 +186,17 @@ public final class StoreOptions {
         return chosen.wishes.apply(present);
     }
 
+    /// Like [#settings], for what else the store forgets.
+    TrimSettings trimSettings(TrimSettings present) {
+        return chosen.dropsDeletedKeys.map(present::withDropsDeletedKeys).orElse(present);
+    }
+
+    /// Returns the wished rules in their order; empty if the store keeps those that it has.
+    Optional<List<RetentionRule>> retentionRules() {
+        return chosen.rules.map(rules ->
+                RetentionRule.checked(rules, settings(StoreSettings.defaults()).retention()));
+    }
+
     /// See [Builder#compressedValueBytesMin(int)].
     public int compressedValueBytesMin() {
         return chosen.compressedValueBytesMin;
@@ -244,6 +261,8 @@ public final class StoreOptions {
         private int compressedValueBytesMin = 256;
         private boolean callbacksBlock = true;
         private boolean acceptShortJournal;
+        private Optional<List<RetentionRule>> rules = Optional.empty();
+        private Optional<Boolean> dropsDeletedKeys = Optional.empty();
 
         /// Turns the present settings of a store into those that are wished.
         private Function<StoreSettings, StoreSettings> wishes = Function.identity();
@@ -272,6 +291,8 @@ public final class StoreOptions {
             callbacksBlock = from.callbacksBlock;
             acceptShortJournal = from.acceptShortJournal;
             wishes = from.wishes;
+            rules = from.rules;
+            dropsDeletedKeys = from.dropsDeletedKeys;
         }
 
         /// The memory for caches and memtables, 1 MiB to 1 TiB. With less than 4 MiB nothing is
@@ -364,6 +385,28 @@ public final class StoreOptions {
         /// earlier retention gave up does not come back.
         public Builder retention(Retention policy) {
             return wish(settings -> settings.withRetention(policy));
+        }
+
+        /// Gives the keys under a prefix a shorter history; see [RetentionRule]. The rules of all
+        /// such calls together replace those that the store has.
+        public Builder retentionFor(String prefix, Duration age) {
+            List<RetentionRule> all = new ArrayList<>(rules.orElse(List.of()));
+            all.add(RetentionRule.of(prefix, age));
+            return retentionRules(all);
+        }
+
+        /// The rules that the store has from now on, as by [Store#configureRetentionRules]. An
+        /// empty list removes all.
+        public Builder retentionRules(List<RetentionRule> all) {
+            rules = Optional.of(List.copyOf(all));
+            return this;
+        }
+
+        /// Whether the store drops deleted keys at their horizon from now on; see
+        /// [TrimSettings#dropsDeletedKeys]. A new store does not.
+        public Builder dropsDeletedKeys(boolean drops) {
+            dropsDeletedKeys = Optional.of(drops);
+            return this;
         }
 
         private Builder wish(Function<StoreSettings, StoreSettings> change) {
@@ -485,6 +528,7 @@ public final class StoreOptions {
             }
             StoreOptions options = new StoreOptions(new Builder(this));
             options.settings(StoreSettings.defaults()); // This checks the wishes.
+            var _ = options.retentionRules();
             return options;
         }
 

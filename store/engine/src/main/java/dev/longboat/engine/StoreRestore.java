@@ -2,6 +2,8 @@ package dev.longboat.engine;
 
 import dev.longboat.api.BackupException;
 import dev.longboat.api.CorruptionException;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
 import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.StoreFormatException;
@@ -137,7 +139,8 @@ public final class StoreRestore {
     /// Like [#restore(Path, Path, OptionalLong, Consumer)], for a backup that is anywhere.
     public static Restored restore(
             FinishedBackup backup, Path data, OptionalLong revisionBump, Consumer<String> progress) {
-        return restore(backup, data, revisionBump, Optional.empty(), progress).restored();
+        return restore(backup, data, revisionBump, Optional.empty(), Optional.empty(), progress)
+                .restored();
     }
 
     /// Restores a backup, and then gives the store the keys that it had at the beginning of the
@@ -148,11 +151,30 @@ public final class StoreRestore {
     ///     when a version of that moment is forgotten; nothing was made
     public static RestoredAsOf restoreAsOf(
             FinishedBackup backup, Path data, Instant time, OptionalLong revisionBump, Consumer<String> progress) {
+        checkKnows(backup, time);
+        return restore(backup, data, revisionBump, Optional.of(time), Optional.empty(), progress);
+    }
+
+    /// Like [#restoreAsOf], but a prefix whose rule has forgotten that moment stays as the backup
+    /// has it. A transaction may then be taken back only in part.
+    ///
+    /// @param leftOut is told each such prefix
+    public static RestoredAsOf restoreKeptAsOf(
+            FinishedBackup backup,
+            Path data,
+            Instant time,
+            OptionalLong revisionBump,
+            Consumer<String> progress,
+            Consumer<Key> leftOut) {
+        checkKnows(backup, time);
+        return restore(backup, data, revisionBump, Optional.of(time), Optional.of(leftOut), progress);
+    }
+
+    private static void checkKnows(FinishedBackup backup, Instant time) {
         Instant taken = Instant.ofEpochMilli(backup.catalogue().takenMillis());
         if (time.truncatedTo(ChronoUnit.SECONDS).isAfter(taken)) {
             throw new BackupException("the backup was taken at " + taken + ", and knows nothing of " + time);
         }
-        return restore(backup, data, revisionBump, Optional.of(time), progress);
     }
 
     private static RestoredAsOf restore(
@@ -160,6 +182,7 @@ public final class StoreRestore {
             Path data,
             OptionalLong revisionBump,
             Optional<Instant> time,
+            Optional<Consumer<Key>> skipping,
             Consumer<String> progress) {
         Path place = data.toAbsolutePath().normalize();
         Path parent = place.getParent();
@@ -178,7 +201,8 @@ public final class StoreRestore {
             checkBump(bump);
             try (StagedDirectory staged =
                     StagedDirectory.begin(target, place.getFileName().toString())) {
-                RestoredAsOf restored = new StoreRestore(backup, staged, ports, OPTIONS, progress).restore(bump, time);
+                RestoredAsOf restored =
+                        new StoreRestore(backup, staged, ports, OPTIONS, progress).restore(bump, time, skipping);
                 if (!backup.catalogue().damaged().isEmpty()) {
                     LOGGER.log(
                             Level.WARNING,
@@ -241,7 +265,8 @@ public final class StoreRestore {
             Optional<Instant> time) {
         checkBump(revisionBump);
         try (StagedDirectory staged = StagedDirectory.begin(ports.disk(), name)) {
-            return new StoreRestore(backup, staged, ports, options, OlderFormat::log).restore(revisionBump, time);
+            return new StoreRestore(backup, staged, ports, options, OlderFormat::log)
+                    .restore(revisionBump, time, Optional.empty());
         } catch (IOException e) {
             throw FinishedBackup.failure(e);
         }
@@ -253,7 +278,9 @@ public final class StoreRestore {
         }
     }
 
-    private RestoredAsOf restore(long revisionBump, Optional<Instant> time) throws IOException {
+    /// @param skipping is told the forgotten prefixes; without it, they are refused
+    private RestoredAsOf restore(long revisionBump, Optional<Instant> time, Optional<Consumer<Key>> skipping)
+            throws IOException {
         backup.damageWarning().ifPresent(warning -> LOGGER.log(Level.WARNING, warning));
         backup.copyTo(staged);
         Identity old = DataDirectory.identityOn(staged.disk())
@@ -268,7 +295,10 @@ public final class StoreRestore {
         long leftOut = 0;
         if (moment < catalogue.revision()) {
             try (Store store = openStore()) {
-                leftOut = Rewind.to(store, moment, !catalogue.damaged().isEmpty(), progress);
+                List<Key> skipped =
+                        skipping.isPresent() ? store.prefixHorizons().forgottenAt(KeyRange.all(), moment) : List.of();
+                leftOut = Rewind.to(store, moment, !catalogue.damaged().isEmpty(), skipped, progress);
+                skipping.ifPresent(skipped::forEach);
                 revision = store.revision();
             }
         }

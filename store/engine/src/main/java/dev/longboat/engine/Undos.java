@@ -6,6 +6,7 @@ import dev.longboat.api.Undo;
 import dev.longboat.api.UndoBatch;
 import dev.longboat.api.Undone;
 import dev.longboat.engine.internal.commit.Undoer;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 
@@ -14,9 +15,17 @@ import java.util.function.ObjLongConsumer;
 /// no longer be read. Safe for concurrent use.
 public final class Undos {
     private final Store store;
+    private final List<Key> leftOut;
 
-    Undos(Store store) {
+    Undos(Store store, List<Key> leftOut) {
         this.store = store;
+        this.leftOut = List.copyOf(leftOut);
+    }
+
+    /// Returns undos that neither change nor count the keys under these prefixes, whose past may
+    /// therefore be forgotten. A transaction may then be taken back only in part.
+    public Undos without(List<Key> prefixes) {
+        return new Undos(store, prefixes);
     }
 
     /// Takes the revisions back, in one new revision if the keys fit, and otherwise [#batch] by
@@ -38,7 +47,7 @@ public final class Undos {
     /// @throws InvalidRequestException also if the leader of the cluster has an earlier release
     public UndoBatch batch(Undo undo, String author) {
         Undoer.checkIsChange(undo.revisions().first());
-        Request.UndoSet request = new Request.UndoSet(undo, store.afterOwn(author));
+        Request.UndoSet request = new Request.UndoSet(undo, store.sendable(leftOut), store.afterOwn(author));
         try {
             return store.parts.leader().perform(request, store);
         } catch (InvalidRequestException e) {
@@ -55,7 +64,7 @@ public final class Undos {
     ///     that comes back; 0 if it would be deleted
     public Undone foresee(Undo undo, ObjLongConsumer<Key> changed) {
         store.checkOpen();
-        return store.reverts.undoer().foresee(undo, changed);
+        return store.reverts.undoer(leftOut).foresee(undo, changed);
     }
 
     /// Shows a visitor each key that the revisions have written, for example to check rights.
@@ -63,6 +72,6 @@ public final class Undos {
     /// @throws InvalidRequestException when more than `rowsMax` rows must be read to find them
     public void forEachKey(Undo undo, long rowsMax, Consumer<Key> visitor) {
         store.checkOpen();
-        store.reverts.undoer().forEach(undo, rowsMax, key -> visitor.accept(Key.ofStored(key.storedKey())));
+        store.reverts.undoer(leftOut).forEach(undo, rowsMax, key -> visitor.accept(Key.ofStored(key.storedKey())));
     }
 }

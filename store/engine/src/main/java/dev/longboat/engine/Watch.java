@@ -19,6 +19,7 @@ import dev.longboat.engine.internal.read.Backlog;
 import dev.longboat.engine.internal.read.CatchUp;
 import dev.longboat.engine.internal.read.ReadPath;
 import dev.longboat.engine.internal.read.WatchReader;
+import dev.longboat.rows.Reach;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -114,11 +115,9 @@ public final class Watch implements AutoCloseable {
         }
         checkServed(reads, request);
         AppliedState state = reads.state();
-        long horizon = state.reach().horizon();
+        Reach reach = state.reach();
         long from = request.fromRevision() == 0 ? state.revision() + 1 : request.fromRevision();
-        if (from < horizon) {
-            throw RevisionException.trimmed(from, horizon);
-        }
+        reach.checkKept(request.keys(), from);
         state.past().checkFollowed(from);
         return new Watch(reads, health, writer, request, from, signal);
     }
@@ -320,9 +319,7 @@ public final class Watch implements AutoCloseable {
         if (next > revision) {
             return List.of();
         }
-        if (next < read.reach().horizon()) {
-            throw RevisionException.trimmed(next, read.reach().horizon());
-        }
+        read.reach().checkKept(request.keys(), next);
         WatchReader reader = new WatchReader(read.set(), read.reach(), read.revision(), reads.values(), request);
         CatchUp pass = catchUp.get();
         long first = feed.first();

@@ -31,7 +31,7 @@ public final class ManifestCodec {
 
     private static final int SEGMENT_BYTES = 12;
     private static final int TABLE_BYTES = 76;
-    private static final int APPLIED_BYTES_MAX = 64 + SettingsCodec.BYTES_MAX + TrimState.BYTES;
+    private static final int APPLIED_BYTES_MAX = 64 + SettingsCodec.BYTES_MAX + TrimState.BYTES_MAX;
     private static final int RESTORATION_BYTES = 24;
 
     private ManifestCodec() {}

@@ -5,6 +5,7 @@ import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.Disk;
 import dev.longboat.journal.ChainedSegment;
 import dev.longboat.journal.Position;
+import dev.longboat.rows.TrimState;
 import dev.longboat.table.Table;
 import dev.longboat.table.TableSummary;
 import java.util.ArrayList;
@@ -61,6 +62,9 @@ public record ManifestState(
     /// The feature of salvaged stores, whose users or whose site may be in quarantine.
     public static final long QUARANTINE = 0x20000;
 
+    /// The feature of stores in which a prefix may have a horizon of its own.
+    public static final long PREFIX_RETENTION = TrimState.PREFIX_FEATURE;
+
     /// All features that this build knows.
     static final long FEATURES_KNOWN = COMPRESSED_VALUES
             | REPLICATED
@@ -70,7 +74,8 @@ public record ManifestState(
             | SEEDED
             | LAST_WRITES
             | CLOCK_CORRECTIONS
-            | QUARANTINE;
+            | QUARANTINE
+            | PREFIX_RETENTION;
 
     /// The state of a new store, which is empty and at revision 1.
     public static final ManifestState EMPTY = new ManifestState(

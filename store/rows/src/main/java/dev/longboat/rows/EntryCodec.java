@@ -85,8 +85,8 @@ public final class EntryCodec {
     /// The bytes of an entry that moves the revision ahead.
     public static final int ADVANCE_BYTES = HEAD_BYTES + 1 + Long.BYTES;
 
-    /// The bytes of an entry that brings a trim state.
-    public static final int TRIM_STATE_BYTES = HEAD_BYTES + 1 + TrimState.BYTES;
+    /// The bytes of an entry before the trim state that it brings.
+    public static final int TRIM_STATE_OFFSET = HEAD_BYTES + 1;
 
     /// The value of `about` when the effects of the transaction are in a draft.
     private static final int ADOPTS = 1;
@@ -386,10 +386,14 @@ public final class EntryCodec {
     }
 
     /// Returns the bits of the features that an entry needs, as in the manifest; 0 for none.
+    /// The head has no room for that of prefixes, which the trim state itself shows.
     public static long features(ByteBuffer payload) {
         int start = payload.position();
+        boolean hasPrefixes = payload.get(start + BEHIND_OFFSET) == TRIM_STATE
+                && TrimState.hasPrefixes(payload, start + TRIM_STATE_OFFSET);
         return payload.get(start + VERSION_OFFSET) == VERSION_WITH_FEATURES
                 ? Short.toUnsignedLong(payload.getShort(start + FEATURES_OFFSET))
+                        | (hasPrefixes ? TrimState.PREFIX_FEATURE : 0)
                 : 0;
     }
 

@@ -38,11 +38,14 @@ public final class HistoryFilter {
         }
     }
 
-    private final Reach reach;
+    private final Reach ofStore;
     private final boolean bottom;
     private final boolean isSite;
     private final Above above;
     private final Sink sink;
+
+    /// The reach along the present key.
+    private Reach reach;
 
     private byte @Nullable [] key;
     private final Removals removals = new Removals();
@@ -67,6 +70,7 @@ public final class HistoryFilter {
     ///     nothing left to hide here, because an erase could uncover those rows there
     /// @param above its answers must be at least as new as `reach`
     public HistoryFilter(Reach reach, boolean bottom, boolean isSite, Above above, Sink sink) {
+        this.ofStore = reach;
         this.reach = reach;
         this.bottom = bottom;
         this.isSite = isSite;
@@ -83,6 +87,7 @@ public final class HistoryFilter {
         if (newest) {
             end();
             key = rowKey.clone();
+            reach = ofStore.of(rowKey);
             lastOrdinal = change.at().ordinal();
         }
         hasOlder = change.at().previousRevision() != 0;

@@ -40,7 +40,7 @@ final class KeyWalk {
     KeyWalk(RowCursor cursor, byte[] storedKey, Reach reach, Sight sight) {
         this.cursor = cursor;
         this.storedKey = storedKey;
-        this.reach = reach;
+        this.reach = reach.of(storedKey);
         this.sight = sight;
     }
 

@@ -1,5 +1,6 @@
 package dev.longboat.rows;
 
+import dev.longboat.api.KeyRange;
 /// Says how far back reads can look along a key. What lies beyond is gone, whether or not a merge
 /// has already left it out, so an answer never depends on how far the merges have come. Immutable.
 ///
@@ -12,20 +13,91 @@ package dev.longboat.rows;
 ///   as never seen. If it is put again, its clocks begin anew. Its older rows are then those of an
 ///   *earlier life*, and stay hidden behind the delete or removal that has ended it.
 ///
+/// Under some prefixes these limits are higher. So the changes of a key are judged by the reach
+/// [#of] that key.
+///
 /// @param horizon the oldest revision that can be read; 0 when nothing was trimmed
 /// @param versionsMax how many versions of a key are kept, from 1
 /// @param droppedBelow not above the horizon; 0 when no deleted key is dropped
-public record Reach(long horizon, int versionsMax, long droppedBelow) {
-    static final Reach UNLIMITED = new Reach(0, Integer.MAX_VALUE);
+/// @param prefixes those with limits of their own; the highest ones that cover a key count
+import dev.longboat.api.PrefixHorizon;
+import dev.longboat.api.PrefixHorizons;
+import dev.longboat.api.RetentionRule;
+import dev.longboat.api.RevisionException;
+import java.util.List;
+
+public record Reach(long horizon, int versionsMax, long droppedBelow, List<PrefixTrim> prefixes) {
+    public static final Reach UNLIMITED = new Reach(0, Integer.MAX_VALUE);
+
+    /// Makes a reach that is the same for all keys.
+    public Reach(long horizon, int versionsMax, long droppedBelow) {
+        this(horizon, versionsMax, droppedBelow, List.of());
+    }
 
     /// Makes the reach of a store that drops no deleted key.
     public Reach(long horizon, int versionsMax) {
         this(horizon, versionsMax, 0);
     }
 
+    /// Returns the reach along one key.
+    public Reach of(byte[] storedKey) {
+        Reach found = this;
+        for (int i = 0; i < prefixes.size(); i++) {
+            PrefixTrim each = prefixes.get(i);
+            if (each.covers(storedKey)) {
+                found = new Reach(
+                        Math.max(found.horizon, each.horizon()),
+                        versionsMax,
+                        Math.max(found.droppedBelow, each.droppedBelow()));
+            }
+        }
+        return found;
+    }
+
+    /// Returns the oldest revision at which all keys can be read.
+    public long horizonMax() {
+        long highest = horizon;
+        for (int i = 0; i < prefixes.size(); i++) {
+            highest = Math.max(highest, prefixes.get(i).horizon());
+        }
+        return highest;
+    }
+
+    /// Checks that no horizon in a range lies above a revision. A check of each key would not do,
+    /// because dropped keys leave no trace.
+    ///
+    /// @throws RevisionException with the store's horizon, or else the highest one of a prefix
+    public void checkKept(KeyRange keys, long revision) {
+        if (revision < horizon) {
+            throw RevisionException.trimmed(revision, horizon);
+        }
+        PrefixTrim highest = null;
+        for (int i = 0; i < prefixes.size(); i++) {
+            PrefixTrim each = prefixes.get(i);
+            if (each.horizon() > (highest == null ? revision : highest.horizon())
+                    && each.keys().overlaps(keys)) {
+                highest = each;
+            }
+        }
+        if (highest != null) {
+            throw RevisionException.trimmed(revision, highest.horizon(), highest.prefix());
+        }
+    }
+
+    /// Returns the prefixes as programs see them.
+    public PrefixHorizons prefixHorizons() {
+        return new PrefixHorizons(prefixes.stream()
+                .filter(each -> each.seconds() > 0 || each.horizon() > horizon)
+                .map(each -> new PrefixHorizon(
+                        each.prefix(),
+                        each.rule().map(RetentionRule::age),
+                        Math.max(1, of(each.prefix().stored()).horizon)))
+                .toList());
+    }
+
     /// Whether a key counts as never seen if it does not exist after its change at this moment.
     public boolean drops(byte[] storedKey, Moment last) {
-        return last.revision() < droppedBelow && StoredKeys.isData(storedKey);
+        return last.revision() < of(storedKey).droppedBelow && StoredKeys.isData(storedKey);
     }
 
     /// Whether only some versions of a key are kept.
@@ -56,11 +128,11 @@ public record Reach(long horizon, int versionsMax, long droppedBelow) {
 
     /// Returns this reach with `revision` as the horizon, unless the horizon is already higher.
     public Reach trimmedTo(long revision) {
-        return new Reach(Math.max(horizon, revision), versionsMax, droppedBelow);
+        return new Reach(Math.max(horizon, revision), versionsMax, droppedBelow, prefixes);
     }
 
-    /// Returns this reach with the deleted keys dropped that a trim state drops at its horizon.
+    /// Returns this reach with the prefixes of a trim state, and the deleted keys that it drops.
     public Reach dropping(TrimState trimState) {
-        return new Reach(horizon, versionsMax, trimState.droppedBelow(horizon));
+        return new Reach(horizon, versionsMax, trimState.droppedBelow(horizon), trimState.prefixes());
     }
 }

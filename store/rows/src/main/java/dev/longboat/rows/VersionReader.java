@@ -107,7 +107,7 @@ public final class VersionReader {
     ///
     /// @throws RevisionException when the key had, or may have had, a version that is forgotten
     public void checkRemembered(byte[] storedKey) throws IOException {
-        if (forgets()) {
+        if (forgets(reach.of(storedKey).horizon())) {
             try (RowCursor cursor = set.cursor()) {
                 cursor.seek(storedKey, began);
                 KeyWalk walk = new KeyWalk(cursor, storedKey, reach, sight);
@@ -133,7 +133,7 @@ public final class VersionReader {
             KeyWalk walk = new KeyWalk(cursor, storedKey, reach, sight);
             Optional<Change> next = walk.next();
             while (next.isPresent() && !sight.sees(next.get().at())) {
-                first = reach.leavesOut(next.get()) ? first : next.get();
+                first = reach.of(storedKey).leavesOut(next.get()) ? first : next.get();
                 next = walk.next();
             }
         }
@@ -142,19 +142,23 @@ public final class VersionReader {
 
     /// Whether versions that this read looks for may have been forgotten.
     public boolean forgets() {
+        return forgets(reach.horizonMax());
+    }
+
+    private boolean forgets(long horizon) {
         return reach.limitsVersions()
                 ? sight.revisionMax() < began || sight.isBounded()
-                : reach.horizon() > 0 && sight.isBounded();
+                : horizon > 0 && sight.isBounded();
     }
 
     /// Whether it is certain, without a look at other changes, that [#changes] returns this one.
     ///
     /// @param newest the newest change of the key
-    public boolean surelyReturns(Change change, Change newest) {
+    public boolean surelyReturns(byte[] storedKey, Change change, Change newest) {
         return !(change instanceof Change.Removal)
                 && newest.at().removalRevision() == 0
                 && !reach.limitsVersions()
-                && change.at().revision() > reach.horizon()
+                && change.at().revision() > reach.of(storedKey).horizon()
                 && sight.sees(change.at());
     }
 
@@ -390,7 +394,7 @@ public final class VersionReader {
         /// Whether the version that a delete ended is still there, though it is not above `after`.
         /// If no version of the key was ever removed, that is the change before the delete.
         private boolean hasEndedVersion(Change delete) throws IOException {
-            if (after == 0 || reach.endsAt(delete)) {
+            if (after == 0 || reach.of(walk.storedKey()).endsAt(delete)) {
                 return false;
             }
             if (walk.newest().removalRevision() == 0) {

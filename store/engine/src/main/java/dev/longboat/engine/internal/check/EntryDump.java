@@ -120,6 +120,7 @@ public final class EntryDump implements FrameVisitor {
         @Override
         public void trimStateChanged(TrimState state) {
             out.accept(INDENT + "compacted revision " + state.compacted() + ", " + state.settings());
+            state.prefixes().forEach(each -> out.accept(INDENT + each));
         }
     }
 

@@ -148,8 +148,7 @@ public final class Committer {
                 }
                 case Proposal.Configure configure -> {
                     waiting.remove(first);
-                    first.answers().add(new Answer(() -> configure.done().complete(null), configure));
-                    configure(configure.settings());
+                    configure(configure, first.answers());
                 }
                 case Proposal.Advance advance -> {
                     waiting.remove(first);
@@ -466,7 +465,14 @@ public final class Committer {
 
     /// Commits new settings in an entry of their own. So no transaction is evaluated under settings
     /// that are not those of the moment at which it takes effect.
-    private void configure(StoreSettings settings) throws IOException {
+    private void configure(Proposal.Configure configure, List<Answer> answers) throws IOException {
+        StoreSettings settings = configure.settings();
+        Optional<StoreException> refused = TrimChange.refusalOf(settings.retention(), state);
+        if (refused.isPresent()) {
+            answers.add(refusal(configure, refused.get()));
+            return;
+        }
+        answers.add(new Answer(() -> configure.done().complete(null), configure));
         long term = replicator.term().orElseThrow(NotLeadingException::before);
         if (!settings.equals(state.settings())) {
             commit(
@@ -490,7 +496,7 @@ public final class Committer {
             return;
         }
         boolean changes = !next.equals(state.trimState());
-        if (changes && !replicator.mayUse(Features.TRIM_STATE, log)) {
+        if (changes && !replicator.mayUse(trim.change().feature(), log)) {
             answers.add(refusal(trim, notAnnounced()));
             return;
         }
@@ -499,7 +505,7 @@ public final class Committer {
             commit(
                     replicator.term().orElseThrow(NotLeadingException::before),
                     List.of(),
-                    EntryCodec.TRIM_STATE_BYTES,
+                    EntryCodec.TRIM_STATE_OFFSET + next.bytes(),
                     payload -> EntryCodec.encode(
                             payload, state.revision(), state.commitTime(), Features.TRIM_STATE.bits(), next));
         }

@@ -1,5 +1,6 @@
 package dev.longboat.engine.internal.commit;
 
+import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Revert;
 import dev.longboat.api.View;
@@ -47,7 +48,15 @@ public final class RevertAttempt implements AutoCloseable {
         }
 
         public static Plan of(Revert revert) {
-            return new Plan(List.of(revert.keys()), _ -> true, revert.revision(), reversal -> reversal.run(revert));
+            return of(revert, List.of());
+        }
+
+        static Plan of(Revert revert, List<Key> leftOut) {
+            return new Plan(
+                    revert.keys().without(leftOut),
+                    _ -> true,
+                    revert.revision(),
+                    reversal -> reversal.run(revert, leftOut));
         }
     }
 
@@ -202,9 +211,14 @@ public final class RevertAttempt implements AutoCloseable {
         }
         Reach reach = parts.reads().state().reach();
         return (plan.revision() == 0 || reach.horizon() <= plan.revision())
+                && forgotten(reach).equals(forgotten(read.reach()))
                 && reach.versionsMax() == read.reach().versionsMax()
                 && joined.allExist()
                 && author(parts, author.name()).equals(author);
+    }
+
+    private List<Key> forgotten(Reach reach) {
+        return reach.prefixHorizons().forgottenAt(KeyRange.all(), plan.revision());
     }
 
     @Override

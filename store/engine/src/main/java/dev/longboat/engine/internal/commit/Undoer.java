@@ -42,8 +42,10 @@ public final class Undoer {
     private final RevertAttempt.Parts parts;
     private final Reverts reverts;
     private final long bytesMax;
+    private final List<Key> leftOut;
 
-    Undoer(RevertAttempt.Parts parts, Reverts reverts, long bytesMax) {
+    Undoer(RevertAttempt.Parts parts, Reverts reverts, long bytesMax, List<Key> leftOut) {
+        this.leftOut = leftOut;
         this.parts = parts;
         this.reverts = reverts;
         this.bytesMax = bytesMax;
@@ -70,7 +72,7 @@ public final class Undoer {
     /// Shows a visitor each key that the revisions have written.
     public void forEach(Undo undo, long rowsMax, Consumer<Written> visitor) {
         try (ReadState read = beginBefore(undo.revisions())) {
-            WrittenKeys keys = new WrittenKeys(read, undo, rowsMax);
+            WrittenKeys keys = new WrittenKeys(read, undo, leftOut, rowsMax);
             for (Optional<Written> key = keys.next(); key.isPresent(); key = keys.next()) {
                 visitor.accept(key.get());
             }
@@ -85,7 +87,7 @@ public final class Undoer {
         List<Written> keys;
         Optional<Written> next;
         try (ReadState read = beginBefore(undo.revisions())) {
-            WrittenKeys written = new WrittenKeys(read, undo, Long.MAX_VALUE);
+            WrittenKeys written = new WrittenKeys(read, undo, leftOut, Long.MAX_VALUE);
             keys = take(written, bytesMax);
             next = written.next();
         } catch (IOException e) {
@@ -119,7 +121,7 @@ public final class Undoer {
                     Author.NOBODY,
                     (storedKey, _, old, _) ->
                             changed.accept(Key.ofStored(storedKey), old == 0 ? 0 : Math.max(old, before)));
-            WrittenKeys written = new WrittenKeys(read, undo, Long.MAX_VALUE);
+            WrittenKeys written = new WrittenKeys(read, undo, leftOut, Long.MAX_VALUE);
             for (List<Written> keys = take(written, PAGE_BYTES); !keys.isEmpty(); keys = take(written, PAGE_BYTES)) {
                 reversal.undo(undo.revisions(), keys, ofPrograms(keys));
             }

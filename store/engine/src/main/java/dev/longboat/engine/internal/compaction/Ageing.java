@@ -1,22 +1,25 @@
 package dev.longboat.engine.internal.compaction;
 
 import dev.longboat.api.Retention;
+import dev.longboat.api.RetentionRule;
 import dev.longboat.engine.Caller;
 import dev.longboat.engine.internal.base.CommitClock;
 import dev.longboat.engine.internal.commit.Proposal;
+import dev.longboat.engine.internal.commit.TrimChange;
 import dev.longboat.engine.internal.commit.Writer;
 import dev.longboat.engine.internal.lsm.AppliedState;
 import dev.longboat.engine.internal.lsm.TableSet;
 import dev.longboat.rows.TrimState;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /// Trims the store by age, about once a second: up to the revision that was the newest as long ago
-/// as the retention says, and below the compacted revision as the trim settings say. Confined to
-/// the store-compaction thread.
+/// as the retention says, and below the compacted revision as the trim settings say. It also
+/// moves the horizons of prefixes. Confined to the store-compaction thread.
 public final class Ageing {
     private static final long EVERY_MILLIS = 1000;
 
@@ -26,8 +29,10 @@ public final class Ageing {
     private final Runnable eachSecond;
     private final RevisionAges forRetention;
     private final RevisionAges forCompacted;
+    private final PrefixAgeing prefixes;
     private long next;
     private CompletableFuture<Void> trim = CompletableFuture.completedFuture(null);
+    private CompletableFuture<Void> prefixTrim = trim;
 
     /// @param eachSecond other work that looks at the clock
     public Ageing(AppliedState state, Writer writer, CommitClock clock, Runnable eachSecond) {
@@ -37,6 +42,7 @@ public final class Ageing {
         this.clock = clock;
         this.forRetention = new RevisionAges(state, clock);
         this.forCompacted = new RevisionAges(state, clock);
+        this.prefixes = new PrefixAgeing(state, clock);
         this.next = clock.monotonicMillis();
     }
 
@@ -58,6 +64,11 @@ public final class Ageing {
                 trim = new CompletableFuture<>();
                 writer.proposeOwn(new Proposal.Trim(revision, new Caller(), 0, trim));
             }
+        }
+        Map<RetentionRule, Long> due = prefixes.due(set, wall);
+        if (prefixTrim.isDone() && !due.isEmpty()) {
+            prefixTrim = new CompletableFuture<>();
+            writer.proposeOwn(new Proposal.ChangeTrim(new TrimChange.Horizons(due), new Caller(), 0, prefixTrim));
         }
     }
 

@@ -65,7 +65,7 @@ public record CompactionPicker(int fanIn, long tableBytesMax) {
                 fits,
                 () -> fewerRuns(runs, unreadable),
                 () -> garbageAbove(runs, unreadable, reach),
-                () -> garbageWithin(runs, reach.horizon(), GARBAGE_SHARE),
+                () -> garbageWithin(runs, reach, GARBAGE_SHARE),
                 () -> values(runs, victims));
     }
 
@@ -75,17 +75,17 @@ public record CompactionPicker(int fanIn, long tableBytesMax) {
     Optional<Compaction> pickEagerly(
             List<SortedRun> runs,
             UnreadableTables unreadable,
-            long horizon,
+            Reach reach,
             Predicate<LiveTable> outdated,
             Predicate<Compaction> fits) {
         Compaction.Reason reason = Compaction.Reason.LESS_GARBAGE;
         return first(
                 unreadable,
                 fits,
-                () -> sinking(runs, unreadable).anyMatch(table -> shadowingUpTo(table.entry(), horizon) > 0)
+                () -> sinking(runs, unreadable).anyMatch(table -> GarbageRows.behind(table, reach) > 0)
                         ? sink(runs, unreadable, reason)
                         : Stream.empty(),
-                () -> garbageWithin(runs, horizon, Integer.MAX_VALUE),
+                () -> garbageWithin(runs, reach, Integer.MAX_VALUE),
                 () -> rewrites(runs, reason, outdated).filter(Compaction::bottom));
     }
 
@@ -127,12 +127,11 @@ public record CompactionPicker(int fanIn, long tableBytesMax) {
     }
 
     /// Estimates how many rows the tables could do without because of a horizon.
-    static long garbage(List<SortedRun> runs, long horizon) {
+    static long garbage(List<SortedRun> runs, Reach reach) {
         long garbage = 0;
         for (int at = 0; at < runs.size(); at++) {
             for (LiveTable table : runs.get(at).tables()) {
-                ManifestState.TableEntry entry = table.entry();
-                garbage += at < runs.size() - 1 ? shadowingUpTo(entry, horizon) : passed(entry, horizon);
+                garbage += at < runs.size() - 1 ? GarbageRows.behind(table, reach) : GarbageRows.within(table, reach);
             }
         }
         return garbage;
@@ -168,7 +167,7 @@ public record CompactionPicker(int fanIn, long tableBytesMax) {
                 unreadable,
                 fits,
                 () -> anyGarbageAbove(runs, unreadable, reach),
-                () -> garbageWithin(runs, reach.horizon(), Integer.MAX_VALUE),
+                () -> garbageWithin(runs, reach, Integer.MAX_VALUE),
                 () -> unsettled(runs, reach, settled),
                 () -> values(runs, victims),
                 () -> fewerRuns(runs, unreadable));
@@ -214,8 +213,8 @@ public record CompactionPicker(int fanIn, long tableBytesMax) {
             return Stream.empty();
         }
         long garbage = sinking(runs, unreadable)
-                .map(LiveTable::entry)
-                .mapToLong(entry -> forgettable(entry, reach) + entry.history().removals())
+                .mapToLong(table ->
+                        forgettable(table, reach) + table.entry().history().removals())
                 .sum();
         return isWorthwhile(garbage, runs.getLast().rows(), GARBAGE_SHARE)
                 ? sink(runs, unreadable, Compaction.Reason.LESS_GARBAGE)
@@ -236,7 +235,7 @@ public record CompactionPicker(int fanIn, long tableBytesMax) {
     }
 
     private static boolean mayHideGarbage(ManifestState.TableEntry entry, Reach reach) {
-        boolean forgets = reach.limitsVersions() || entry.revisionMin() <= reach.horizon();
+        boolean forgets = reach.limitsVersions() || entry.revisionMin() <= reach.horizonMax();
         return entry.history().removals() > 0 || (forgets && entry.history().shadowing() > 0);
     }
 
@@ -256,11 +255,12 @@ public record CompactionPicker(int fanIn, long tableBytesMax) {
 
     /// Returns merges of single tables that may hold much garbage, because the horizon has passed
     /// many of their rows since they were written.
-    private static Stream<Compaction> garbageWithin(List<SortedRun> runs, long horizon, int share) {
-        return rewrites(runs, Compaction.Reason.LESS_GARBAGE, table -> {
-            ManifestState.TableEntry entry = table.entry();
-            return isWorthwhile(passed(entry, horizon), entry.rows(), share);
-        });
+    private static Stream<Compaction> garbageWithin(List<SortedRun> runs, Reach reach, int share) {
+        return rewrites(
+                runs,
+                Compaction.Reason.LESS_GARBAGE,
+                table -> isWorthwhile(
+                        GarbageRows.within(table, reach), table.entry().rows(), share));
     }
 
     /// Returns merges of one table each, with those of the newest runs first.
@@ -301,32 +301,9 @@ public record CompactionPicker(int fanIn, long tableBytesMax) {
     }
 
     /// Returns how many older rows may be forgotten because of the rows in a table above the
-    /// bottom. The horizon at which it was written does not matter, since they lie in other tables.
-    private static long forgettable(ManifestState.TableEntry entry, Reach reach) {
-        return reach.limitsVersions() ? entry.history().shadowing() : shadowingUpTo(entry, reach.horizon());
-    }
-
-    /// Estimates how many of a table's shadowing rows the horizon has passed since the table was
-    /// written.
-    private static long passed(ManifestState.TableEntry entry, long horizon) {
-        return entry.horizon() < horizon
-                ? shadowing(entry, Math.max(entry.revisionMin(), entry.horizon()), horizon)
-                : 0;
-    }
-
-    private static long shadowingUpTo(ManifestState.TableEntry entry, long horizon) {
-        return shadowing(entry, entry.revisionMin(), horizon);
-    }
-
-    /// Estimates how many of a table's shadowing rows are not above a horizon, as if all had been
-    /// written at an even pace from a revision on.
-    private static long shadowing(ManifestState.TableEntry entry, long from, long horizon) {
-        long to = Math.min(entry.revisionMax(), horizon);
-        if (entry.rows() == 0 || to < from) {
-            return 0;
-        }
-        double share = (to - from + 1.0) / (entry.revisionMax() - from + 1.0);
-        return (long) (share * entry.history().shadowing());
+    /// bottom.
+    private static long forgettable(LiveTable table, Reach reach) {
+        return reach.limitsVersions() ? table.entry().history().shadowing() : GarbageRows.behind(table, reach);
     }
 
     /// Returns the tables above the bottom that can sink into it, at least with some of their keys.

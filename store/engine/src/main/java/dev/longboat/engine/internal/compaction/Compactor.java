@@ -358,6 +358,7 @@ public final class Compactor implements WorkerDriver.Work {
                     pace);
             List<ManifestState.TableEntry> entries = job.run();
             List<LiveTable> written = open(entries);
+            written.forEach(table -> table.noteWrittenWith(reach));
             preload.loadNew(written);
             install(compaction, entries, written);
             collector.merged(victims, compaction, written);

@@ -4,6 +4,7 @@ import dev.longboat.disk.Clock;
 import dev.longboat.engine.internal.lsm.AppliedState;
 import dev.longboat.engine.internal.lsm.LiveTable;
 import dev.longboat.engine.internal.lsm.TableSet;
+import dev.longboat.rows.Reach;
 import dev.longboat.rows.TrimState;
 import java.util.concurrent.TimeUnit;
 
@@ -27,8 +28,8 @@ public final class EagerMerges {
     private final AppliedState state;
     private final Clock clock;
 
-    /// The horizon at the beginning of the round; 0 between rounds.
-    private long goal;
+    /// The reach at the beginning of the round; unlimited between rounds.
+    private Reach goal = Reach.UNLIMITED;
 
     /// Whether the memtable is still to be sealed for this round.
     private boolean needsSeal;
@@ -45,9 +46,13 @@ public final class EagerMerges {
     /// while it does not.
     private long firstDroppingTable;
 
+    /// Whether the store has kept deleted keys at some time since it was opened.
+    private boolean hasKeptDeleted;
+
     public EagerMerges(AppliedState state, Clock clock) {
         this.state = state;
         this.clock = clock;
+        this.hasKeptDeleted = !state.trimState().settings().dropsDeletedKeys();
     }
 
     /// Notes what has happened since the last step of the compaction, and begins a round if one is
@@ -55,7 +60,8 @@ public final class EagerMerges {
     ///
     /// @param nextTable a number above the id of every table
     void observe(TableSet set, long nextTable) {
-        long horizon = state.reach().horizon();
+        Reach reach = state.reach();
+        long horizon = reach.horizonMax();
         long now = clock.monotonicNanos();
         if (state.revision() != lastRevision || horizon != lastHorizon) {
             lastRevision = state.revision();
@@ -63,27 +69,28 @@ public final class EagerMerges {
             changedNanos = now;
         }
 
-        if (goal == 0 && horizon > 0 && isRoundDue(set, horizon, now - changedNanos >= IDLE_NANOS)) {
-            goal = horizon;
+        if (goal.horizonMax() == 0 && horizon > 0 && isRoundDue(set, reach, now - changedNanos >= IDLE_NANOS)) {
+            goal = reach;
             needsSeal = set.active().shadowingUpTo(horizon) > 0;
         }
         if (!state.trimState().settings().dropsDeletedKeys()) {
             firstDroppingTable = 0;
+            hasKeptDeleted = true;
         } else if (firstDroppingTable == 0) {
             firstDroppingTable = nextTable;
         }
     }
 
-    private boolean isRoundDue(TableSet set, long horizon, boolean isIdle) {
-        long garbage = set.active().shadowingUpTo(horizon) + CompactionPicker.garbage(set.runs(), horizon);
+    private boolean isRoundDue(TableSet set, Reach reach, boolean isIdle) {
+        long garbage = set.active().shadowingUpTo(reach.horizonMax()) + CompactionPicker.garbage(set.runs(), reach);
         long rows = set.active().count()
                 + set.tables().stream().mapToLong(table -> table.entry().rows()).sum();
         garbageMax = Math.max(garbageMax, garbage);
         return garbageMax >= GARBAGE_ROWS_MIN && isIdle && garbageMax * IDLE_GARBAGE_SHARE >= rows;
     }
 
-    /// The horizon below which all garbage is to go now; 0 between rounds.
-    long goal() {
+    /// The reach beyond which all garbage is to go now; unlimited between rounds.
+    Reach goal() {
         return goal;
     }
 
@@ -96,8 +103,8 @@ public final class EagerMerges {
 
     /// Ends the round, if there is one.
     void end() {
-        if (goal > 0) {
-            goal = 0;
+        if (goal.horizonMax() > 0) {
+            goal = Reach.UNLIMITED;
             garbageMax = 0;
         }
     }
@@ -106,8 +113,12 @@ public final class EagerMerges {
     /// tells how many of its rows are the last ones of such keys, so it is written once more.
     boolean predatesDropping(LiveTable table) {
         TrimState trimState = state.trimState();
-        return table.entry().id() < firstDroppingTable
-                && trimState.droppedBelow() > 0
-                && table.entry().horizon() <= trimState.droppedBelow();
+        if (table.entry().id() >= firstDroppingTable) {
+            return false;
+        }
+        return (trimState.droppedBelow() > 0 && table.entry().horizon() <= trimState.droppedBelow())
+                || (hasKeptDeleted
+                        && trimState.prefixes().stream()
+                                .anyMatch(each -> each.horizon() > 0 && table.rowsIn(each.keys()) > 0));
     }
 }

@@ -7,6 +7,7 @@ import dev.longboat.engine.internal.lsm.TableSet;
 import dev.longboat.journal.ChainedSegment;
 import dev.longboat.journal.JournalFiles;
 import dev.longboat.manifest.ManifestState;
+import dev.longboat.rows.Reach;
 import dev.longboat.table.Table;
 import java.io.IOException;
 import java.util.List;
@@ -83,6 +84,7 @@ final class ReclaimPass {
     private final ReclaimParts parts;
     private final Goal goal;
     private final long backlogBytes;
+    private final Reach reach;
 
     /// Rows above this revision make nothing garbage that the pass must take out.
     private final long revision;
@@ -105,9 +107,8 @@ final class ReclaimPass {
         this.parts = parts;
         this.goal = goal;
         this.backlogBytes = backlogBytes;
-        this.revision = goal.takesEveryRow()
-                ? parts.state().revision()
-                : parts.state().reach().horizon();
+        this.reach = parts.state().reach();
+        this.revision = goal.takesEveryRow() ? parts.state().revision() : reach.horizonMax();
     }
 
     VacuumStatus status() {
@@ -212,7 +213,10 @@ final class ReclaimPass {
         if (goal.takesEveryRow()) {
             return isAbove || entry.id() < firstNewTable || !merges.isSettled(table);
         }
-        return entry.history().shadowing() > 0 && (isAbove || entry.horizon() < revision);
+        return entry.history().shadowing() > 0
+                && (isAbove
+                        || (entry.horizon() < reach.horizon() && entry.revisionMin() <= reach.horizon())
+                        || GarbageRows.within(table, reach) > 0);
     }
 
     private boolean moveValues(TableSet set, Merges merges) throws IOException {

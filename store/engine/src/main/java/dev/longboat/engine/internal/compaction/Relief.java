@@ -130,8 +130,10 @@ final class Relief {
         stepLeast = FIRST_STEP;
         if (!shortage.mayTrim() || !shortage.isShort()) {
             rest();
-        } else if (state.reach().horizon() != passHorizon || !tryTrim(set, state.compactedRevision(), excess(set))) {
-            beginPass(); // What others have trimmed since the last pass may free enough.
+        } else if (state.reach().horizon() != passHorizon
+                || state.reach().horizonMax() > passHorizon
+                || !tryTrim(set, state.compactedRevision(), excess(set))) {
+            beginPass(); // What rules or others have trimmed since the last pass may free enough.
         }
         return true;
     }

@@ -1,8 +1,10 @@
 package dev.longboat.engine.internal.lsm;
 
+import dev.longboat.api.KeyRange;
 import dev.longboat.disk.Disk;
 import dev.longboat.manifest.ManifestState;
 import dev.longboat.rows.Change;
+import dev.longboat.rows.Reach;
 import dev.longboat.rows.RowCodec;
 import dev.longboat.rows.StoredKeys;
 import dev.longboat.table.Interest;
@@ -12,6 +14,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -39,10 +42,13 @@ public final class LiveTable {
 
     private final AtomicBoolean pinsSegments = new AtomicBoolean(true);
     private volatile boolean retired;
+    private volatile Reach writtenWith;
+    private final Map<KeyRange, Long> rowsByRange = new ConcurrentHashMap<>();
 
     public LiveTable(
             ManifestState.TableEntry entry, Table table, Disk disk, SegmentPins pins, ReleasedTables released) {
         this.entry = entry;
+        this.writtenWith = Reach.UNLIMITED.trimmedTo(entry.horizon());
         this.table = table;
         this.disk = disk;
         this.pins = pins;
@@ -58,6 +64,28 @@ public final class LiveTable {
 
     public Table table() {
         return table;
+    }
+
+    /// The horizons by which a merge has left rows out. Those of prefixes are not stored, so after
+    /// a start they count as 0, which may cost one merge too many.
+    public Reach writtenWith() {
+        return writtenWith;
+    }
+
+    public void noteWrittenWith(Reach reach) {
+        writtenWith = reach;
+    }
+
+    /// Returns how many rows lie in one of the few ranges that are ever asked for. If the table
+    /// cannot tell, all rows count, and the merge that follows reports the damage.
+    public long rowsIn(KeyRange keys) {
+        return rowsByRange.computeIfAbsent(keys, _ -> {
+            try {
+                return table.summary(keys.storedFrom(), keys.storedTo()).rows();
+            } catch (IOException _) {
+                return entry.rows();
+            }
+        });
     }
 
     /// The key of the first row, in an array that must not be changed.

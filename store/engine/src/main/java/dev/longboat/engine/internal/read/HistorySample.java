@@ -99,7 +99,7 @@ public record HistorySample(TableSet set, VersionReader reader, ValueReader valu
 
         /// Whether the history of a key has a change.
         boolean has(byte[] storedKey, Change change, Optional<Change> newest) throws IOException {
-            if (newest.isPresent() && reader.surelyReturns(change, newest.get())) {
+            if (newest.isPresent() && reader.surelyReturns(storedKey, change, newest.get())) {
                 return true;
             }
             long revision = change.at().revision();

@@ -73,7 +73,7 @@ public record ReadPath(
             long revision = state.revision();
             TableSet set = state.hold();
             Reach reach = state.reach();
-            if (Math.max(set.flushedRevision(), reach.droppedBelow()) <= revision) {
+            if (Math.max(set.flushedRevision(), reach.horizonMax()) <= revision) {
                 try {
                     checkReadable(view, revision, reach, state.past());
                     return new ReadState(state, revision, set, reach, state.totals());

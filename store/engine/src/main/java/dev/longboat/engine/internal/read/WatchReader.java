@@ -122,7 +122,7 @@ public final class WatchReader {
                 Change newer = VersionReader.changeAt(rows);
                 if (newer instanceof Change.Removal removal) {
                     removals.add(removal);
-                } else if ((beyond || reach.endsAt(newer))
+                } else if ((beyond || reach.of(storedKey).endsAt(newer))
                         && !removals.cover(newer.at().revision())) {
                     return true;
                 }
@@ -162,7 +162,8 @@ public final class WatchReader {
     private boolean hadEnded(byte[] storedKey, Change.Removal removal) throws IOException {
         return at(removal.at().revision())
                 .newestSeen(storedKey)
-                .filter(left -> left.at().revision() > removal.to() && !reach.leavesOut(left))
+                .filter(left -> left.at().revision() > removal.to()
+                        && !reach.of(storedKey).leavesOut(left))
                 .filter(left -> !left.at().isOfRemoval())
                 .isPresent();
     }
@@ -187,7 +188,7 @@ public final class WatchReader {
 
     private Optional<KeyValue> previous(byte[] storedKey, Moment at) throws IOException {
         long before = at.revision() - 1;
-        return request.previous() && before >= Math.max(1, reach.horizon())
+        return request.previous() && before >= Math.max(1, reach.of(storedKey).horizon())
                 ? find(storedKey, before).map(put -> values.pair(storedKey, put))
                 : Optional.empty();
     }

@@ -1,6 +1,8 @@
 package dev.longboat.engine.internal.read;
 
 import dev.longboat.api.InvalidRequestException;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
 import dev.longboat.api.Revisions;
 import dev.longboat.api.Undo;
 import dev.longboat.api.View;
@@ -13,6 +15,7 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -29,10 +32,9 @@ public final class WrittenKeys {
     private final ReadState read;
     private final Revisions revisions;
     private final VersionReader now;
-    private final ChangeScan scan;
+    private final Deque<ChangeScan> scans = new ArrayDeque<>();
     private final Deque<Written> found = new ArrayDeque<>();
     private long rowsLeft;
-    private boolean isScanned;
 
     private final ChangeScan.Sink sink = new ChangeScan.Sink() {
         @Override
@@ -51,12 +53,17 @@ public final class WrittenKeys {
         }
     };
 
+    /// @param leftOut the prefixes that are not searched
     /// @param rowsMax the most rows to read
-    public WrittenKeys(ReadState read, Undo undo, long rowsMax) {
+    /// @throws dev.longboat.api.RevisionException when another prefix may have forgotten such keys
+    public WrittenKeys(ReadState read, Undo undo, List<Key> leftOut, long rowsMax) {
         this.read = read;
         this.revisions = undo.revisions();
         this.now = new VersionReader(read.set(), read.reach(), read.revision(), View.NEWEST);
-        this.scan = new ChangeScan(new Watcher(undo.keys(), revisions.first(), () -> {}), revisions.first(), false);
+        for (KeyRange keys : undo.keys().without(leftOut)) {
+            read.reach().checkKept(keys, revisions.first() - 1);
+            scans.add(new ChangeScan(new Watcher(keys, revisions.first(), () -> {}), revisions.first(), false));
+        }
         this.rowsLeft = rowsMax;
     }
 
@@ -64,8 +71,8 @@ public final class WrittenKeys {
     ///
     /// @throws InvalidRequestException when that takes more rows than may be read
     public Optional<Written> next() throws IOException {
-        while (!isScanned || !found.isEmpty()) {
-            if (!isScanned && found.size() < 2) { // The last key may have further rows.
+        while (!scans.isEmpty() || !found.isEmpty()) {
+            if (!scans.isEmpty() && found.size() < 2) { // The last key may have further rows.
                 step();
             } else {
                 Written key = found.removeFirst();
@@ -86,7 +93,9 @@ public final class WrittenKeys {
                             + " that it takes long to find out what that did: revert its keys instead, or"
                             + " ask somebody who may write all keys");
         }
-        isScanned = scan.step(read.set(), (int) Math.min(rowsLeft, ROWS_AT_ONCE), sink);
+        if (scans.getFirst().step(read.set(), (int) Math.min(rowsLeft, ROWS_AT_ONCE), sink)) {
+            scans.removeFirst();
+        }
         rowsLeft -= ROWS_AT_ONCE;
     }
 

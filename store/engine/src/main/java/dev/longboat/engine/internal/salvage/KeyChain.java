@@ -57,7 +57,7 @@ final class KeyChain {
                 mayBeHidden = false;
             } else if (after.previousRevision() != row.revision()) {
                 mayBeHidden |= after.removalRevision() > row.revision()
-                        || after.previousRevision() <= reach.horizon()
+                        || after.previousRevision() <= reach.of(row.key()).horizon()
                         || reach.limitsVersions();
             }
         }
@@ -85,7 +85,8 @@ final class KeyChain {
         isNamed = false;
         removedTo = 0;
         long revision = newest.revision();
-        boolean isFollowed = known.cover(revision) && known.lastWith(revision) >= reach.droppedBelow();
+        boolean isFollowed = known.cover(revision)
+                && known.lastWith(revision) >= reach.of(newest.key()).droppedBelow();
         if (newest.origin() == RowMerge.Origin.JOURNAL
                 && !isFollowed
                 && !(newest.change() instanceof Change.Delete)

@@ -29,8 +29,6 @@ final class StoreBuilder implements Closeable {
     /// Files with higher ids than those found may be lost, but hardly this many.
     private static final int IDS_SKIPPED = 10_000;
 
-    private static final Reach UNLIMITED = new Reach(0, Integer.MAX_VALUE);
-
     final Disk disk;
     final UUID store;
     final ValueWriter values;
@@ -77,7 +75,7 @@ final class StoreBuilder implements Closeable {
                     id,
                     tables.isEmpty() ? id : tables.getFirst().run());
         }
-        output.add(key, change, shadows, UNLIMITED);
+        output.add(key, change, shadows, Reach.UNLIMITED);
         output.refer(bytesPerSegment);
         lastKey = key;
     }

@@ -331,7 +331,7 @@ final class Evaluation {
         Optional<KeyValue> left = without.get().left().map(put -> view.keyValue(key, put));
         // The horizon or the policy may hide older versions behind the erased one. They must not
         // become visible, now or later.
-        boolean hides = erase.revision() <= view.reach().horizon()
+        boolean hides = erase.revision() <= view.reach().of(key.stored()).horizon()
                 || (left.isEmpty() && view.reach().limitsVersions());
         long from = hides ? 1 : erase.revision();
         Moment last = without.get().last();

@@ -114,14 +114,28 @@ public final class Reversal {
         known.beginAttempt();
     }
 
-    /// Goes through the keys of a range.
+    /// Goes through the keys of a range, but for those under some prefixes.
     ///
     /// @throws InvalidRequestException when one has changed after [Revert#unchangedSince]
-    public void run(Revert revert) throws IOException {
-        walk(revert.keys(), (storedKey, rows) -> {
-            checkUnchanged(storedKey, rows.revision(), revert.unchangedSince());
-            look(storedKey, VersionReader.changeAt(rows), rows, revert.keepsNewer());
-        });
+    public void run(Revert revert, List<Key> leftOut) throws IOException {
+        List<KeyRange> parts = revert.keys().without(leftOut);
+        for (KeyRange keys : parts) {
+            checkKept(keys, revision);
+            checkKept(keys, revert.unchangedSince());
+        }
+        for (KeyRange keys : parts) {
+            walk(keys, (storedKey, rows) -> {
+                checkUnchanged(storedKey, rows.revision(), revert.unchangedSince());
+                look(storedKey, VersionReader.changeAt(rows), rows, revert.keepsNewer());
+            });
+        }
+    }
+
+    /// @param at a revision; 0 stands for none
+    private void checkKept(KeyRange keys, long at) {
+        if (at != 0) {
+            read.reach().checkKept(keys, at);
+        }
     }
 
     /// Deletes the keys of a range, whatever they were at the earlier revision.
@@ -136,6 +150,7 @@ public final class Reversal {
 
     /// Refuses to go on if a key of a range has changed after a revision.
     public void requireUnchanged(KeyRange keys, long seen) throws IOException {
+        checkKept(keys, seen);
         walk(keys, (storedKey, rows) -> checkUnchanged(storedKey, rows.revision(), seen));
     }
 
@@ -202,6 +217,7 @@ public final class Reversal {
             for (WrittenKeys.Written key : keys) {
                 byte[] storedKey = key.storedKey();
                 Cancellation.check();
+                checkKept(KeyRange.only(Key.ofStored(storedKey)), revisions.first() - 1);
                 if (rows.valid()) {
                     CatchUp.skip(rows, storedKey, read.revision());
                 } else {

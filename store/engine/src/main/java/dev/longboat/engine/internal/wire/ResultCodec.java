@@ -44,7 +44,8 @@ public final class ResultCodec {
         EXHAUSTED,
         CORRUPTION,
         COMPRESSION,
-        UNKNOWN
+        UNKNOWN,
+        PREFIX_TRIMMED
     }
 
     private ResultCodec() {}
@@ -149,6 +150,12 @@ public final class ResultCodec {
                 target.put(Refusal.INVALID)
                         .put(invalid.reason())
                         .put(invalid.key().stream().toList(), key -> target.put(key.stored()));
+            case RevisionException trimmed
+            when trimmed.prefix().isPresent() ->
+                target.put(Refusal.PREFIX_TRIMMED)
+                        .put(trimmed.asked())
+                        .put(trimmed.limit())
+                        .put(trimmed.prefix().orElseThrow().stored());
             case RevisionException revision ->
                 target.put(Refusal.REVISION)
                         .put(revision.reason())
@@ -176,6 +183,7 @@ public final class ResultCodec {
             case REVISION ->
                 new RevisionException(
                         source.oneOf(RevisionException.Reason.values()), source.u64(), source.u64(), message);
+            case PREFIX_TRIMMED -> RevisionException.trimmed(source.u64(), source.u64(), Key.ofStored(source.bytes()));
             case EXHAUSTED ->
                 Failures.ofLeader(new ResourceExhaustedException(
                         source.oneOf(ResourceExhaustedException.Reason.values()), message, source.u64(), source.u64()));
