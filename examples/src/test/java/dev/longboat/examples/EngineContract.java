@@ -4,6 +4,7 @@ import dev.longboat.api.Condition;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Operation;
+import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.api.Sweep;
 import dev.longboat.api.Transaction;
 import dev.longboat.concurrent.TypedStore;
@@ -73,6 +74,11 @@ abstract class EngineContract extends TypedStoreContract {
             tx.put(key, "");
             block.run();
         });
+    }
+
+    @Override
+    RuntimeException outage() {
+        return ResourceExhaustedException.overQuota(2, 1);
     }
 
     @Override

@@ -47,11 +47,11 @@ abstract class JobQueueContract {
         return store().map(prefix, Codec.TEXT, Codec.TEXT);
     }
 
-    private JobQueue<String> queue() {
+    final JobQueue<String> queue() {
         return store().queue(prefix(), Codec.TEXT);
     }
 
-    private void rolledBack(Runnable block) {
+    final void rolledBack(Runnable block) {
         assertThatThrownBy(() -> store().atomically((Runnable) () -> {
                     block.run();
                     throw new ArithmeticException();

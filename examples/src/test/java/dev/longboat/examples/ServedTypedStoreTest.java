@@ -2,6 +2,7 @@ package dev.longboat.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchRuntimeException;
 
 import dev.longboat.client.ClientOptions;
 import dev.longboat.client.Condition;
@@ -108,6 +109,14 @@ final class ServedTypedStoreTest extends TypedStoreContract {
     }
 
     @Override
+    RuntimeException outage() {
+        try (LongboatClient hasty =
+                LongboatClient.connect(server.endpoint(), ClientOptions.DEFAULTS.deadline(Duration.ofNanos(1)))) {
+            return catchRuntimeException(() -> hasty.get("a"));
+        }
+    }
+
+    @Override
     void expireLeases(Duration ttl) {
         store.leases(0, 1000).leases().stream()
                 .filter(each -> each.lease().ttl().equals(ttl))
@@ -147,7 +156,9 @@ final class ServedTypedStoreTest extends TypedStoreContract {
             assertThat(wasReported.join()).isTrue();
             assertThatThrownBy(job::finish).isInstanceOf(JobLostException.class);
         }
-        queue.claim(HANG).orElseThrow().finish();
+        try (ClaimedJob<String> again = queue.claim(HANG).orElseThrow()) {
+            assertThat(again.tries()).isOne();
+        }
     }
 
     @Test

@@ -5,15 +5,24 @@ import dev.longboat.optimistic.Countdown;
 import dev.longboat.optimistic.Span;
 import dev.longboat.optimistic.StorePort;
 import dev.longboat.optimistic.Transactor;
+import dev.longboat.proto.v1.ErrorReason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /// Connects a client with its maps, locks and queues. All their reads are linearizable. Safe for
 /// concurrent use.
 final class ServerPort implements StorePort<KeyValue> {
+    private static final Set<String> FULL = Set.of(
+            ErrorReason.OVERLOADED.name(),
+            ErrorReason.DISK_FULL.name(),
+            ErrorReason.QUOTA_REACHED.name(),
+            ErrorReason.TOO_MANY_FILES.name(),
+            ErrorReason.TOO_MANY_LEASES.name());
+
     private final LongboatClient client;
     private final CallDriver calls;
 
@@ -107,9 +116,22 @@ final class ServerPort implements StorePort<KeyValue> {
         }
 
         @Override
+        public boolean hasEnded() {
+            return kept.lost().thenApply(RenewalDriver::isGone).getNow(false);
+        }
+
+        @Override
         public void close() {
             kept.close();
         }
+    }
+
+    @Override
+    public boolean isOutage(Throwable failure) {
+        return failure instanceof LongboatException.Unavailable
+                || failure instanceof LongboatException.DeadlineExceeded
+                || failure instanceof LongboatException.OutcomeUnknown
+                || (failure instanceof LongboatException.ResourceExhausted refusal && FULL.contains(refusal.reason()));
     }
 
     @Override

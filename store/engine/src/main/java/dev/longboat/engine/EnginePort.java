@@ -9,6 +9,7 @@ import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
 import dev.longboat.api.RangeQuery;
+import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.api.Sweep;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
@@ -120,6 +121,11 @@ final class EnginePort implements StorePort<KeyValue> {
             case CancellationException _ -> FailureKind.ABORTED;
             default -> FailureKind.OTHER;
         };
+    }
+
+    @Override
+    public boolean isOutage(Throwable failure) {
+        return failure instanceof NotLeadingException || failure instanceof ResourceExhaustedException;
     }
 
     /// Returns a transaction that is about to be sent, after [Transactor#beforeWrite].

@@ -19,6 +19,7 @@ import java.util.concurrent.TimeoutException;
 /// use.
 final class LeaseRenewalDriver implements StorePort.RenewedLease {
     private static final int RENEWALS_PER_TTL = 5;
+    private static final String ENDED = "its lease has ended";
 
     private final Store store;
     private final Lease lease;
@@ -62,7 +63,7 @@ final class LeaseRenewalDriver implements StorePort.RenewedLease {
                     .isPresent()) {
                 life = next;
             } else {
-                lost.complete("its lease has ended");
+                lost.complete(ENDED);
             }
         } catch (StoreClosedException _) {
             lost.complete("the store is closed");
@@ -84,6 +85,11 @@ final class LeaseRenewalDriver implements StorePort.RenewedLease {
     @Override
     public CompletableFuture<String> lost() {
         return lost;
+    }
+
+    @Override
+    public boolean hasEnded() {
+        return lost.getNow("").equals(ENDED);
     }
 
     @Override

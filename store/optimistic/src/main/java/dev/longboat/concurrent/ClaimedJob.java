@@ -9,7 +9,7 @@ public interface ClaimedJob<T> extends AutoCloseable {
     /// Returns what was added to the queue.
     T value();
 
-    /// Returns how often the job has been claimed, this time included and interrupted tries not.
+    /// Returns the number of this try, from 1. Only failures and crashes use up a try.
     int tries();
 
     /// Returns whether the claim holds as far as this process knows. Does not ask the store.
@@ -27,15 +27,19 @@ public interface ClaimedJob<T> extends AutoCloseable {
     /// [TypedStore#atomically], the block may run several times. If it throws, the claim stays.
     void finish(Runnable results);
 
-    /// Gives the job back at once, or sets it aside if this was its last try. While the thread's
-    /// interrupt flag is set, the job is always given back, and this try does not count.
+    /// Fails this try, and sets the job aside if it was the last. In a handler, the job then pauses
+    /// as after an exception. After [JobQueue#claim] it is free at once, but from its fifth failure
+    /// on other jobs go first.
+    ///
+    /// The try does not count if `finish` has found the store away or full. With `claim` and
+    /// `runNext`, it also does not count while the thread's interrupt flag is set.
     ///
     /// @param reason its first 1,000 characters are kept
     /// @throws JobLostException if the claim is lost or has ended
     void fail(String reason);
 
-    /// Fails the job unless the claim has ended. If the store cannot be told, the job is free when
-    /// its lease runs out.
+    /// Fails the job unless the claim has ended. If the store cannot be told now, that is done in
+    /// the background.
     ///
     /// @throws IllegalStateException inside a transaction, which may yet finish the job
     @Override

@@ -10,21 +10,42 @@ import java.util.stream.Stream;
 /// ```java
 /// JobQueue<String> mails = store.queue("mail/", Codec.TEXT);
 /// mails.add("ada@example.org");
-/// mails.runNext(Duration.ofSeconds(30), job -> send(job.value()));
+/// JobWorkers workers = mails.startWorkers(4, job -> send(job.value()));
 /// ```
 ///
 /// A job runs again if its worker fails or dies, but only one worker can finish it. So what is
 /// written with [ClaimedJob#finish(Runnable)] is stored exactly once. Jobs are handed out by the
 /// time at which they were added, but workers who compete may take them out of order.
+///
+/// Failures and crashes cost a job a try. A worker that is stopped, a store that is closed, away or
+/// full, and a codec that refuses the job do not. Jobs that were in two crashes in a row run one at
+/// a time in each JVM, so that only the cause is set aside.
 public interface JobQueue<T> {
-    /// How often a job is tried before it is set aside, by default.
+    /// How often [#claim] and [#runNext] try a job before they set it aside, by default.
     int TRIES_DEFAULT = 5;
 
     /// Adds a job, and returns its id. Inside a transaction, this is a part of it.
     String add(T job);
 
-    /// Claims the oldest job that no worker has, and waits up to `timeout` for one, without
-    /// polling. The caller must close it. A job that the codec refuses is set aside on the way.
+    /// Starts so many workers with the defaults of [WorkerOptions]. The caller must close them.
+    default JobWorkers startWorkers(int workers, JobHandler<T> handler) {
+        return startWorkers(WorkerOptions.of(workers), handler);
+    }
+
+    /// Starts threads that run a handler on each job, and finish the job unless the handler has
+    /// ended it. They outlive a store that is away and all that the handler throws, and log both.
+    ///
+    /// A job that fails pauses, while its worker goes on. Unless [#withTries] says otherwise, it is
+    /// set aside after 20 tries, which take about an hour, or after five crashes in a row.
+    ///
+    /// @throws IllegalStateException inside a transaction
+    default JobWorkers startWorkers(WorkerOptions options, JobHandler<T> handler) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot start workers");
+    }
+
+    /// Claims the oldest job that is free, and waits up to `timeout` for one, without polling. The
+    /// caller must close it. A job that the codec refuses is left to other workers for 15 minutes,
+    /// and then set aside; with a timeout of zero it is set aside at once.
     ///
     /// @throws InterruptedException only if nothing was claimed
     /// @throws IllegalStateException inside a transaction
@@ -34,17 +55,38 @@ public interface JobQueue<T> {
     /// exception of the handler fails this try, and is logged; so is the loss of the job. The try
     /// also fails if the handler returns after a `finish` or `fail` that was not committed.
     ///
-    /// After a failed try the worker backs off: for 0.4 seconds, doubled with each try of the job
-    /// up to ten. It keeps the job meanwhile, unless the handler has called `fail`. After a job's
-    /// last try it pauses as after the first. `timeout` also limits the pause, down to 50 ms.
+    /// After a failed try the job pauses: for 0.4 seconds, doubled with each try up to ten. While
+    /// there is no other job, `timeout` also limits the pause, down to 50 ms, and the thread's next
+    /// call waits for its end. While many jobs fail and none succeeds, a call that sets one aside
+    /// sleeps for up to ten seconds, so that an outage does not empty the queue.
     ///
     /// @return false if no job came within `timeout`
-    /// @throws InterruptedException also if an interrupt ends the pause or fails the handler. A try
-    ///     that it fails does not count.
+    /// @throws InterruptedException also if an interrupt fails the handler. That try is not counted.
     boolean runNext(Duration timeout, JobHandler<T> handler) throws InterruptedException;
 
-    /// Counts the jobs that wait or run.
+    /// Counts the jobs that wait, pause or run.
     long size();
+
+    /// Counts the jobs by their status. It reads the state of each, so [#size] is cheaper.
+    default JobCounts counts() {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot count by status");
+    }
+
+    /// Returns the jobs that wait, pause or run, oldest first. The stream needs no closing.
+    default Stream<PendingJob> pending() {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot list its jobs");
+    }
+
+    /// Deletes a job that waits or pauses; false if it runs, is set aside, or does not exist.
+    /// Inside a transaction, this is a part of it.
+    default boolean cancel(String id) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot cancel jobs");
+    }
+
+    /// Ends the pause of a job, which keeps its count of tries; false if no such job pauses.
+    default boolean resume(String id) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot resume jobs");
+    }
 
     /// Returns the jobs that were set aside, oldest first. The stream needs no closing.
     Stream<FailedJob> failed();

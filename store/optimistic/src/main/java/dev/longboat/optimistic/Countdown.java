@@ -21,6 +21,15 @@ public final class Countdown {
         return Math.max(0, timeoutNanos - (CLOCK.nanos() - beganNanos));
     }
 
+    Duration elapsed() {
+        return Duration.ofNanos(CLOCK.nanos() - beganNanos);
+    }
+
+    /// Returns a countdown that ends with this one, or after a time from now if that is earlier.
+    Countdown atMost(Duration time) {
+        return TimeUnit.NANOSECONDS.convert(time) < leftNanos() ? new Countdown(time) : this;
+    }
+
     public boolean isEndless() {
         return timeoutNanos == Long.MAX_VALUE;
     }

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /// The clock and the randomness by which jobs are ordered. Safe for concurrent use.
 final class JobOrderDriver {
     private static final AtomicLong LAST_MICROS = new AtomicLong();
-    private static final String PROCESS = HexFormat.of().toHexDigits(new SecureRandom().nextLong());
+    static final String PROCESS = HexFormat.of().toHexDigits(new SecureRandom().nextLong());
 
     private JobOrderDriver() {}
 
@@ -23,6 +23,10 @@ final class JobOrderDriver {
         long now = ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
         return String.format(
                 Locale.ROOT, "%016d-%s", LAST_MICROS.updateAndGet(last -> Math.max(last + 1, now)), PROCESS);
+    }
+
+    static long nowMillis() {
+        return System.currentTimeMillis();
     }
 
     static void shuffle(List<?> jobs) {

@@ -12,7 +12,7 @@ import java.util.concurrent.locks.ReentrantLock;
 /// a time, so giving it up frees just that one, even if the store cannot be told. Safe for
 /// concurrent use.
 final class LeaseDriver {
-    private static final String CLOSED = "the store is closed";
+    static final String CLOSED = "the store is closed";
 
     private final StorePort<?> port;
     private final Set<Held> open = ConcurrentHashMap.newKeySet();
@@ -30,7 +30,7 @@ final class LeaseDriver {
         Held lease = new Held(port.keepLease(ttl), ttl);
         open.add(lease);
         var unused = lease.kept.lost().thenAccept(reason -> {
-            lease.lost.complete(reason);
+            lease.lose(reason);
             lease.forget();
         });
         if (isClosed) {
@@ -49,7 +49,7 @@ final class LeaseDriver {
     /// Reports all leases as lost, and refuses new ones.
     void loseAll() {
         isClosed = true;
-        open.forEach(lease -> lease.lost.complete(CLOSED));
+        open.forEach(lease -> lease.lose(CLOSED));
     }
 
     /// Revokes all leases at once, on threads of their own, because the store may not answer.
@@ -69,6 +69,8 @@ final class LeaseDriver {
         /// Lets the store's close wait for a revocation that the holder has begun.
         private final ReentrantLock closing = new ReentrantLock();
 
+        private volatile Runnable onLoss = () -> {};
+
         private Held(StorePort.RenewedLease kept, Duration ttl) {
             this.kept = kept;
             this.ttl = ttl;
@@ -87,6 +89,25 @@ final class LeaseDriver {
         @Override
         public CompletableFuture<String> lost() {
             return lost;
+        }
+
+        @Override
+        public boolean hasEnded() {
+            return kept.hasEnded();
+        }
+
+        /// Sets what the present claim does at the loss, which may run twice. Actions on [#lost]
+        /// would pile up, because a lease serves any number of claims.
+        void onLoss(Runnable action) {
+            onLoss = action;
+            if (lost.isDone()) {
+                action.run();
+            }
+        }
+
+        private void lose(String reason) {
+            lost.complete(reason);
+            onLoss.run();
         }
 
         /// Offers a lease that certainly has no key to the next claim.

@@ -1,49 +1,45 @@
 package dev.longboat.optimistic;
 
-import static dev.longboat.optimistic.QueueLayout.JOB;
 import static dev.longboat.optimistic.QueueLayout.OPEN;
 
 import dev.longboat.concurrent.ClaimedJob;
 import dev.longboat.concurrent.JobLostException;
-import dev.longboat.optimistic.QueueLayout.State;
 import java.util.Objects;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
-/// A job with its claim. Each way to end it is a transaction that checks and deletes the claim's
-/// key (OC7). Safe for concurrent use.
+/// A job with its claim. Each way to end it is a transaction that checks the claim's key, and
+/// deletes it or makes it a [JobPause] (OC7). Safe for concurrent use.
 final class LeasedJob<P, T> implements ClaimedJob<T> {
     private final PrefixQueue<P, T> queue;
     private final QueueLayout layout;
-    private final String id;
+    private final RetryPolicy policy;
+    private final ClaimDriver<P> claim;
     private final T value;
-    private final int tries;
-    private final LeaseDriver.Held lease;
-    private final long token;
-
-    /// Whoever sets this disposes of the lease.
-    private final AtomicBoolean ended = new AtomicBoolean();
+    private final Countdown clock = new Countdown(Countdown.ENDLESS);
 
     private volatile boolean wasEndTried;
+    private volatile boolean isEnded;
     private volatile boolean isFinished;
+    private volatile boolean hasMetOutage;
 
-    /// @param token the revision of the claim
-    LeasedJob(PrefixQueue<P, T> queue, String id, T value, int tries, LeaseDriver.Held lease, long token) {
+    /// Why the job was taken from its handler, if it was.
+    private volatile @Nullable String revocation;
+
+    /// How a try ends that has not finished the job. The times are those of [RetryPolicy].
+    private record Setback(JobState state, long yieldMillis, long dueMillis, long waitingThread) {}
+
+    LeasedJob(PrefixQueue<P, T> queue, RetryPolicy policy, ClaimDriver<P> claim, T value) {
         this.queue = queue;
         this.layout = queue.layout();
-        this.id = id;
+        this.policy = policy;
+        this.claim = claim;
         this.value = value;
-        this.tries = tries;
-        this.lease = lease;
-        this.token = token;
     }
 
     @Override
     public String id() {
-        return id;
+        return claim.id();
     }
 
     @Override
@@ -53,64 +49,106 @@ final class LeasedJob<P, T> implements ClaimedJob<T> {
 
     @Override
     public int tries() {
-        return tries;
+        return claim.during().tries();
     }
 
     @Override
     public boolean isHeld() {
-        return !ended.get() && lease.isHeld();
+        return !isEnded && revocation == null && claim.lease().isHeld();
     }
 
-    /// Finishes the job for a handler that has returned, unless that has tried to end it. If it
-    /// has tried in vain, the job would be gone without its results.
-    void conclude() {
-        if (!wasEndTried) {
-            finish();
-        }
+    ClaimDriver<P> claim() {
+        return claim;
     }
 
     boolean isFinished() {
         return isFinished;
     }
 
-    /// Sleeps, but not beyond the loss of the lease or the store's close.
-    void pause(long millis) throws InterruptedException {
-        try {
-            lease.lost().get(millis, TimeUnit.MILLISECONDS);
-        } catch (TimeoutException | ExecutionException e) {
-            // The pause is over.
+    boolean hasMetOutage() {
+        return hasMetOutage;
+    }
+
+    /// Keeps the handler from ending the job, which is then left to its worker.
+    void revoke(String why) {
+        revocation = why;
+    }
+
+    /// Finishes the job for a handler that has returned, unless that has tried to end it. If it
+    /// has tried in vain, the job would be gone without its results.
+    void conclude() {
+        if (wasEndTried) {
+            close("its handler has returned, although its finish or fail was not committed");
+        } else {
+            finish();
         }
+    }
+
+    /// Ends the try of a handler that has thrown.
+    void conclude(Throwable failure) {
+        noteOutage(failure);
+        close(PrefixQueue.reasonOf(failure));
+        queue.logThrown(this, failure);
     }
 
     @Override
     public void finish(Runnable results) {
-        end(attempt -> {
-            attempt.write(layout.delete(OPEN, id));
-            attempt.write(layout.delete(JOB, id));
-            attempt.afterCommit(() -> isFinished = true);
-            results.run();
-        });
+        try {
+            end(attempt -> {
+                requireNotRevoked();
+                layout.remove(id()).forEach(attempt::write);
+                attempt.afterCommit(() -> isFinished = true);
+                results.run();
+                requireNotRevoked();
+            });
+        } catch (RuntimeException e) {
+            noteOutage(e);
+            throw e;
+        }
+    }
+
+    private void noteOutage(Throwable failure) {
+        if (revocation == null && PrefixQueue.causes(failure).anyMatch(queue.port()::isOutage)) {
+            hasMetOutage = true;
+        }
     }
 
     @Override
     public void fail(String reason) {
-        if (Thread.currentThread().isInterrupted()) {
-            undoClaim();
-            return;
-        }
-        State state = new State(tries, Objects.requireNonNullElse(reason, "no reason was given"));
-        end(attempt -> {
-            if (tries < queue.triesMax()) {
-                attempt.write(layout.put(OPEN, id, state.encode()));
-            } else {
-                layout.setAside(id, state).forEach(attempt::write);
-                attempt.afterCommit(() -> queue.logSetAside(id));
-            }
-        });
+        requireNotRevoked();
+        Setback setback = setback(Objects.requireNonNullElse(reason, "no reason was given"));
+        end(attempt -> write(attempt, setback));
     }
 
-    private void undoClaim() {
-        end(attempt -> attempt.write(layout.put(OPEN, id, new State(tries - 1, "").encode())));
+    /// An interrupt is how a program stops its own loop. [WorkersDriver] revokes the job instead.
+    private Setback setback(String reason) {
+        if (policy.isLoop() && Thread.currentThread().isInterrupted()) {
+            return new Setback(claim.refunded(), 0, 0, 0);
+        } else if (hasMetOutage) {
+            JobState state = claim.before().deferred(reason);
+            long millis = policy.deferralMillis(state.deferrals());
+            return new Setback(state, millis, millis, 0);
+        }
+        return new Setback(
+                claim.during().failed(reason),
+                policy.yieldMillis(tries(), clock.elapsed().toMillis()),
+                policy.dueMillis(tries()),
+                policy.isLoop() ? claim.runner().threadId() : 0);
+    }
+
+    private void write(Attempt<P> attempt, Setback setback) {
+        JobState state = setback.state();
+        if (policy.isSpent(state)) {
+            layout.setAside(id(), state.tries(), state.explanation()).forEach(attempt::write);
+            attempt.afterCommit(() -> queue.logSetAside(id()));
+            return;
+        }
+        attempt.write(layout.put(OPEN, id(), state.encode()));
+        if (setback.yieldMillis() > 0) {
+            long due = setback.dueMillis() == 0 ? 0 : JobOrderDriver.nowMillis() + setback.dueMillis();
+            JobPause pause = new JobPause(due, JobOrderDriver.PROCESS, setback.waitingThread());
+            attempt.write(new Write.Put(layout.claimKey(id()), pause.encode(), 0, setback.yieldMillis()));
+        }
     }
 
     /// An earlier interrupt is put off, so that a worker who is told to stop keeps its result.
@@ -120,8 +158,11 @@ final class LeasedJob<P, T> implements ClaimedJob<T> {
         try {
             queue.port().transact(attempt -> {
                 requireHeld(attempt);
-                attempt.write(new Write.Delete(layout.claimKey(id)));
-                attempt.afterCommit(() -> dispose(lease::recycle));
+                attempt.write(new Write.Delete(layout.claimKey(id())));
+                attempt.afterCommit(() -> {
+                    isEnded = true;
+                    claim.ended();
+                });
                 writing.accept(attempt);
                 return true;
             });
@@ -132,50 +173,58 @@ final class LeasedJob<P, T> implements ClaimedJob<T> {
         }
     }
 
+    private void requireNotRevoked() {
+        if (revocation != null) {
+            throw new JobLostException(this + " was taken from its handler: " + revocation);
+        }
+    }
+
     private void requireHeld(Attempt<P> attempt) {
-        if (ended.get() || attempt.writes().containsKey(layout.claimKey(id))) {
+        LeaseDriver.Held lease = claim.lease();
+        if (isEnded || attempt.writes().containsKey(layout.claimKey(id()))) {
             throw new JobLostException(this + " was finished, failed or closed before");
-        } else if (lease.lost().isDone() || !attempt.holds(layout.claimKey(id), token, lease.id())) {
+        } else if (lease.lost().isDone() || !attempt.holds(layout.claimKey(id()), claim.token(), lease.id())) {
             throw new JobLostException(this + " is lost, and another worker may have it: "
                     + lease.lost().getNow("its claim has expired, or was deleted"));
         }
     }
 
-    private void dispose(Runnable ofLease) {
-        if (ended.compareAndSet(false, true)) {
-            ofLease.run();
+    @Override
+    public void close() {
+        if (revocation == null) {
+            close("its worker has closed it without finishing it");
         }
     }
 
-    @Override
-    public void close() {
-        close("its worker has closed it without finishing it");
-    }
-
     void close(String reason) {
-        closeBy(() -> fail(reason));
+        if (!isEnded) {
+            closeWith(setback(reason));
+        }
     }
 
     /// Like [#close()], but this try does not count.
     void release() {
-        closeBy(this::undoClaim);
+        if (!isEnded) {
+            closeWith(new Setback(claim.refunded(), 0, 0, 0));
+        }
     }
 
-    private void closeBy(Runnable ending) {
-        if (ended.get()) {
-            return;
-        } else if (queue.port().transactor().isRunning()) {
+    private void closeWith(Setback setback) {
+        if (queue.port().transactor().isRunning()) {
             throw new IllegalStateException("a transaction may run again, so close " + this + " after it");
         }
         try {
-            ending.run();
-        } catch (RuntimeException e) { // The end of the lease gives the job back too.
-            dispose(lease::abandon);
+            end(attempt -> write(attempt, setback));
+        } catch (JobLostException e) {
+            claim.lost();
+        } catch (RuntimeException e) {
+            claim.giveUp(setback.state(), setback.dueMillis());
         }
+        isEnded = true;
     }
 
     @Override
     public String toString() {
-        return queue.shown(id);
+        return queue.shown(id());
     }
 }

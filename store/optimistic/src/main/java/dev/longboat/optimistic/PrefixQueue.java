@@ -7,34 +7,48 @@ import static dev.longboat.optimistic.QueueLayout.OPEN;
 import dev.longboat.concurrent.ClaimedJob;
 import dev.longboat.concurrent.Codec;
 import dev.longboat.concurrent.FailedJob;
+import dev.longboat.concurrent.JobCounts;
 import dev.longboat.concurrent.JobQueue;
-import dev.longboat.optimistic.QueueLayout.State;
+import dev.longboat.concurrent.JobStatus;
+import dev.longboat.concurrent.JobWorkers;
+import dev.longboat.concurrent.PendingJob;
+import dev.longboat.concurrent.WorkerOptions;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The keys of a [QueueLayout] as a queue, with the settings of its workers. Immutable.
+/// The keys of a [QueueLayout] as a queue, with the settings of its workers. Safe for concurrent
+/// use.
+///
+/// @param tries empty for the default of each call
 record PrefixQueue<P, T>(
-        StorePort<P> port, JobClaims<P> claims, QueueLayout layout, Codec<T> codec, int triesMax, Duration ttl)
+        JobClaims<P> claims, QueueLayout layout, Codec<T> codec, SearchHints hints, OptionalInt tries, Duration ttl)
         implements JobQueue<T> {
-    private static final System.Logger LOGGER = System.getLogger(JobQueue.class.getPackageName());
+    static final System.Logger LOGGER = System.getLogger(JobQueue.class.getPackageName());
+
     private static final Duration TTL_MIN = Duration.ofMillis(100);
-    private static final long BACKOFF_MILLIS_MIN = 50;
-    private static final long BACKOFF_MILLIS_FIRST = 400;
-    private static final long BACKOFF_MILLIS_MAX = 10_000;
     private static final int CAUSES_MAX = 20;
 
+    /// More failures in a row than so many jobs can have are taken for an outage.
+    private static final long BAD_JOBS_MAX = 4;
+
     PrefixQueue {
-        if (triesMax < 1) {
-            throw new IllegalArgumentException("a job has at least 1 try, not " + triesMax);
+        if (tries.orElse(1) < 1) {
+            throw new IllegalArgumentException("a job has at least 1 try, not " + tries.orElseThrow());
         } else if (ttl.compareTo(TTL_MIN) < 0) {
             throw new IllegalArgumentException("the lease of a job is at least " + TTL_MIN.toMillis() + " ms, not "
                     + ttl + ": a shorter one would end before it is renewed");
         }
+    }
+
+    StorePort<P> port() {
+        return claims.port;
     }
 
     @Override
@@ -42,27 +56,39 @@ record PrefixQueue<P, T>(
         byte[] bytes = Objects.requireNonNull(
                 codec.encode(Objects.requireNonNull(job, "the job is null")), "the codec has returned null");
         String id = JobOrderDriver.nextId();
-        return port.transact(attempt -> {
+        return port().transact(attempt -> {
             attempt.write(layout.put(JOB, id, bytes));
-            attempt.write(layout.put(OPEN, id, State.NEW.encode()));
+            attempt.write(layout.put(OPEN, id, JobState.NEW.encode()));
             return id;
         });
     }
 
     @Override
     public Optional<ClaimedJob<T>> claim(Duration timeout) throws InterruptedException {
-        return claims.claim(this, timeout).map(job -> job);
+        return claims.claim(this, RetryPolicy.ofLoop(RetryPolicy.Call.CLAIM, tries, timeout), timeout)
+                .map(job -> job);
+    }
+
+    @Override
+    public JobWorkers startWorkers(WorkerOptions options, JobHandler<T> handler) {
+        Objects.requireNonNull(options, "the options are null");
+        Objects.requireNonNull(handler, "the handler is null");
+        if (port().transactor().isRunning()) {
+            throw new IllegalStateException(
+                    "a transaction may run again, so start the workers of " + this + " outside it");
+        }
+        return new WorkersDriver<>(this, options, handler).start();
     }
 
     @Override
     public boolean runNext(Duration timeout, JobHandler<T> handler) throws InterruptedException {
         Objects.requireNonNull(handler, "the handler is null");
-        Optional<LeasedJob<P, T>> claimed = claims.claim(this, timeout);
+        RetryPolicy policy = RetryPolicy.ofLoop(RetryPolicy.Call.RUN_NEXT, tries, timeout);
+        Optional<LeasedJob<P, T>> claimed = claims.claim(this, policy, timeout);
         if (claimed.isEmpty()) {
             return false;
         }
         LeasedJob<P, T> job = claimed.get();
-        String reason = "its handler has returned, although its finish or fail was not committed";
         try {
             handler.handle(job);
             job.conclude();
@@ -76,37 +102,36 @@ record PrefixQueue<P, T>(
                         ? same
                         : (InterruptedException) new InterruptedException("interrupted in " + job).initCause(e);
             }
-            LOGGER.log(System.Logger.Level.WARNING, "try " + job.tries() + " of " + job + " has thrown", e);
-            reason = reasonOf(e);
+            job.conclude(e);
         }
-        if (!job.isFinished()) {
-            backOff(job, reason, timeout);
+        if (job.isFinished()) {
+            claims.failuresInARow.remove(layout.prefix());
+        } else {
+            claims.rest(restMillis(job, policy));
         }
         return true;
     }
 
-    /// Keeps the claim during the pause, or idle workers would use up the job's tries at once.
-    private void backOff(LeasedJob<P, T> job, String reason, Duration timeout) throws InterruptedException {
-        boolean isLast = job.tries() >= triesMax;
-        if (isLast || Thread.currentThread().isInterrupted()) {
-            job.close(reason);
+    /// The few tries of `runNext` take seconds, so a worker that always went on would set the whole
+    /// queue aside in a short outage. There it rests for each job that it sets aside.
+    private long restMillis(LeasedJob<P, T> job, RetryPolicy policy) {
+        if (job.hasMetOutage()) {
+            return policy.dueMillis(1);
         }
-        try {
-            job.pause(backoffMillis(isLast ? 1 : job.tries(), timeout));
-        } finally {
-            job.close(reason);
-        }
+        long failures = claims.failuresInARow.merge(layout.prefix(), 1L, Long::sum);
+        return failures > BAD_JOBS_MAX * policy.triesMax()
+                        && policy.isSpent(job.claim().during())
+                ? policy.restMillis()
+                : 0;
     }
 
-    static long backoffMillis(int tries, Duration timeout) {
-        long limit = Math.clamp(TimeUnit.MILLISECONDS.convert(timeout), BACKOFF_MILLIS_MIN, BACKOFF_MILLIS_MAX);
-        return Math.min(limit, BACKOFF_MILLIS_FIRST << Math.min(tries - 1, Integer.SIZE));
+    static Stream<Throwable> causes(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(CAUSES_MAX);
     }
 
     /// Looks through wrappers, except those that carry the failure of another thread.
     private static boolean isInterrupt(Throwable failure) {
-        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .limit(CAUSES_MAX)
+        return causes(failure)
                 .takeWhile(cause -> !(cause instanceof ExecutionException || cause instanceof CompletionException))
                 .anyMatch(InterruptedException.class::isInstance);
     }
@@ -122,6 +147,17 @@ record PrefixQueue<P, T>(
         LOGGER.log(System.Logger.Level.WARNING, shown(id) + " is set aside; failed() lists it with the reason");
     }
 
+    void logLeft(String id) {
+        LOGGER.log(
+                System.Logger.Level.WARNING,
+                shown(id) + " cannot be decoded, and is left to other workers; pending() lists it with the reason");
+    }
+
+    void logThrown(LeasedJob<P, T> job, Throwable failure) {
+        String excuse = job.hasMetOutage() ? ", and does not count, because the store is away or full" : "";
+        LOGGER.log(System.Logger.Level.WARNING, "try " + job.tries() + " of " + job + " has thrown" + excuse, failure);
+    }
+
     String shown(String id) {
         return "the job " + id + " of the queue " + layout.prefix();
     }
@@ -134,10 +170,64 @@ record PrefixQueue<P, T>(
     }
 
     @Override
+    public JobCounts counts() {
+        Map<JobStatus, Long> open = new OpenJobs<>(port(), layout, "")
+                .stream().collect(Collectors.groupingBy(OpenJobs.Job::status, Collectors.counting()));
+        return new JobCounts(
+                open.getOrDefault(JobStatus.WAITING, 0L),
+                open.getOrDefault(JobStatus.PAUSED, 0L),
+                open.getOrDefault(JobStatus.RUNNING, 0L),
+                folder(FAILED).count());
+    }
+
+    @Override
+    public Stream<PendingJob> pending() {
+        return new OpenJobs<>(port(), layout, "").stream().flatMap(this::described);
+    }
+
+    private Stream<PendingJob> described(OpenJobs.Job job) {
+        JobState state = job.state();
+        String reason = job.status() == JobStatus.RUNNING ? "" : state.explanation();
+        return Stream.ofNullable(folder(JOB).get(layout.key(JOB, job.id())))
+                .map(bytes -> new PendingJob(job.id(), job.status(), state.tries(), reason, bytes.clone()));
+    }
+
+    @Override
+    public boolean cancel(String id) {
+        return QueueLayout.ID.matcher(id).matches()
+                && port().transact(attempt -> {
+                    boolean isFree = attempt.getForUpdate(layout.key(OPEN, id)).isPresent()
+                            && isPause(attempt, id).orElse(true);
+                    if (isFree) {
+                        layout.remove(id).forEach(attempt::write);
+                    }
+                    return isFree;
+                });
+    }
+
+    @Override
+    public boolean resume(String id) {
+        return QueueLayout.ID.matcher(id).matches()
+                && port().transact(attempt -> {
+                    boolean isPaused = isPause(attempt, id).orElse(false);
+                    if (isPaused) {
+                        attempt.write(new Write.Delete(layout.claimKey(id)));
+                    }
+                    return isPaused;
+                });
+    }
+
+    /// Returns whether the claim of a job is a pause; empty if it has none.
+    private Optional<Boolean> isPause(Attempt<P> attempt, String id) {
+        return attempt.get(layout.claimKey(id))
+                .map(claim -> JobPause.decode(attempt.backend().value(claim)).isPresent());
+    }
+
+    @Override
     public Stream<FailedJob> failed() {
         return folder(FAILED).stream().flatMap(row -> {
             String id = layout.name(FAILED, row.key());
-            State state = State.decode(row.value());
+            JobState state = JobState.decode(row.value());
             byte[] bytes = folder(JOB).get(layout.key(JOB, id));
             return bytes == null
                     ? Stream.empty()
@@ -146,12 +236,12 @@ record PrefixQueue<P, T>(
     }
 
     private Selection<P> folder(String name) {
-        return new Selection<>(port, layout.span(name), false, 0);
+        return new Selection<>(port(), layout.span(name), false, 0);
     }
 
     @Override
     public boolean retry(String id) {
-        return removeFailed(id, layout.put(OPEN, id, State.NEW.encode()));
+        return removeFailed(id, layout.put(OPEN, id, JobState.NEW.encode()));
     }
 
     @Override
@@ -160,7 +250,7 @@ record PrefixQueue<P, T>(
     }
 
     private boolean removeFailed(String id, Write also) {
-        return port.transact(attempt -> {
+        return port().transact(attempt -> {
             boolean exists = attempt.getForUpdate(layout.key(FAILED, id)).isPresent();
             if (exists) {
                 attempt.write(layout.delete(FAILED, id));
@@ -171,13 +261,13 @@ record PrefixQueue<P, T>(
     }
 
     @Override
-    public JobQueue<T> withTries(int tries) {
-        return new PrefixQueue<>(port, claims, layout, codec, tries, ttl);
+    public JobQueue<T> withTries(int triesMax) {
+        return new PrefixQueue<>(claims, layout, codec, hints, OptionalInt.of(triesMax), ttl);
     }
 
     @Override
     public JobQueue<T> withLease(Duration time) {
-        return new PrefixQueue<>(port, claims, layout, codec, triesMax, time);
+        return new PrefixQueue<>(claims, layout, codec, hints, tries, time);
     }
 
     @Override

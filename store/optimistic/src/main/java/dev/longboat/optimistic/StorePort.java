@@ -40,6 +40,9 @@ public interface StorePort<P> {
 
     FailureKind kindOf(RuntimeException failure);
 
+    /// Whether a failure says that the store is away or full, and nothing about the request.
+    boolean isOutage(Throwable failure);
+
     /// What a caller who waits must know of a failure.
     enum FailureKind {
         /// A transaction has given up after its conflicts.
@@ -62,6 +65,9 @@ public interface StorePort<P> {
 
         /// Completes with the reason before the store ends the lease.
         CompletableFuture<String> lost();
+
+        /// Whether it is lost because the store has said that it no longer exists.
+        boolean hasEnded();
 
         /// Revokes it, unless it has ended.
         @Override

@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -60,7 +61,7 @@ public final class Structures<P> implements TypedStore {
         String prefix = name.isEmpty() || name.endsWith("/") ? name : name + "/";
         QueueLayout layout = new QueueLayout(prefix, span(prefix).from());
         overlaps.add("queue", prefix);
-        return new PrefixQueue<>(port, claims, layout, jobs, JobQueue.TRIES_DEFAULT, FencedLock.TTL_DEFAULT);
+        return new PrefixQueue<>(claims, layout, jobs, new SearchHints(), OptionalInt.empty(), FencedLock.TTL_DEFAULT);
     }
 
     @Override
@@ -96,14 +97,16 @@ public final class Structures<P> implements TypedStore {
         return locks.tryLock(name, timeout, ttl);
     }
 
-    /// Reports all locks and claims as lost, and then releases them. What is not released in time
-    /// ends with its lease.
+    /// Stops the workers, reports all locks and claims as lost, and then releases them. What is not
+    /// released in time ends with its lease.
     ///
     /// @param mayWait whether the calling thread may wait for the holders and the store
     public void close(boolean mayWait) {
         List<LockDriver<P>> held = locks.held();
         warnOf(held);
+        List<CompletableFuture<Void>> jobs = claims.close();
         leases.loseAll();
+        await(jobs, mayWait ? RELEASE_WAIT : Duration.ZERO);
         await(held.stream().map(LockDriver::noticed).toList(), mayWait ? NOTICE_WAIT : Duration.ZERO);
         await(leases.revokeAll(), mayWait ? RELEASE_WAIT : Duration.ZERO);
     }
@@ -125,10 +128,10 @@ public final class Structures<P> implements TypedStore {
     }
 
     /// Waits in spite of an interrupt, which is a holder's usual answer to a loss.
-    private static void await(List<CompletableFuture<Void>> steps, Duration most) {
+    static void await(List<CompletableFuture<Void>> steps, Duration most) {
         CompletableFuture.allOf(steps.toArray(CompletableFuture<?>[]::new))
                 .thenApply(done -> true)
-                .completeOnTimeout(false, most.toNanos(), TimeUnit.NANOSECONDS)
+                .completeOnTimeout(false, TimeUnit.NANOSECONDS.convert(most), TimeUnit.NANOSECONDS)
                 .join();
     }
 }

@@ -20,18 +20,20 @@ import java.util.function.Supplier;
 /// this. So any number of threads cost the store one watch, and a change wakes one of them.
 final class Waiters<P> {
     private final StorePort<P> port;
-    private final Map<List<ByteBuffer>, Line> lines = new ConcurrentHashMap<>();
+    private final Map<List<Object>, Line> lines = new ConcurrentHashMap<>();
 
     private record Line(Semaphore head, int length) {}
 
     /// What a try has got, or else the revision at which there was nothing to get.
-    record Try<T>(Optional<T> result, long revision) {
+    ///
+    /// @param recheck when to try again even without a change
+    record Try<T>(Optional<T> result, long revision, Duration recheck) {
         static <T> Try<T> got(T result) {
-            return new Try<>(Optional.of(result), 0);
+            return new Try<>(Optional.of(result), 0, Countdown.ENDLESS);
         }
 
         static <T> Try<T> missedAt(long revision) {
-            return new Try<>(Optional.empty(), revision);
+            return new Try<>(Optional.empty(), revision, Countdown.ENDLESS);
         }
     }
 
@@ -61,8 +63,12 @@ final class Waiters<P> {
     /// Tries at least once, and again whenever the span has changed, until the timeout.
     <T> Optional<T> await(Span span, Duration timeout, Supplier<Try<T>> trying) throws InterruptedException {
         refuseInTransaction();
-        Countdown countdown = new Countdown(timeout);
-        List<ByteBuffer> name = List.of(ByteBuffer.wrap(span.from()), ByteBuffer.wrap(span.to()));
+        return awaitInLine(span, "", new Countdown(timeout), trying);
+    }
+
+    private <T> Optional<T> awaitInLine(Span span, Object kind, Countdown countdown, Supplier<Try<T>> trying)
+            throws InterruptedException {
+        List<Object> name = List.of(ByteBuffer.wrap(span.from()), ByteBuffer.wrap(span.to()), kind);
         Semaphore head = join(name);
         boolean isFirst = false;
         try {
@@ -78,13 +84,13 @@ final class Waiters<P> {
 
     /// Like [#await], for things of which many threads can each get one at the same time. So the
     /// first try does not stand in the line.
-    <T> Optional<T> awaitOneOfMany(Span span, Countdown countdown, Supplier<Try<T>> trying)
+    ///
+    /// @param kind equal for the threads that can use the same things, and so share a line
+    <T> Optional<T> awaitOneOfMany(Span span, Object kind, Countdown countdown, Supplier<Try<T>> trying)
             throws InterruptedException {
         refuseInTransaction();
         Optional<T> first = repeat(span, countdown, () -> Try.got(trying.get())).flatMap(Try::result);
-        return first.isPresent() || countdown.isOver()
-                ? first
-                : await(span, Duration.ofNanos(countdown.leftNanos()), trying);
+        return first.isPresent() || countdown.isOver() ? first : awaitInLine(span, kind, countdown, trying);
     }
 
     private void refuseInTransaction() {
@@ -94,7 +100,7 @@ final class Waiters<P> {
         }
     }
 
-    private Semaphore join(List<ByteBuffer> name) {
+    private Semaphore join(List<Object> name) {
         Line alone = new Line(new Semaphore(1, true), 1);
         return lines.merge(name, alone, (line, added) -> new Line(line.head(), line.length() + 1))
                 .head();
@@ -108,7 +114,7 @@ final class Waiters<P> {
                 if (tried.result().isPresent() || countdown.isOver()) {
                     return tried.result();
                 }
-                awaitChange(span, tried.revision(), countdown);
+                awaitChange(span, tried.revision(), countdown.atMost(tried.recheck()));
             } catch (RuntimeException e) {
                 if (!isPassedOver(e, countdown)) {
                     throw e;

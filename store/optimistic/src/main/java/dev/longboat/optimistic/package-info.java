@@ -9,7 +9,8 @@
 ///
 /// [Structures] builds on these through a [StorePort]. A [PrefixMap] shows a [Selection] of keys by
 /// a [MapLayout]. [Locks] takes locks, and [Waiters] wait for those and for the heads of queues.
-/// A [PrefixQueue] stores jobs by a [QueueLayout], and [JobClaims] makes each a [LeasedJob]. The
+/// A [PrefixQueue] stores jobs by a [QueueLayout], and a [JobSearch] makes one a [LeasedJob]. A
+/// [RetryPolicy] judges its [JobState], and sets its [JobPause] after a failure. The
 /// [LeaseDriver] has the leases of locks and jobs. [Misuse] reports stray writes and [Overlaps].
 ///
 /// **Files.** None.
@@ -17,6 +18,7 @@
 /// **Threads.** A transaction runs on the caller's thread. It holds no lock, but may wait in the
 /// [ClaimQueue] for transactions whose [Footprint] overlaps its own. `lock-guard` watches the key
 /// of a held lock, `lock-lost` tells of its loss, and `lock-release` frees it at the store's close.
+/// [WorkersDriver], [ClaimDriver] and [RunningJobsDriver] have the threads named `job-…`.
 ///
 /// **Invariants.**
 /// - OC1. An attempt sees one revision, overlaid with its own writes.
@@ -26,6 +28,8 @@
 /// - OC5. A waiter misses no change, and asks the store nothing while there is none.
 /// - OC6. A lock has one holder at a time, and each has a higher token than the last.
 /// - OC7. A job has one claim at a time, and only a commit under that claim finishes it.
+/// - OC8. A try that a stop or an outage of the store cuts short is given back.
+/// - OC9. Of the jobs that may have caused crashes, a process runs one at a time.
 @NullMarked
 package dev.longboat.optimistic;
 

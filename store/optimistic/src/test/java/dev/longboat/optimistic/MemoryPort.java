@@ -225,9 +225,20 @@ final class MemoryPort implements StorePort<MemoryPort.Pair> {
         }
 
         @Override
+        public boolean hasEnded() {
+            return false;
+        }
+
+        @Override
         public void close() {
             store.delete(new Span(new byte[0], new byte[0]), put -> put.lease() == id);
         }
+    }
+
+    @Override
+    public boolean isOutage(Throwable failure) {
+        return failure instanceof Failure ordered
+                && (ordered.kind == FailureKind.UNAVAILABLE || ordered.kind == FailureKind.OUTCOME_UNKNOWN);
     }
 
     @Override

@@ -40,14 +40,6 @@ final class WaitersTest {
     }
 
     @Test
-    void backoff_doublesUpToTheTimeout() {
-        assertThat(IntStream.of(1, 2, 3, 64).mapToObj(tries -> PrefixQueue.backoffMillis(tries, HANG)))
-                .containsExactly(400L, 800L, 1600L, 10_000L);
-        assertThat(PrefixQueue.backoffMillis(3, Duration.ofSeconds(1))).isEqualTo(1000);
-        assertThat(PrefixQueue.backoffMillis(3, Duration.ZERO)).isEqualTo(50);
-    }
-
-    @Test
     void emptyQueue_isReadOnlyAtBothEndsOfTheWait() throws InterruptedException {
         assertThat(map.takeFirst(Duration.ofMillis(200))).isEmpty();
         assertThat(port.reads).hasValueBetween(1, 2);
@@ -140,6 +132,7 @@ final class WaitersTest {
         queue.add("a");
         port.losesNextResponse.set(true);
         try (ClaimedJob<String> job = queue.claim(Duration.ofMinutes(5)).orElseThrow()) {
+            assertThat(job.tries()).isOne();
             port.losesNextResponse.set(true);
             assertThatThrownBy(job::finish).hasMessage("no response");
             assertThatThrownBy(job::finish).isInstanceOf(JobLostException.class);

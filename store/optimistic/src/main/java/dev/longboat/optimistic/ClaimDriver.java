@@ -1,0 +1,237 @@
+package dev.longboat.optimistic;
+
+import static dev.longboat.optimistic.QueueLayout.OPEN;
+
+import dev.longboat.optimistic.OpenJobs.Job;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/// One claim of a job, from before its commit until the store knows how it has ended. Safe for
+/// concurrent use.
+///
+/// The commit stores the try as a crash, because a dead worker can report nothing. If the claim
+/// cannot be ended in the usual way although its process lives, the thread `job-report` corrects
+/// that state as soon as the store answers, unless another worker has taken the job (OC8).
+final class ClaimDriver<P> {
+    private static final long REPORT_AGAIN_MILLIS = 250;
+
+    private final PrefixQueue<P, ?> queue;
+    private final JobClaims<P> claims;
+    private final Job job;
+    private final JobState before;
+    private final RetryPolicy policy;
+    private final CompletableFuture<Void> sent = new CompletableFuture<>();
+    private final CompletableFuture<Void> settled = new CompletableFuture<>();
+
+    /// Whoever sets this disposes of the lease.
+    private final AtomicBoolean isOver = new AtomicBoolean();
+
+    private volatile LeaseDriver.@Nullable Held lease;
+    private volatile @Nullable JobState unreported;
+    private volatile Thread runner = Thread.currentThread();
+
+    /// The revision of the commit; 0 if it is not known.
+    private volatile long token;
+
+    ClaimDriver(PrefixQueue<P, ?> queue, Job job, JobState before, RetryPolicy policy) {
+        this.queue = queue;
+        this.claims = queue.claims();
+        this.job = job;
+        this.before = before;
+        this.policy = policy;
+    }
+
+    String id() {
+        return job.id();
+    }
+
+    /// Returns the job's state without this try.
+    JobState before() {
+        return before;
+    }
+
+    JobState during() {
+        return before.claimed(policy.isLoop());
+    }
+
+    LeaseDriver.Held lease() {
+        return Objects.requireNonNull(lease);
+    }
+
+    long token() {
+        return token;
+    }
+
+    Thread runner() {
+        return runner;
+    }
+
+    void runOnThisThread() {
+        runner = Thread.currentThread();
+    }
+
+    boolean isOf(JobClaims<?> owner) {
+        return claims.equals(owner);
+    }
+
+    boolean isRunning() {
+        return !isOver.get();
+    }
+
+    boolean isSuspect() {
+        return policy.isSuspect(before);
+    }
+
+    /// Whether the other is an earlier claim of the same job, which has not noticed its loss.
+    boolean supersedes(ClaimDriver<?> other) {
+        return id().equals(other.id()) && job.revision() > other.job.revision();
+    }
+
+    CompletableFuture<Void> settled() {
+        return settled;
+    }
+
+    /// Returns the true state of a job that the store shows as this claim has left it.
+    Optional<JobState> unreported(Job found) {
+        return found.id().equals(id()) && found.revision() == token
+                ? Optional.ofNullable(unreported)
+                : Optional.empty();
+    }
+
+    /// Commits the claim; false if a rival was faster.
+    boolean acquire() {
+        try {
+            commit();
+            if (token == 0) {
+                ended();
+                return false;
+            }
+            lease().onLoss(this::lost);
+            return true;
+        } finally {
+            withdraw();
+        }
+    }
+
+    /// Forgets the claim unless it was, or may have been, committed.
+    void withdraw() {
+        sent.complete(null);
+        if (token == 0 && isOver.compareAndSet(false, true)) {
+            settle();
+        }
+    }
+
+    private void commit() {
+        claims.requireOpen();
+        Optional<LeaseDriver.Held> spare = claims.leases.takeSpare(queue.ttl());
+        LeaseDriver.Held held = spare.orElseGet(() -> claims.leases.grant(queue.ttl()));
+        lease = held;
+        JobState state = RunningJobsDriver.PROCESS.isShuttingDown() ? before : during();
+        List<Write> writes = List.of(
+                queue.layout().put(OPEN, id(), state.encode()),
+                new Write.Put(queue.layout().claimKey(id()), Locks.holder(), held.id(), 0));
+        try {
+            token = claims.commitIfUnchanged(queue.layout(), job, writes).orElse(0L);
+        } catch (RuntimeException e) {
+            StorePort.FailureKind kind = claims.port.kindOf(e);
+            if (kind == StorePort.FailureKind.OUTCOME_UNKNOWN) {
+                giveUp(before, 0);
+                throw e;
+            }
+            held.abandon();
+            if (spare.isEmpty() || kind == StorePort.FailureKind.UNAVAILABLE) {
+                throw e;
+            }
+            commit(); // The spare one may have been revoked.
+        }
+    }
+
+    /// Is told that the lease certainly has no key.
+    void ended() {
+        if (isOver.compareAndSet(false, true)) {
+            lease().recycle();
+            settle();
+        }
+    }
+
+    /// Is told that the claim does not hold. That costs no try if the store was away or is closed.
+    void lost() {
+        if (isRunning() && lease().lost().isDone() && !lease().hasEnded()) {
+            giveUp(refunded(), 0);
+        } else if (isOver.compareAndSet(false, true)) {
+            lease().abandon();
+            settle();
+        }
+    }
+
+    /// Returns the state for a try that was cut short, which counts only if it has ended the JVM.
+    JobState refunded() {
+        return RunningJobsDriver.PROCESS.mayHaveCalledExit(this) ? during() : before;
+    }
+
+    /// Reports a state in the background, and then ends the lease, which frees the job.
+    ///
+    /// @param pauseMillis how long the lease stands in for a pause that could not be stored
+    void giveUp(JobState state, long pauseMillis) {
+        if (isOver.compareAndSet(false, true)) {
+            unreported = state;
+            Thread.ofVirtual().name("job-report").start(() -> reportAndRelease(state, pauseMillis));
+        }
+    }
+
+    private void reportAndRelease(JobState state, long pauseMillis) {
+        try {
+            boolean isOpen = true;
+            while (!report(state) && isOpen) {
+                isOpen = claims.rest(REPORT_AGAIN_MILLIS);
+            }
+            claims.rest(pauseMillis);
+        } catch (InterruptedException e) {
+            // The end of the lease frees the job all the same.
+        } finally {
+            lease().abandon();
+            settle();
+        }
+    }
+
+    /// Takes the try back and keeps the claim, so that the job can still be finished.
+    void refund() {
+        sent.join();
+        if (lease != null && !settled.isDone()) {
+            report(Objects.requireNonNullElseGet(unreported, this::refunded));
+        }
+    }
+
+    /// Returns false if it is worth another attempt.
+    private boolean report(JobState state) {
+        try {
+            return claims.port.transact(attempt -> {
+                if (isLatest(attempt)) {
+                    attempt.write(queue.layout().put(OPEN, id(), state.encode()));
+                }
+                return true;
+            });
+        } catch (RuntimeException e) {
+            return !claims.port.isOutage(e);
+        }
+    }
+
+    private boolean isLatest(Attempt<P> attempt) {
+        Optional<Backend.Version> state =
+                attempt.get(queue.layout().key(OPEN, id())).map(attempt.backend()::version);
+        return state.isPresent()
+                && attempt.get(queue.layout().claimKey(id()))
+                        .map(attempt.backend()::version)
+                        .map(claim -> claim.lease() == lease().id() && (token == 0 || claim.revision() == token))
+                        .orElse(state.get().revision() == token);
+    }
+
+    private void settle() {
+        RunningJobsDriver.PROCESS.remove(this);
+        settled.complete(null);
+    }
+}

@@ -1,0 +1,113 @@
+package dev.longboat.optimistic;
+
+import static dev.longboat.optimistic.QueueLayout.CLAIM;
+import static dev.longboat.optimistic.QueueLayout.OPEN;
+
+import dev.longboat.concurrent.JobStatus;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Reads the open jobs of a queue in pages, each job with its claim. Every page shows the present,
+/// so no history is needed. Confined to one thread.
+final class OpenJobs<P> {
+    private static final int PAGE_KEYS_FIRST = 32;
+
+    private final StorePort<P> port;
+    private final QueueLayout layout;
+    private final Pager pager;
+    private long pages;
+    private long firstRevision = Long.MAX_VALUE;
+
+    /// The last job that was read, whose claim may be the first key of the next page.
+    private @Nullable Job incomplete;
+
+    /// @param claimRevision 0 if the job has no claim
+    record Job(
+            String id,
+            byte[] storedState,
+            long revision,
+            long claimRevision,
+            JobStatus status,
+            Optional<JobPause> pause) {
+        JobState state() {
+            return JobState.decode(storedState);
+        }
+
+        /// A pause without a lease, as an import leaves it, would never end, and so counts as over.
+        private Job with(Backend.Version claim, Optional<JobPause> found) {
+            JobStatus ofPause = claim.lease() == 0 ? JobStatus.WAITING : JobStatus.PAUSED;
+            return new Job(
+                    id, storedState, revision, claim.revision(), found.isEmpty() ? JobStatus.RUNNING : ofPause, found);
+        }
+    }
+
+    /// @param firstId empty for all jobs
+    OpenJobs(StorePort<P> port, QueueLayout layout, String firstId) {
+        this.port = port;
+        this.layout = layout;
+        this.pager = new Pager(layout.span(OPEN).startingAt(layout.key(OPEN, firstId)), false, false);
+    }
+
+    boolean hasMore() {
+        return pager.hasMore();
+    }
+
+    long firstRevision() {
+        return firstRevision;
+    }
+
+    List<Job> nextPage() {
+        pages++;
+        return port.at(0, backend -> {
+            List<P> pairs = pager.next(backend, PAGE_KEYS_FIRST * pages * pages, 0);
+            firstRevision = Math.min(firstRevision, backend.revision());
+            return jobsOf(backend, pairs, pager.hasMore());
+        });
+    }
+
+    /// Returns all jobs, through the transaction of the calling thread if it has one.
+    Stream<Job> stream() {
+        Attempt<P> attempt = port.transactor().current();
+        if (attempt != null) {
+            return jobsOf(
+                    attempt.backend(),
+                    attempt.range(layout.span(OPEN), false, false, 0).toList(),
+                    false)
+                    .stream();
+        }
+        Deque<Job> page = new ArrayDeque<>();
+        return Stream.iterate(next(page), Optional::isPresent, last -> next(page))
+                .map(Optional::orElseThrow);
+    }
+
+    private Optional<Job> next(Deque<Job> page) {
+        while (page.isEmpty() && hasMore()) {
+            page.addAll(nextPage());
+        }
+        return Optional.ofNullable(page.poll());
+    }
+
+    private List<Job> jobsOf(Backend<P> backend, List<P> pairs, boolean isContinued) {
+        List<Job> jobs = new ArrayList<>();
+        if (incomplete != null) {
+            jobs.add(incomplete);
+        }
+        for (P pair : pairs) {
+            Backend.Version version = backend.version(pair);
+            String name = layout.name(OPEN, version.key());
+            if (!jobs.isEmpty() && name.equals(jobs.getLast().id() + CLAIM)) {
+                jobs.add(jobs.removeLast().with(version, JobPause.decode(backend.value(pair))));
+            } else if (QueueLayout.ID.matcher(name).matches()) {
+                jobs.add(
+                        new Job(name, backend.value(pair), version.revision(), 0, JobStatus.WAITING, Optional.empty()));
+            }
+        }
+        incomplete = isContinued && !jobs.isEmpty() ? jobs.removeLast() : null;
+        return jobs;
+    }
+}
