@@ -1,10 +1,10 @@
 package dev.longboat.api;
 
 import java.util.Optional;
-/// Thrown when a view asks for a revision that cannot be read, or for a version that has been
-/// forgotten.
 import org.jspecify.annotations.Nullable;
 
+/// Thrown when a view asks for a revision that cannot be read, or for a version that has been
+/// forgotten.
 public final class RevisionException extends StoreException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,12 @@
 package dev.longboat.rows;
 
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.PrefixHorizon;
+import dev.longboat.api.PrefixHorizons;
+import dev.longboat.api.RetentionRule;
+import dev.longboat.api.RevisionException;
+import java.util.List;
+
 /// Says how far back reads can look along a key. What lies beyond is gone, whether or not a merge
 /// has already left it out, so an answer never depends on how far the merges have come. Immutable.
 ///
@@ -20,12 +26,6 @@ import dev.longboat.api.KeyRange;
 /// @param versionsMax how many versions of a key are kept, from 1
 /// @param droppedBelow not above the horizon; 0 when no deleted key is dropped
 /// @param prefixes those with limits of their own; the highest ones that cover a key count
-import dev.longboat.api.PrefixHorizon;
-import dev.longboat.api.PrefixHorizons;
-import dev.longboat.api.RetentionRule;
-import dev.longboat.api.RevisionException;
-import java.util.List;
-
 public record Reach(long horizon, int versionsMax, long droppedBelow, List<PrefixTrim> prefixes) {
     public static final Reach UNLIMITED = new Reach(0, Integer.MAX_VALUE);
 
@@ -129,6 +129,10 @@ public record Reach(long horizon, int versionsMax, long droppedBelow, List<Prefi
     /// Returns this reach with `revision` as the horizon, unless the horizon is already higher.
     public Reach trimmedTo(long revision) {
         return new Reach(Math.max(horizon, revision), versionsMax, droppedBelow, prefixes);
+    }
+
+    public Reach withPrefixes(List<PrefixTrim> others) {
+        return new Reach(horizon, versionsMax, droppedBelow, others);
     }
 
     /// Returns this reach with the prefixes of a trim state, and the deleted keys that it drops.

@@ -22,6 +22,7 @@ import dev.longboat.engine.internal.space.SpaceGuard;
 import dev.longboat.manifest.Manifest;
 import dev.longboat.manifest.ManifestEdit;
 import dev.longboat.manifest.ManifestState;
+import dev.longboat.rows.PrefixTrim;
 import dev.longboat.rows.Reach;
 import dev.longboat.rows.VersionReader;
 import java.io.IOException;
@@ -131,7 +132,7 @@ public final class Compactor implements WorkerDriver.Work {
                 return true;
             }
             space.noteKept(collector.bytesKeptByReaders(set), collector.bytesKeptByCopies());
-            Reach reach = state.reach();
+            Reach reach = reachOfMerges();
             boolean hasManyRuns = set.runs().size() > CompactionPicker.RUNS_MAX && reclaimer.hasWork();
             if ((hasManyRuns && compact(set, reach, Set.of(), false, pace))
                     || reclaimer.step(set, merges(set, reach, pace))) {
@@ -149,7 +150,7 @@ public final class Compactor implements WorkerDriver.Work {
                     || (!victims.isEmpty() && compact(set, reach, Set.of(), pressed, pace))
                     || (pressed && (earlySeal.step(set, space.roomBytes()) || shortenHistory(set, reach, pace)))
                     || (space.allowsEarlyRemovals() && carryOutRemovals(set, reach, pace))
-                    || (!pressed && mergeEagerly(set, reach, pace));
+                    || (!pressed && (mergeEagerly(set, reach, pace) || recordPrefixes(set, reach)));
             if (!hasWorked && set.sealed().isEmpty()) {
                 space.noteRest();
             }
@@ -158,6 +159,29 @@ public final class Compactor implements WorkerDriver.Work {
             set.release();
             files.deleteReleased();
         }
+    }
+
+    /// Tables do not record the horizons of prefixes, so merges use only those in the manifest.
+    /// Otherwise a store that loses the end of its journal would show a past that lacks rows.
+    private Reach reachOfMerges() {
+        List<PrefixTrim> recorded = manifest.state().applied().trimState().prefixes();
+        return state.reach().withPrefixes(recorded);
+    }
+
+    /// Has a flush bring the horizons of prefixes into the manifest, if a merge waits for them.
+    ///
+    /// @return whether there was something to do
+    private boolean recordPrefixes(TableSet set, Reach recorded) throws IOException {
+        Reach reach = state.reach();
+        if (reach.prefixes().equals(recorded.prefixes()) || set.active().tableBytes() > space.roomBytes()) {
+            return false;
+        }
+        boolean isAwaited = picker.pick(set.runs(), passed.among(set.runs()), reach, Set.of(), fitting(Set.of()))
+                        .isPresent()
+                || set.tables().stream()
+                        .anyMatch(table ->
+                                eager.predatesDropping(table, reach) && !eager.predatesDropping(table, recorded));
+        return isAwaited && earlySeal.stepNowAndThen(set);
     }
 
     @Override
@@ -203,7 +227,8 @@ public final class Compactor implements WorkerDriver.Work {
         boolean tablesHaveRemovals = set.tables().stream()
                 .map(LiveTable::entry)
                 .anyMatch(table -> table.history().removals() > 0 && !settled.contains(table.id()));
-        return (tablesHaveRemovals && compact(set, reach, Set.of(), true, pace)) || earlySeal.stepForRemovals(set);
+        return (tablesHaveRemovals && compact(set, reach, Set.of(), true, pace))
+                || (state.active().hasRemovals() && earlySeal.stepNowAndThen(set));
     }
 
     /// Does the next step of what [EagerMerges] asks for. The memtable is flushed first, because
@@ -219,8 +244,12 @@ public final class Compactor implements WorkerDriver.Work {
             return true;
         }
         UnreadableTables unreadable = passed.among(set.runs());
-        Optional<Compaction> picked =
-                picker.pickEagerly(set.runs(), unreadable, eager.goal(), eager::predatesDropping, fitting(Set.of()));
+        Optional<Compaction> picked = picker.pickEagerly(
+                set.runs(),
+                unreadable,
+                eager.goal(reach),
+                table -> eager.predatesDropping(table, reach),
+                fitting(Set.of()));
         if (picked.isEmpty()) {
             eager.end();
         }

@@ -34,6 +34,9 @@ public final class EagerMerges {
     /// Whether the memtable is still to be sealed for this round.
     private boolean needsSeal;
 
+    /// Whether the goal still lacks the horizons of prefixes that this seal records.
+    private boolean needsPrefixes;
+
     private long lastRevision;
     private long lastHorizon;
     private long changedNanos;
@@ -71,7 +74,8 @@ public final class EagerMerges {
 
         if (goal.horizonMax() == 0 && horizon > 0 && isRoundDue(set, reach, now - changedNanos >= IDLE_NANOS)) {
             goal = reach;
-            needsSeal = set.active().shadowingUpTo(horizon) > 0;
+            needsPrefixes = !reach.prefixes().isEmpty();
+            needsSeal = needsPrefixes || set.active().shadowingUpTo(horizon) > 0;
         }
         if (!state.trimState().settings().dropsDeletedKeys()) {
             firstDroppingTable = 0;
@@ -90,7 +94,14 @@ public final class EagerMerges {
     }
 
     /// The reach beyond which all garbage is to go now; unlimited between rounds.
-    Reach goal() {
+    ///
+    /// @param ofMerges the reach by which merges leave rows out now
+    Reach goal(Reach ofMerges) {
+        if (needsPrefixes) {
+            needsPrefixes = false;
+            goal = goal.withPrefixes(ofMerges.prefixes());
+            garbageMax = 0;
+        }
         return goal;
     }
 
@@ -111,14 +122,18 @@ public final class EagerMerges {
 
     /// Whether a table may have been written before the store began to drop deleted keys. Nothing
     /// tells how many of its rows are the last ones of such keys, so it is written once more.
-    boolean predatesDropping(LiveTable table) {
+    boolean predatesDropping(LiveTable table, Reach reach) {
         TrimState trimState = state.trimState();
-        if (table.entry().id() >= firstDroppingTable) {
-            return false;
-        }
-        return (trimState.droppedBelow() > 0 && table.entry().horizon() <= trimState.droppedBelow())
+        return (table.entry().id() < firstDroppingTable
+                        && trimState.droppedBelow() > 0
+                        && table.entry().horizon() <= trimState.droppedBelow())
                 || (hasKeptDeleted
-                        && trimState.prefixes().stream()
-                                .anyMatch(each -> each.horizon() > 0 && table.rowsIn(each.keys()) > 0));
+                        && reach.prefixes().stream()
+                                .anyMatch(each -> table.entry().revisionMin() < each.droppedBelow()
+                                        && table.writtenWith()
+                                                        .of(each.prefix().stored())
+                                                        .droppedBelow()
+                                                == 0
+                                        && table.rowsIn(each.keys()) > 0));
     }
 }

@@ -28,8 +28,8 @@ public final class EarlySeal {
     /// segments in the replay despite a seal.
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /// The least time between two seals for removals alone.
-    private static final long REMOVALS_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
+    /// The least time between two seals while there is still room.
+    private static final long UNPRESSED_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final AppliedState state;
     private final EntryLog log;
@@ -42,7 +42,7 @@ public final class EarlySeal {
     private long liveBytesAtSeal = Long.MAX_VALUE;
 
     private long retryAtNanos;
-    private long removalsAtNanos;
+    private long unpressedAtNanos;
 
     public EarlySeal(AppliedState state, EntryLog log, Manifest manifest, Writer writer, Clock clock) {
         this.state = state;
@@ -51,7 +51,7 @@ public final class EarlySeal {
         this.writer = writer;
         this.clock = clock;
         this.retryAtNanos = clock.monotonicNanos();
-        this.removalsAtNanos = retryAtNanos;
+        this.unpressedAtNanos = retryAtNanos;
     }
 
     /// Seals if that may help, and if there is room for the flush.
@@ -76,19 +76,17 @@ public final class EarlySeal {
         return true;
     }
 
-    /// Seals the memtable if it has removals, so that they free their room before it is needed.
+    /// Seals the memtable, so that removals or rules free their room before it is needed.
     /// Writes go on meanwhile, so this is done only now and then. The segment stays open, because a
-    /// new one may take more room than the removals free.
+    /// new one may take more room than they free.
     ///
     /// @return whether it has sealed
-    boolean stepForRemovals(TableSet set) throws IOException {
+    boolean stepNowAndThen(TableSet set) throws IOException {
         long now = clock.monotonicNanos();
-        if (!state.active().hasRemovals()
-                || now - removalsAtNanos < 0
-                || !set.sealed().isEmpty()) {
+        if (now - unpressedAtNanos < 0 || !set.sealed().isEmpty()) {
             return false;
         }
-        removalsAtNanos = now + REMOVALS_PAUSE_NANOS;
+        unpressedAtNanos = now + UNPRESSED_PAUSE_NANOS;
         sealMemtable();
         return true;
     }

@@ -268,7 +268,7 @@ final class EntryReplay {
             settings = settings.withRetention(Retention.all());
         }
         if ((lacksEntries || endsEarly) && !trimState.equals(TrimState.NONE)) {
-            trimState = trimState.with(TrimSettings.defaults(), horizon);
+            trimState = trimState.with(TrimSettings.defaults(), horizon).withRules(List.of(), horizon);
         }
         return new Applied(Position.START, index, revision, totals, horizon, settings, trimState, "");
     }

@@ -98,7 +98,8 @@ public final class SalvageJob {
             EntryReplay replay = new EntryReplay(files, journalRows, losses, options.inlineBytesMax());
             boolean endIsDamaged = new JournalScan(source, files, replay, losses).run();
             Applied replayed = replay.end();
-            long revision = Math.max(Math.max(replayed.revision(), replayed.horizon()), files.lastRevision());
+            long revision =
+                    Math.max(Math.max(replayed.revision(), replayed.reach().horizonMax()), files.lastRevision());
             Optional<EndMarker> marker = EndMarker.read(source);
             boolean mayLackEnd =
                     endIsDamaged || EndMarker.provenRevision(source) > revision || (marker.isEmpty() && isEndInDoubt());
@@ -123,7 +124,8 @@ public final class SalvageJob {
                 merge.run(copies ->
                         builder.add(copies.getFirst().key(), copies.getFirst().change(), false, Map.of()));
             }
-            long features = features(replay);
+            long features =
+                    features(replay) | (replayed.trimState().prefixes().isEmpty() ? 0 : ManifestState.PREFIX_RETENTION);
             losses.end(source.exists(DataDirectory.TLS), (features & ManifestState.LAST_WRITES) != 0);
             return builder.finish(replayed, revision, totals, replay.past(), features);
         }
@@ -170,7 +172,8 @@ public final class SalvageJob {
                 Optional.empty(),
                 "a trim or a change of the settings may be lost, and then reads of the trimmed past lack versions."
                         + " The new store keeps " + kept + ", and can be read from revision "
-                        + Math.max(1, replayed.horizon()) + " on. Set your retention again if it was another");
+                        + Math.max(1, replayed.horizon())
+                        + " on. Set your retention again if it was another, and any rules for prefixes");
     }
 
     /// Returns how many keys of programs exist.
