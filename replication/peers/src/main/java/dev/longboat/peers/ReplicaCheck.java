@@ -1,6 +1,7 @@
 package dev.longboat.peers;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.longboat.api.KeyRange;
 import dev.longboat.api.NotLeadingException;
 import dev.longboat.disk.Randomness;
 import dev.longboat.proto.peers.Answer;
@@ -33,7 +34,8 @@ import java.util.stream.Stream;
 /// A purge or an erase also changes what earlier revisions show, and the nodes open their snapshots
 /// at different moments. So this node opens one before all others and one after them. Nothing that
 /// was removed comes back, so if these two have the same hash, all in between must have it too.
-/// The second is read only if there is a difference.
+/// The second is read only if there is a difference. The same holds for the prefixes that a hash
+/// leaves out, because their rules have forgotten the revision.
 final class ReplicaCheck {
     private static final System.Logger LOGGER = System.getLogger(ReplicaCheck.class.getName());
     private static final long POLL_MILLIS = 100;
@@ -117,12 +119,21 @@ final class ReplicaCheck {
         for (NodeState differing : differingNodes()) {
             long revision = differing.getDifference().getRevision();
             HashTally tally = compare(node, () -> revision, isPaced, listener);
-            tellAll(tally, List.of());
+            // The difference may lie under a prefix that the hashes have had to leave out.
+            boolean isPartial = !node.store()
+                    .prefixHorizons()
+                    .forgottenAt(KeyRange.all(), revision)
+                    .isEmpty();
+            if (!isPartial || tally.hasDifference()) {
+                tellAll(tally, List.of());
+            }
             if (tally.isForgotten()) {
                 forgotten.add(revision);
             } else if (tally.hasDifference()
                     || tally.outcome(NodeId.parse(differing.getId())).isEmpty()) {
                 return tally;
+            } else if (isPartial) {
+                forgotten.add(revision);
             }
         }
         HashTally newest = compare(node, () -> node.barrier().join(), isPaced, listener);

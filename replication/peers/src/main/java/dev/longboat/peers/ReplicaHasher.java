@@ -153,10 +153,13 @@ final class ReplicaHasher {
                 if (!isWanted.join()) {
                     return notCompared("its hash is not needed");
                 }
-                try (KeyCursor keys = moment.range(KeyRange.all(), Order.ASCENDING)) {
-                    int hash = KeysHash.crc32c(keys, bytes -> noteRead(store, moment, bytes));
-                    return progress().setHash(hash).build();
+                int hash = 0;
+                for (KeyRange part : moment.prefixHorizons().keptAt(KeyRange.all(), moment.revision())) {
+                    try (KeyCursor keys = moment.range(part, Order.ASCENDING)) {
+                        hash = 31 * hash + KeysHash.crc32c(keys, bytes -> noteRead(store, moment, bytes));
+                    }
                 }
+                return progress().setHash(hash).build();
             }
         }
 

@@ -56,6 +56,7 @@ public final class ServerHelp {
                 group(
                         command,
                         "Storage",
+                        Setting.RETENTION_FOR,
                         Setting.DELETED_KEYS,
                         Setting.COMPRESSION,
                         Setting.BALLAST,

@@ -1,5 +1,6 @@
 package dev.longboat.server;
 
+import dev.longboat.api.RetentionRule;
 import dev.longboat.api.StoreStatistics;
 import dev.longboat.api.TrimSettings;
 import dev.longboat.disk.DataDirectory;
@@ -81,7 +82,13 @@ final class StartScreen {
         TrimSettings trim = server.store().trimSettings();
         if (!trim.equals(TrimSettings.defaults())
                 || (server.etcd().isPresent() && config.node().isEmpty())) {
-            lines.add("  history     " + TrimConfig.told(trim));
+            lines.add("  history     "
+                    + TrimConfig.told(trim, server.store().settings().retention()));
+        }
+        List<RetentionRule> rules = server.store().prefixHorizons().rules();
+        if (!rules.isEmpty()) {
+            lines.add("  prefixes    " + RetentionText.told(rules)
+                    + (trim.dropsDeletedKeys() ? "" : "; the names of deleted keys stay without --deleted-keys drop"));
         }
         server.text()
                 .ifPresent(text -> lines.add(

@@ -102,7 +102,8 @@ public final class ConfigFile {
         Setting setting = Setting.ofKey(key.toLowerCase(Locale.ROOT)).orElse(null);
         Optional<String> value = value(parser, setting != null && setting.isList(), name, faults);
         if (value.isEmpty() && (setting != null || EtcdFlags.hint(key).isEmpty())) {
-            faults.add(place + ": " + key + " needs one value");
+            faults.add(place + ": " + key + " needs one value"
+                    + (setting == Setting.RETENTION_FOR ? ", or a list such as [session/=1h, mail/=1d]" : ""));
             return;
         }
         if (setting == null) {

@@ -1,13 +1,16 @@
 package dev.longboat.server.config;
 
 import dev.longboat.api.Retention;
+import dev.longboat.api.RetentionRule;
 import dev.longboat.text.Durations;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// Reads and writes a retention policy as text: `all`, `newest-3`, `30d`. Immutable.
 public final class RetentionText {
@@ -28,6 +31,38 @@ public final class RetentionText {
         return Durations.parse(text)
                 .filter(age -> age.toMillisPart() == 0 && age.compareTo(AGE_MAX) <= 0)
                 .map(Retention.Age::new);
+    }
+
+    /// Reads `none`, or rules such as `session/=1h,mail/=1d`. A prefix may contain `=`.
+    ///
+    /// @throws IllegalArgumentException when the text is neither
+    static List<RetentionRule> parseRules(String text) {
+        return text.equalsIgnoreCase("none")
+                ? List.of()
+                : Arrays.stream(text.split(",", -1))
+                        .map(each -> parseRule(each.strip()))
+                        .toList();
+    }
+
+    private static RetentionRule parseRule(String text) {
+        int sign = text.lastIndexOf('=');
+        String age = text.substring(sign + 1).strip();
+        if (sign >= 0 && parse(age).orElse(null) instanceof Retention.Age(Duration span)) {
+            return RetentionRule.of(text.substring(0, sign).strip(), span);
+        }
+        throw new IllegalArgumentException(
+                sign >= 0 && Durations.readings(age).isPresent()
+                        ? "\"" + text + "\" has the age " + age + ", " + fault(age)
+                        : "\"" + text + "\" is not PREFIX=AGE, such as session/=1h; the only other value is none");
+    }
+
+    /// Describes the rules for prefixes, as a part of a sentence.
+    public static String told(List<RetentionRule> rules) {
+        return rules.isEmpty()
+                ? "no prefix has a shorter history"
+                : rules.stream()
+                        .map(rule -> rule.prefix() + " is kept for " + told(rule.age()))
+                        .collect(Collectors.joining(", that of ", "the past of ", ""));
     }
 
     /// Says why a text is no policy, as the end of a sentence.

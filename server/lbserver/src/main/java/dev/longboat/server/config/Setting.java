@@ -118,6 +118,12 @@ public enum Setting {
             "as-is",
             "what the store keeps of the past from now on: all, newest-N versions of each key, or an age such as 12h or"
                     + " 30d; as-is changes nothing, and a new store keeps all. What a policy forgets is gone for good"),
+    RETENTION_FOR(
+            "retention-for",
+            "PREFIX=AGE",
+            "as-is",
+            "a shorter history for the keys under a prefix, such as session/=1h, from 1m on; may be repeated. These"
+                    + " rules replace those of the store; none removes all, and as-is changes nothing"),
     DELETED_KEYS(
             "deleted-keys",
             "WHAT",
@@ -331,7 +337,12 @@ public enum Setting {
 
     /// Returns whether the setting may have several values, separated by commas.
     boolean isList() {
-        return this == PORT || this == LISTEN || this == PUBLIC_NAME || this == CLUSTER || this == SHARE;
+        return this == PORT
+                || this == LISTEN
+                || this == PUBLIC_NAME
+                || this == CLUSTER
+                || this == SHARE
+                || this == RETENTION_FOR;
     }
 
     /// Returns whether the setting is only kept for those who used it with an earlier release. The

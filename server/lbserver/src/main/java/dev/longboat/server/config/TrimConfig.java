@@ -1,26 +1,52 @@
 package dev.longboat.server.config;
 
 import dev.longboat.api.Retention;
+import dev.longboat.api.RetentionRule;
 import dev.longboat.api.TrimSettings;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/// What a start asks of the store's [TrimSettings]. Immutable.
+/// What a start asks of the store's [TrimSettings], and of its rules for prefixes. Immutable.
 ///
 /// @param history how long the past outlives a compaction, all or an age; empty to leave that as it
 ///     is
 /// @param dropsDeletedKeys empty to leave that as it is
-public record TrimConfig(Optional<Retention> history, Optional<Boolean> dropsDeletedKeys) {
+/// @param rules in the order of their prefixes; absent to leave them as they are
+public record TrimConfig(
+        Optional<Retention> history, Optional<Boolean> dropsDeletedKeys, Optional<List<RetentionRule>> rules) {
     /// Reads the settings.
     ///
     /// @param fault is told what is wrong with a setting
     static TrimConfig read(Map<Setting, Given> given, BiConsumer<Setting, String> fault) {
         return new TrimConfig(
                 text(given, Setting.ETCD_HISTORY).flatMap(text -> history(text, fault)),
-                text(given, Setting.DELETED_KEYS).flatMap(text -> drops(text, given.containsKey(Setting.SITE), fault)));
+                text(given, Setting.DELETED_KEYS).flatMap(text -> drops(text, given.containsKey(Setting.SITE), fault)),
+                text(given, Setting.RETENTION_FOR).map(text -> rules(text, given, fault)));
+    }
+
+    private static List<RetentionRule> rules(
+            String text, Map<Setting, Given> given, BiConsumer<Setting, String> fault) {
+        try {
+            List<RetentionRule> rules = RetentionRule.checked(
+                    RetentionText.parseRules(text),
+                    text(given, Setting.RETENTION).flatMap(RetentionText::parse).orElse(Retention.all()));
+            if (!rules.isEmpty() && text(given, Setting.SITE).isPresent()) {
+                fault.accept(Setting.RETENTION_FOR, "is refused: a site must keep one history for the other sites");
+            }
+            return rules;
+        } catch (IllegalArgumentException e) {
+            fault.accept(Setting.RETENTION_FOR, "is refused: " + e.getMessage());
+            return List.of();
+        }
+    }
+
+    /// Whether all rules are to go. That must precede a retention which does not allow rules.
+    public boolean removesRules() {
+        return rules.filter(List::isEmpty).isPresent();
     }
 
     private static Optional<String> text(Map<Setting, Given> given, Setting setting) {
@@ -51,7 +77,7 @@ public record TrimConfig(Optional<Retention> history, Optional<Boolean> dropsDel
 
     /// Whether this leaves everything as it is.
     public boolean isEmpty() {
-        return history.isEmpty() && dropsDeletedKeys.isEmpty();
+        return history.isEmpty() && dropsDeletedKeys.isEmpty() && rules.isEmpty();
     }
 
     /// Returns settings with what this asks for.
@@ -73,12 +99,16 @@ public record TrimConfig(Optional<Retention> history, Optional<Boolean> dropsDel
     }
 
     /// Describes what settings do with deleted keys, as a part of a sentence.
-    public static String toldDeletedKeys(TrimSettings settings) {
+    public static String toldDeletedKeys(TrimSettings settings, Retention retention) {
+        if (settings.dropsDeletedKeys() && retention instanceof Retention.Versions(int count)) {
+            return "the names of deleted keys stay until lbclient horizon passes them, because newest-" + count
+                    + " moves no horizon";
+        }
         return "deleted keys are " + (settings.dropsDeletedKeys() ? "dropped with their history" : "remembered");
     }
 
     /// Describes settings, as a part of a sentence.
-    public static String told(TrimSettings settings) {
-        return toldHistory(settings) + ", and " + toldDeletedKeys(settings);
+    public static String told(TrimSettings settings, Retention retention) {
+        return toldHistory(settings) + ", and " + toldDeletedKeys(settings, retention);
     }
 }

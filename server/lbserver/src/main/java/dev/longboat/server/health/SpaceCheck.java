@@ -1,5 +1,6 @@
 package dev.longboat.server.health;
 
+import dev.longboat.api.Retention;
 import dev.longboat.api.SpaceStatistics;
 import dev.longboat.calls.ConditionType;
 import dev.longboat.calls.Measurement;
@@ -140,7 +141,10 @@ public final class SpaceCheck implements HealthCheck {
         String drop = store.trimSettings().dropsDeletedKeys()
                 ? ""
                 : " If deleted keys fill a store that is no site, start it with `--deleted-keys drop`, and move the horizon.";
-        return List.of(new HealthFinding(type, message, grow + shrink + drop));
+        String rule = store.settings().retention() instanceof Retention.Versions
+                ? ""
+                : " If a few prefixes take most writes, `--retention-for PREFIX=AGE` shortens only their history, except at a site.";
+        return List.of(new HealthFinding(type, message, grow + shrink + rule + drop));
     }
 
     private static long percent(long bytes, Measurement.Measured all) {

@@ -1,5 +1,6 @@
 package dev.longboat.server.listen;
 
+import dev.longboat.api.RetentionRule;
 import dev.longboat.api.StoreSettings;
 import dev.longboat.api.TrimSettings;
 import dev.longboat.console.ServerSettings;
@@ -9,6 +10,7 @@ import dev.longboat.server.config.ServerConfig;
 import dev.longboat.server.config.Setting;
 import dev.longboat.server.config.TrimConfig;
 import dev.longboat.text.Sizes;
+import java.util.List;
 import java.util.Optional;
 
 /// Describes the settings of a server for its console. Immutable; holds no state.
@@ -20,7 +22,7 @@ final class ShownSettings {
     /// Returns every setting with the place where it was given.
     ///
     /// @param store what the store itself keeps, with the limit of leases that holds now
-    static ServerSettings of(ServerConfig config, StoreSettings store, TrimSettings trim) {
+    static ServerSettings of(ServerConfig config, StoreSettings store, TrimSettings trim, List<RetentionRule> rules) {
         return new ServerSettings(Setting.listed(config.given().keySet())
                 .map(setting -> {
                     Given given = config.given().getOrDefault(setting, FALLBACK);
@@ -28,7 +30,7 @@ final class ShownSettings {
                     return new ServerSettings.Setting(
                             setting.key(),
                             (setting == Setting.TICKET && config.given().containsKey(setting) ? "not shown" : text)
-                                    + meaning(setting, text, config, store, trim),
+                                    + meaning(setting, text, config, store, trim, rules),
                             origin(given.source()),
                             Optional.of(given.source()).filter(source -> !source.isEmpty()));
                 })
@@ -45,7 +47,12 @@ final class ShownSettings {
     /// Returns what a value stands for that leaves it to the machine or to the store; empty for all
     /// others.
     private static String meaning(
-            Setting setting, String text, ServerConfig config, StoreSettings store, TrimSettings trim) {
+            Setting setting,
+            String text,
+            ServerConfig config,
+            StoreSettings store,
+            TrimSettings trim,
+            List<RetentionRule> rules) {
         if (!text.equals("auto") && !text.equals("as-is")) {
             return "";
         }
@@ -55,7 +62,8 @@ final class ShownSettings {
             case CALL_BUDGET -> " (" + Sizes.format(config.callBudgetBytes()) + ")";
             case CONNECTIONS_MAX -> " (" + config.connectionsMax() + ")";
             case RETENTION -> " (" + RetentionText.told(store.retention()) + ")";
-            case DELETED_KEYS -> " (" + TrimConfig.toldDeletedKeys(trim) + ")";
+            case RETENTION_FOR -> " (" + RetentionText.told(rules) + ")";
+            case DELETED_KEYS -> " (" + TrimConfig.toldDeletedKeys(trim, store.retention()) + ")";
             case ETCD_HISTORY -> " (" + TrimConfig.toldHistory(trim) + ")";
             case COMPRESSION -> " (" + store.compression().orElse(ServerConfig.NO_COMPRESSION) + ")";
             case LEASES -> " (" + store.leasesMax() + ")";

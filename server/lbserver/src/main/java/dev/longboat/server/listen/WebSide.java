@@ -186,7 +186,8 @@ public final class WebSide implements Listener {
         return ShownSettings.of(
                 parts.config(),
                 parts.store().settings().withLeasesMax(leasesMax),
-                parts.store().trimSettings());
+                parts.store().trimSettings(),
+                parts.store().prefixHorizons().rules());
     }
 
     /// Returns the addresses on which HTTP is served.

@@ -176,6 +176,7 @@ public final class Protection implements AutoCloseable {
     static String settingsGiven(ServerConfig config) {
         return Stream.of(
                         Setting.RETENTION,
+                        Setting.RETENTION_FOR,
                         Setting.DELETED_KEYS,
                         Setting.ETCD_HISTORY,
                         Setting.COMPRESSION,

@@ -1,6 +1,7 @@
 package dev.longboat.server.node;
 
 import dev.longboat.api.NotLeadingException;
+import dev.longboat.api.RetentionRule;
 import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.StoreSettings;
@@ -214,6 +215,10 @@ public final class RunningNode implements Running {
                             .or(present::compression)
                             .filter(name -> !name.equals(ServerConfig.NO_COMPRESSION)));
             if (!wanted.equals(present)) {
+                if (config.trim().removesRules()
+                        && !store.prefixHorizons().rules().isEmpty()) {
+                    store.configureRetentionRules(List.of());
+                }
                 store.configure(wanted);
                 server.protection().noteSettings(config);
                 LOGGER.log(
@@ -232,8 +237,10 @@ public final class RunningNode implements Running {
     private void configureTrimming() {
         Store store = server().store();
         TrimSettings before = store.trimSettings();
+        List<RetentionRule> rules = store.prefixHorizons().rules();
         trim.attempt(store);
-        if (!store.trimSettings().equals(before)) {
+        if (!store.trimSettings().equals(before)
+                || !store.prefixHorizons().rules().equals(rules)) {
             server().protection().noteSettings(services.config());
         }
     }

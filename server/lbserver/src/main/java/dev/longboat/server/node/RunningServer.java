@@ -329,6 +329,9 @@ public final class RunningServer implements Running {
                 .leasesHeldMax(config.leasesMax().isPresent() ? Integer.MAX_VALUE : config.leasesHeldMax())
                 .callbacksBlock(false); // The callbacks of the services never block.
         config.retention().ifPresent(options::retention);
+        if (config.trim().removesRules()) {
+            options.retentionRules(List.of());
+        }
         config.leasesMax().ifPresent(options::leasesMax);
         config.compression().ifPresent(name -> {
             if (name.equals(ServerConfig.NO_COMPRESSION)) {

@@ -4,6 +4,7 @@ import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.Retention;
+import dev.longboat.api.RetentionRule;
 import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.TrimSettings;
@@ -19,9 +20,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// Gives a store the [TrimSettings] that a start asks for. A new store that serves or follows etcd
-/// gets defaults with which it does not grow for ever. Another store keeps what it has, so that no
-/// client wipes its history unasked. Confined to one thread at a time.
+/// Gives a store the [TrimSettings] and the rules for prefixes that a start asks for. A new store
+/// that serves or follows etcd gets defaults with which it does not grow for ever. Another store
+/// keeps what it has, so that no client wipes its history unasked. Confined to one thread at a
+/// time.
 public final class TrimSetup {
     private static final System.Logger LOGGER = System.getLogger("dev.longboat.server.TrimSetup");
     private static final Duration NEW_HISTORY = Duration.ofHours(24);
@@ -66,12 +68,25 @@ public final class TrimSetup {
                     + RetentionText.told(retention)
                     + ", so watches would skip versions; give --retention all, or an age");
         }
+        checkRules(store, retention);
         if (config.site().isPresent()) {
             try {
                 SiteStore.checkMayBeSite(store);
             } catch (IllegalArgumentException e) {
                 throw fault("site: " + e.getMessage());
             }
+        }
+    }
+
+    private void checkRules(Store store, Retention retention) throws ConfigException {
+        List<RetentionRule> rules = config.trim().rules().orElse(List.of());
+        if (!rules.isEmpty() && isSite(store)) {
+            throw fault("retention-for: this store is a site, which must keep one history for the other sites");
+        }
+        try {
+            var _ = RetentionRule.checked(rules, retention);
+        } catch (IllegalArgumentException e) {
+            throw fault("retention-for: " + e.getMessage());
         }
     }
 
@@ -125,8 +140,27 @@ public final class TrimSetup {
                 config.trim().over(getsDefaults ? new TrimSettings(Optional.of(NEW_HISTORY), !isSite(store)) : present);
         if (!wanted.equals(present)) {
             store.configureTrimming(wanted);
-            LOGGER.log(System.Logger.Level.INFO, "from now on, {0}", TrimConfig.told(wanted));
+            LOGGER.log(
+                    System.Logger.Level.INFO,
+                    "from now on, {0}",
+                    TrimConfig.told(wanted, store.settings().retention()));
         }
+        config.trim()
+                .rules()
+                .filter(rules -> !rules.equals(store.prefixHorizons().rules()))
+                .ifPresent(rules -> configureRules(store, rules));
+    }
+
+    private static void configureRules(Store store, List<RetentionRule> rules) {
+        store.configureRetentionRules(rules);
+        LOGGER.log(System.Logger.Level.INFO, "from now on, {0}", RetentionText.told(rules));
+        store.trimSettings()
+                .compactedHistory()
+                .filter(history -> rules.stream().anyMatch(rule -> rule.age().compareTo(history) > 0))
+                .ifPresent(history -> LOGGER.log(
+                        System.Logger.Level.WARNING,
+                        "a rule cannot keep compacted history for longer than --etcd-history, which is {0}",
+                        RetentionText.told(history)));
     }
 
     private boolean isSite(Store store) {
@@ -138,7 +172,7 @@ public final class TrimSetup {
             hasWarned = true;
             LOGGER.log(
                     System.Logger.Level.WARNING,
-                    "--etcd-history and --deleted-keys must wait: {0}",
+                    "--retention-for, --etcd-history and --deleted-keys must wait: {0}",
                     refusal.getMessage());
         }
     }
