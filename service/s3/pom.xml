@@ -10,13 +10,11 @@
   </parent>
   <artifactId>longboat-s3</artifactId>
   <name>Longboat s3</name>
-  <description>Backups in a bucket of S3, for lbserver and lbclient.</description>
+  <description>Scheduled and encrypted backups of a store, in a directory or a bucket of S3.</description>
 
   <dependencies>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-backup</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-engine</artifactId></dependency>
-    <!-- Only the schedule needs it, which lbclient does not run. -->
-    <dependency><groupId>dev.longboat</groupId><artifactId>longboat-calls</artifactId><optional>true</optional></dependency>
     <dependency><groupId>com.google.crypto.tink</groupId><artifactId>tink</artifactId></dependency>
     <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-certs</artifactId></dependency>
@@ -24,4 +22,15 @@
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>sts</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-testkit</artifactId><scope>test</scope></dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <archive><manifestEntries><Automatic-Module-Name>dev.longboat.schedule</Automatic-Module-Name></manifestEntries></archive>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

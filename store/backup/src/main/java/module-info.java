@@ -9,5 +9,7 @@ module dev.longboat.backup {
     exports dev.longboat.backup;
     exports dev.longboat.backup.internal to
             dev.longboat.engine,
-            dev.longboat.grpc.server;
+            dev.longboat.grpc.server,
+            dev.longboat.schedule,
+            longboat.grpc;
 }

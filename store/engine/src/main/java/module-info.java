@@ -1,5 +1,5 @@
 /// The embeddable store.
-@SuppressWarnings("module") // Raft is compiled later.
+@SuppressWarnings("module") // The modules that it exports to are compiled later.
 module dev.longboat.engine {
     requires transitive dev.longboat.api;
     requires transitive dev.longboat.backup;
@@ -15,5 +15,6 @@ module dev.longboat.engine {
 
     exports dev.longboat.engine;
     exports dev.longboat.engine.internal.repair to
-            dev.longboat.raft;
+            dev.longboat.raft,
+            dev.longboat.schedule;
 }

@@ -7,7 +7,7 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.SpaceStatistics;
 import dev.longboat.api.StoreStatistics;
 import dev.longboat.api.Tally;
-import dev.longboat.calls.BackupStatus;
+import dev.longboat.backup.internal.BackupStatus;
 import dev.longboat.calls.CallResources;
 import dev.longboat.calls.ConditionReport;
 import dev.longboat.calls.Measurement;

@@ -21,7 +21,7 @@ import dev.longboat.api.Operation;
 import dev.longboat.api.Rank;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.Update;
-import dev.longboat.calls.BackupStatus;
+import dev.longboat.backup.internal.BackupStatus;
 import dev.longboat.calls.ConditionReport;
 import dev.longboat.calls.SlowCalls;
 import dev.longboat.disk.Clock;

@@ -1,5 +1,6 @@
 package dev.longboat.calls;
 
+import dev.longboat.backup.internal.BackupStatus;
 import dev.longboat.disk.Clock;
 import java.util.Optional;
 import java.util.OptionalLong;

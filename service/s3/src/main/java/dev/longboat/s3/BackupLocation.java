@@ -107,6 +107,14 @@ public final class BackupLocation {
         }
     }
 
+    /// Whether this is a directory inside another one, or that one itself.
+    public boolean isWithin(Path outer) {
+        return path().filter(own -> own.toAbsolutePath()
+                        .normalize()
+                        .startsWith(outer.toAbsolutePath().normalize()))
+                .isPresent();
+    }
+
     /// Whether this is a directory on the same file system as a path.
     public boolean sharesVolumeWith(Path other) {
         return volume.filter(own -> own.isShared(other)).isPresent();
@@ -152,6 +160,12 @@ public final class BackupLocation {
                 && stored.list(Piece.FOLDER).keySet().stream().anyMatch(Piece.NAME.asMatchPredicate())) {
             throw new BackupException(text + " has pieces that are not encrypted. Encryption starts in an empty place");
         }
+    }
+
+    /// Opens the repository as it is, unless its volume is not mounted.
+    public ObjectStore openMounted(S3Options options) throws IOException {
+        requireMounted();
+        return open(options);
     }
 
     /// Opens the repository as it is.

@@ -4,7 +4,7 @@
 /// of the process, to which [AwsSettings] adds the user's profile. Whatever goes wrong there is a
 /// [BucketException]. The layout of the objects belongs to the module `backup`.
 /// [EncryptedObjects] hides them with a [BackupKey], and a [BackupReader] finds the one to restore.
-/// The package `schedule` takes the backups of a server.
+/// The package `schedule` takes the backups of a server or an embedded store.
 ///
 /// **Files.** It reads `~/.aws/config` and `~/.aws/credentials`, a CA bundle, and the token of
 /// [AwsKeys]. [BackupVolume] reads the system's tables of mounts.

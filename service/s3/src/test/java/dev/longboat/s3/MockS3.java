@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -159,11 +160,29 @@ final class MockS3 implements AutoCloseable {
 
     private void get(HttpExchange exchange) throws IOException {
         byte[] object = objects.get(exchange.getRequestURI().getPath());
-        if (object == null) {
+        String query = String.valueOf(exchange.getRequestURI().getQuery());
+        if (query.contains("list-type=")) {
+            list(exchange, parameter(query, "prefix"), parameter(query, "start-after"));
+        } else if (object == null) {
             error(404, "NoSuchKey").handle(exchange);
         } else {
             respond(exchange, 200, object);
         }
+    }
+
+    private static String parameter(String query, String name) {
+        return query.contains(name + "=") ? query.replaceFirst(".*" + name + "=([^&]*).*", "$1") : "";
+    }
+
+    private void list(HttpExchange exchange, String folder, String after) throws IOException {
+        StringBuilder page = new StringBuilder("<ListBucketResult><IsTruncated>false</IsTruncated>");
+        new TreeMap<>(objects).forEach((path, bytes) -> {
+            String key = path.substring("/bucket/".length());
+            if (key.startsWith(folder) && key.compareTo(after) > 0) {
+                page.append("<Contents><Key>%s</Key><Size>%s</Size></Contents>".formatted(key, bytes.length));
+            }
+        });
+        respond(exchange, 200, page + "</ListBucketResult>");
     }
 
     private void put(HttpExchange exchange) throws IOException {

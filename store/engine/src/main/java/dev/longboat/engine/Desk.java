@@ -9,6 +9,7 @@ import dev.longboat.disk.Packer;
 import dev.longboat.disk.Unpacker;
 import dev.longboat.engine.internal.base.Failures;
 import dev.longboat.engine.internal.lsm.UploadedValue;
+import dev.longboat.engine.internal.space.JobStep;
 import dev.longboat.engine.internal.wire.Part;
 import dev.longboat.engine.internal.wire.ResultCodec;
 import dev.longboat.rows.Stored;
@@ -63,7 +64,8 @@ public final class Desk implements AutoCloseable {
             forgetParts();
             return;
         }
-        refusal = refusal.or(store.space()::refusal);
+        // Only the request tells whether these are a job's results. Its node has admitted them.
+        refusal = refusal.or(() -> store.space().admit(() -> JobStep.FINISH, part.remaining()));
         if (refusal.isPresent()) {
             return;
         }

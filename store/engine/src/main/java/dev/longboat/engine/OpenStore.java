@@ -235,6 +235,14 @@ record OpenStore(
         }
     }
 
+    /// Commits what has been accepted, and refuses further changes. Images can still be taken.
+    void endWrites() {
+        lessorDriver.ifPresent(LessorDriver::close);
+        lessor.close();
+        background.stopCompacting();
+        writer.drain();
+    }
+
     /// Closes the parts in the order in which work flows: first the ending of leases, then reading
     /// ahead, compaction, proposals and flushes, and last the files.
     ///

@@ -46,6 +46,8 @@ import dev.longboat.backup.CheckpointWriter;
 import dev.longboat.backup.Image;
 import dev.longboat.backup.internal.BackupMark;
 import dev.longboat.backup.internal.MarkedImage;
+import dev.longboat.backup.internal.ScheduleSlot;
+import dev.longboat.backup.internal.UrlPaths;
 import dev.longboat.engine.internal.base.Failures;
 import dev.longboat.engine.internal.base.MemoryBudget;
 import dev.longboat.engine.internal.base.Threads;
@@ -132,6 +134,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
     final long openedRevision;
 
     final StorePorts ports;
+    final ScheduleSlot schedule;
     private final AtomicBoolean closed = new AtomicBoolean();
 
     /// Reaches 0 when the directory has been released.
@@ -149,7 +152,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
                 ThreadLocal.withInitial(Caller::new),
                 parts.callers(),
                 new LargeValues(
-                        caller -> upload(caller).asTarget(),
+                        (caller, step) -> upload(caller).asTarget(step),
                         options.extentBytes(),
                         options.frameBytesMax() / 2,
                         compressor),
@@ -157,6 +160,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
         this.compressor = compressor;
         this.segmentBytes = options.segmentBytes();
         this.ports = ports;
+        this.schedule = new ScheduleSlot(ports.disk());
         this.nextUpload = new AtomicLong(ports.randomness().nextLong());
         this.reverts = new Reverts(
                 new RevertAttempt.Parts(parts.reads(), parts.writer(), parts.lessor(), parts.extentBytes()),
@@ -176,6 +180,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
     /// @throws ResourceExhaustedException when the disk is full
     /// @throws StoreFailedException when the directory cannot be read or written
     public static Store open(Path directory, StoreOptions options) {
+        UrlPaths.warnOf(directory);
         return EmbeddedLeases.revokeAll(StoreOpening.open(directory, options));
     }
 
@@ -850,6 +855,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
     ///     file system
     /// @throws ResourceExhaustedException when the disk is full
     public Checkpoint checkpoint(Path directory) {
+        UrlPaths.warnOf(directory);
         try (Image image = image()) {
             return CheckpointWriter.write(image, ports.renewed(parts.directory().identity()), ports.disk(), directory);
         }
@@ -857,7 +863,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
 
     /// Makes or updates a backup of the store as it is now, in a directory on any file system.
     /// Files that the backup already has are not written again. The store continues to work
-    /// meanwhile.
+    /// meanwhile. For buckets, encryption and generations, see `ScheduledBackups` in `longboat-s3`.
     ///
     /// @param directory one that has a backup of this store, or a new or empty one
     /// @throws dev.longboat.api.BackupException when the directory holds something else, or a
@@ -867,6 +873,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
     /// @throws ResourceExhaustedException when the disk is full; another call continues from there
     public BackupCatalogue backup(Path directory) {
         checkOpen();
+        UrlPaths.warnOf(directory);
         try (BackupDirectory target = BackupDirectory.open(directory);
                 BackupSource source =
                         new BackupSource(MarkedImage.superseding(image(), BackupMark.heldBy(target)), target.held())) {
@@ -922,11 +929,13 @@ public final class Store implements AtomicOperations, AutoCloseable {
     /// Commits everything that was accepted, and releases the directory. Later calls are refused.
     /// Each call waits for this, and then up to a second for code that depends on futures.
     ///
-    /// Before that, its locks and claimed jobs are reported as lost, and then released.
+    /// Before that, its locks and claimed jobs are reported as lost, and then released. A
+    /// store with scheduled backups then takes the last one.
     @Override
     public void close() {
         parts.writer().checkMayWait();
         port.structures().close(true);
+        schedule.close(parts::endWrites);
         if (closed.compareAndSet(false, true)) {
             try {
                 scrub.close();

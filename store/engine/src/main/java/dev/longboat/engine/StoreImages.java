@@ -3,6 +3,7 @@ package dev.longboat.engine;
 import dev.longboat.backup.BackupCatalogue;
 import dev.longboat.backup.Image;
 import dev.longboat.backup.internal.BackupMark;
+import dev.longboat.backup.internal.ScheduleSlot;
 import dev.longboat.engine.internal.check.RevisionScan;
 import dev.longboat.engine.internal.commit.LessorDriver;
 import dev.longboat.engine.internal.repair.FileRepair;
@@ -57,8 +58,11 @@ public final class StoreImages {
         }
     }
 
-    /// Returns an internal part, without making its type public. The only one is `FileRepair`.
+    /// Returns an internal part, without making its type public: `FileRepair` or `ScheduleSlot`.
     public <T> T unwrap(Class<T> type) {
+        if (type == ScheduleSlot.class) {
+            return type.cast(store.schedule);
+        }
         return type.cast(FileRepair.of(store.parts.files(), store.parts.pins(), store.parts.writer()));
     }
 

@@ -12,6 +12,7 @@ import dev.longboat.engine.internal.commit.Intake;
 import dev.longboat.engine.internal.commit.LargeValues;
 import dev.longboat.engine.internal.lsm.UploadPins;
 import dev.longboat.engine.internal.lsm.UploadedValue;
+import dev.longboat.engine.internal.space.JobStep;
 import dev.longboat.engine.internal.space.SpaceGuard;
 import dev.longboat.rows.Piece;
 import dev.longboat.rows.Stored;
@@ -63,6 +64,9 @@ public final class Upload implements AutoCloseable {
 
     @GuardedBy("this")
     private long length;
+
+    @GuardedBy("this")
+    private JobStep step = JobStep.NONE;
 
     /// Whether nothing can be appended any more.
     @GuardedBy("this")
@@ -163,7 +167,9 @@ public final class Upload implements AutoCloseable {
     @GuardedBy("this")
     private CompletableFuture<Piece> write(Compressor.Content content, boolean waits) {
         int number = pieces.size();
-        CompletableFuture<Piece> piece = pins.follow(() -> intake.append(id, number, content.stored(), waits, caller))
+        JobStep drawing = step;
+        CompletableFuture<Piece> piece = pins.follow(
+                        () -> intake.append(id, number, content.stored(), waits, drawing, caller))
                 .thenApply(pointer -> new Piece(pointer, content.compression(), content.length()));
         pieces.add(piece);
         length += content.length();
@@ -224,7 +230,8 @@ public final class Upload implements AutoCloseable {
     }
 
     /// Returns this upload as the commit of a transaction with long values uses it.
-    LargeValues.Target asTarget() {
+    synchronized LargeValues.Target asTarget(JobStep ofTransaction) {
+        step = ofTransaction;
         return new LargeValues.Target(this::append, this::finish, this::close);
     }
 }

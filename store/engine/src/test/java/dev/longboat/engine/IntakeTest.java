@@ -62,7 +62,7 @@ final class IntakeTest {
             store.parts.writeBudget(),
             ThreadLocal.withInitial(Caller::new),
             store.parts.callers(),
-            new LargeValues(caller -> store.upload(caller).asTarget(), MIB, MIB, compressor),
+            new LargeValues((caller, step) -> store.upload(caller).asTarget(step), MIB, MIB, compressor),
             new LeaseDraw(() -> 1));
 
     @AfterEach

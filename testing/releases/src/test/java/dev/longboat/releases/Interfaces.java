@@ -19,7 +19,7 @@ import java.util.Optional;
 final class Interfaces {
     /// The packages whose public types are offered to users.
     private static final List<String> PACKAGES =
-            List.of("api", "engine", "client", "concurrent", "backup", "quorum", "lz4", "zstd", "junit");
+            List.of("api", "engine", "client", "concurrent", "backup", "quorum", "lz4", "zstd", "junit", "schedule");
 
     /// Further types that the manual tells users to name.
     private static final List<String> TYPES = List.of("peers.Plan", "peers.Entrance", "peers.MemberOptions");

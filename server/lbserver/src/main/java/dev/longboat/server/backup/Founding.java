@@ -5,10 +5,8 @@ import dev.longboat.api.StoreException;
 import dev.longboat.backup.BackupCatalogue;
 import dev.longboat.backup.FinishedBackup;
 import dev.longboat.backup.ObjectStore;
-import dev.longboat.backup.internal.BackupIndex;
 import dev.longboat.backup.internal.BackupListing;
 import dev.longboat.backup.internal.Lines;
-import dev.longboat.backup.internal.Piece;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.FileErrors;
 import dev.longboat.peers.FoundingRule;
@@ -58,9 +56,7 @@ public final class Founding implements FoundingRule {
         }
         try (ObjectStore objects = place.openToWrite(config.s3())) {
             listing.refresh(objects);
-            if (listing.isEmpty()
-                    && objects.listAfter(Piece.FOLDER, BackupIndex.digits(2)).keySet().stream()
-                            .anyMatch(Piece.NAME.asMatchPredicate())) {
+            if (listing.hasLostIndexes(objects)) {
                 return new Wait(
                         place
                                 + " has the pieces of several backups, but no index. Bring its folder backups back, or name another --backup-to");

@@ -49,10 +49,7 @@ public final class StartRepair {
     /// Returns what opens the place of `--backup-to` for reading.
     static BackupConnection.Opener opener(ServerConfig config) {
         BackupLocation location = config.backups().to().orElseThrow();
-        return () -> {
-            location.requireMounted();
-            return location.open(config.backups().s3());
-        };
+        return () -> location.openMounted(config.backups().s3());
     }
 
     /// Opens the store. Leases, authors and users are read once, past any damage. So if there is

@@ -31,12 +31,6 @@ public record BackupConfig(
     /// What is wrong with a location that cannot be parsed.
     private static final String NO_LOCATION = "is neither a directory nor of the form s3://bucket/prefix";
 
-    private static final Duration EVERY_MIN = Duration.ofSeconds(1);
-    private static final Duration EVERY_MAX = Duration.ofDays(365);
-    private static final Duration ON_STOP_MAX = Duration.ofDays(1);
-    private static final int KEEP_COUNT_MAX = 1000;
-    private static final Duration KEEP_AGE_MAX = Duration.ofDays(3650);
-
     /// Reads the settings that are no plain number or switch.
     ///
     /// @param fault is told what is wrong with a setting
@@ -88,11 +82,7 @@ public record BackupConfig(
 
     /// Returns a warning if a count of backups covers less than an hour.
     public Optional<String> warning() {
-        KeepPolicy keep = policy.keep();
-        Duration covered = policy.every().multipliedBy(keep.count());
-        return Optional.of("--backup-keep " + keep.count() + " covers only " + covered.toSeconds()
-                        + " s, so a mistake is soon in all backups; give it an age such as 7d")
-                .filter(_ -> keep.age().isZero() && covered.toHours() < 1);
+        return policy.warning("--backup-keep");
     }
 
     private static Duration onStop(String text, BiConsumer<Setting, String> fault) {
@@ -100,7 +90,7 @@ public record BackupConfig(
             return Duration.ZERO;
         }
         Duration time = Durations.parse(text).orElse(Duration.ZERO);
-        if (time.compareTo(EVERY_MIN) < 0 || time.compareTo(ON_STOP_MAX) > 0) {
+        if (time.compareTo(BackupPolicy.EVERY_MIN) < 0 || time.compareTo(BackupPolicy.ON_STOP_MAX) > 0) {
             fault.accept(
                     Setting.BACKUP_ON_STOP, "is \"" + text + "\", neither off nor a time from 1s to 1d, such as 30s");
         }
@@ -113,10 +103,10 @@ public record BackupConfig(
         }
         Optional<KeepPolicy> policy = text.matches("\\+?\\d{1,9}")
                 ? Optional.of(Integer.parseInt(text))
-                        .filter(count -> count >= 1 && count <= KEEP_COUNT_MAX)
+                        .filter(count -> count >= 1 && count <= BackupPolicy.KEEP_COUNT_MAX)
                         .map(count -> new KeepPolicy(count, Duration.ZERO))
                 : Durations.parse(text)
-                        .filter(age -> age.toHours() >= 1 && age.compareTo(KEEP_AGE_MAX) <= 0)
+                        .filter(age -> age.toHours() >= 1 && age.compareTo(BackupPolicy.KEEP_AGE_MAX) <= 0)
                         .map(age -> new KeepPolicy(1, age));
         if (policy.isEmpty()) {
             fault.accept(
@@ -150,11 +140,7 @@ public record BackupConfig(
         Optional<BackupLocation> location = BackupLocation.parse(text).filter(_ -> !text.isBlank());
         if (location.isEmpty()) {
             fault.accept(Setting.BACKUP_TO, NO_LOCATION);
-        } else if (!data.contains("\0")
-                && location.get()
-                        .path()
-                        .filter(path -> isWithin(path, Path.of(data)))
-                        .isPresent()) {
+        } else if (!data.contains("\0") && location.get().isWithin(Path.of(data))) {
             fault.accept(Setting.BACKUP_TO, "lies within --data, and would be lost with it");
         }
         return location;
@@ -170,7 +156,7 @@ public record BackupConfig(
             Setting setting, Function<Setting, String> texts, BiConsumer<Setting, String> fault) {
         String text = texts.apply(setting);
         Duration every = Durations.parse(text).orElse(Duration.ZERO);
-        if (every.compareTo(EVERY_MIN) < 0 || every.compareTo(EVERY_MAX) > 0) {
+        if (every.compareTo(BackupPolicy.EVERY_MIN) < 0 || every.compareTo(BackupPolicy.EVERY_MAX) > 0) {
             fault.accept(setting, "is \"" + text + "\", not a time from 1s to 365d, such as 15m");
         }
         return every;

@@ -1,6 +1,6 @@
 package dev.longboat.server.health;
 
-import dev.longboat.calls.BackupStatus;
+import dev.longboat.backup.internal.BackupStatus;
 import dev.longboat.calls.CallStatistics;
 import dev.longboat.calls.ConditionType;
 import dev.longboat.s3.schedule.BackupSchedule;

@@ -1,8 +1,8 @@
 package dev.longboat.s3.schedule;
 
 import dev.longboat.backup.ObjectStore;
+import dev.longboat.backup.internal.BackupStatus;
 import dev.longboat.backup.internal.IndexHeader;
-import dev.longboat.calls.BackupStatus;
 import dev.longboat.disk.Clock;
 import java.lang.System.Logger.Level;
 import java.util.OptionalLong;

@@ -6,12 +6,12 @@ import dev.longboat.api.StoreClosedException;
 import dev.longboat.backup.Image;
 import dev.longboat.backup.internal.BackupIndex;
 import dev.longboat.backup.internal.BackupListing;
+import dev.longboat.backup.internal.BackupStatus;
 import dev.longboat.backup.internal.ImageUpload;
 import dev.longboat.backup.internal.IndexCodec;
 import dev.longboat.backup.internal.IndexHeader;
 import dev.longboat.backup.internal.Lines;
 import dev.longboat.backup.internal.Piece;
-import dev.longboat.calls.BackupStatus;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.FileErrors;
@@ -373,6 +373,13 @@ public final class BackupSchedule {
         reportAge();
     }
 
+    /// Reports what no step expects, such as a missing library. Any thread may call this.
+    void noteFailure(Throwable cause) {
+        String message = "the backup has failed: " + cause;
+        lastFailure = Optional.of(message);
+        log.failure(Level.ERROR, message);
+    }
+
     /// Says why backups cannot be taken, pruned or checked now, or that a rival writes them too.
     public Optional<String> failure() {
         return place.stall().or(() -> lastFailure).or(upkeep::failure).or(lineage::rival);
@@ -395,6 +402,11 @@ public final class BackupSchedule {
     ///
     /// @return why it has failed; empty if it has not
     public Optional<String> finish() {
+        return finish(true);
+    }
+
+    /// @param isStoreClosing false if the store goes on, and so must keep its housekeeping
+    Optional<String> finish(boolean isStoreClosing) {
         images.noteStop();
         Optional<String> failure = Optional.empty();
         for (int attempt = 0; attempt < LAST_ATTEMPTS_MAX; attempt++) {
@@ -405,7 +417,7 @@ public final class BackupSchedule {
                 if (failure.isEmpty()) {
                     checkNewest();
                     var _ = look(clock.wallMillis());
-                    if (!origin.store().isReplica()) {
+                    if (isStoreClosing && !origin.store().isReplica()) {
                         images.settleForClose();
                         var _ = look(clock.wallMillis());
                     }

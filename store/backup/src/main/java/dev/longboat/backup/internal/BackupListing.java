@@ -124,4 +124,11 @@ public final class BackupListing {
     public Lines lines() {
         return new Lines(headers());
     }
+
+    /// Whether a place has no index, but more pieces than an interrupted first backup leaves.
+    public boolean hasLostIndexes(ObjectStore objects) throws IOException {
+        return isEmpty()
+                && objects.listAfter(Piece.FOLDER, BackupIndex.digits(2)).keySet().stream()
+                        .anyMatch(Piece.NAME.asMatchPredicate());
+    }
 }

@@ -9,6 +9,9 @@ interface Event {
 
         /// See [Use#workElsewhere].
         void workElsewhere() throws Exception;
+
+        /// Calls [Use#prepareForFull], and returns what runs those checks.
+        Runnable prepareForFull();
     }
 
     String name();

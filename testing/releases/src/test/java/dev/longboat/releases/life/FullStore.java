@@ -25,10 +25,12 @@ record FullStore() implements Event {
 
     @Override
     public void happen(Deployment store, Workload uses) throws Exception {
+        Runnable whileFull = uses.prepareForFull();
         eventually(() -> {
             fill(store);
             assertThat(fullness(store)).isPresent();
         });
+        whileFull.run();
         uses.workElsewhere();
         eventually(() -> {
             fullness(store).ifPresent(full -> Output.adviceIn(full.nextStep()).forEach(it -> follow(store, it)));

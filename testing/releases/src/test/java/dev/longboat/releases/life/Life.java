@@ -7,7 +7,9 @@ import dev.longboat.client.HealthCondition;
 import dev.longboat.rig.Scratch;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -139,6 +141,13 @@ final class Life implements Event.Workload {
         Round round = new Round(rounds++, passesLeft);
         uses.forEach(use ->
                 step(use.name(), _ -> written.add(new Written(use, round, use.workElsewhere(store, round)))));
+    }
+
+    @Override
+    public Runnable prepareForFull() {
+        Map<String, Use.Check> checks = new LinkedHashMap<>();
+        uses.forEach(use -> step(use.name(), _ -> checks.put(use.name(), use.prepareForFull(store))));
+        return () -> checks.forEach((row, check) -> step(row, cell -> check.run(cell, 0)));
     }
 
     private void step(String row, Step step) {

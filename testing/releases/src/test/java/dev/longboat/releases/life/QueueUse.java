@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// A queue has a finished, a failed, a running and two waiting jobs. The result of each good one is
@@ -33,6 +34,25 @@ record QueueUse() implements Use {
             queues.add(fill(store, round, worker, round.prefix("queue") + pass + "/"));
         }
         return (cell, pass) -> queues.get(pass).run(cell, pass);
+    }
+
+    /// Housekeeping may free a little, so a producer runs into the quota before each job.
+    @Override
+    public Check prepareForFull(Deployment store) {
+        LongboatClient worker = store.lastingClient();
+        JobQueue<String> jobs = worker.queue("queue/full/jobs/", Codec.TEXT);
+        JobQueue<String> later = worker.queue("queue/full/later/", Codec.TEXT);
+        StoreMap<String, String> results = worker.map("queue/full/results/", Codec.TEXT, Codec.TEXT);
+        List<String> ids = Stream.of("a", "b", "c").map(jobs::add).toList();
+        return (_, _) -> {
+            for (String id : ids) {
+                assertThatThrownBy(() -> IntStream.range(0, 100).forEach(_ -> later.add("j".repeat(100_000))))
+                        .hasMessageContaining("has reached its quota");
+                jobs.runNext(Duration.ZERO, job -> job.finish(() -> results.merge(job.id(), "done", String::concat)));
+                assertThat(results.get(id)).isEqualTo("done");
+            }
+            assertThat(jobs.size()).isZero();
+        };
     }
 
     private static Check fill(Deployment store, Round round, LongboatClient worker, String prefix) throws Exception {

@@ -32,6 +32,11 @@ interface Use {
         return Check.NONE;
     }
 
+    /// Prepares work that must go on at the quota. The check runs once, while the store is full.
+    default Check prepareForFull(Deployment store) throws Exception {
+        return Check.NONE;
+    }
+
     /// Returns whether its data has damage now, which `health` must report.
     default boolean hasDamage(Deployment store) {
         return false;

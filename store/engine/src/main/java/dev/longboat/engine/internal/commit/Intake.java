@@ -4,6 +4,7 @@ import dev.longboat.api.Commit;
 import dev.longboat.api.Transaction;
 import dev.longboat.engine.Caller;
 import dev.longboat.engine.internal.base.WriteBudget;
+import dev.longboat.engine.internal.space.JobStep;
 import dev.longboat.journal.Pointer;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -214,13 +215,13 @@ public record Intake(
     /// @param waits whether the caller waits for this piece, or for an earlier one, before sending
     ///     more
     public CompletableFuture<Pointer> append(
-            long upload, int number, ByteBuffer content, boolean waits, Caller caller) {
+            long upload, int number, ByteBuffer content, boolean waits, JobStep step, Caller caller) {
         long bytes = waits ? 0 : roomFor(caller, content.remaining());
         if (!writeBudget.tryTake(bytes)) {
             return CompletableFuture.failedFuture(writeBudget.refusal());
         }
         CompletableFuture<Pointer> done = new CompletableFuture<>();
-        writer.propose(new Proposal.Extent(upload, number, content, false, caller, bytes, done));
+        writer.propose(new Proposal.Extent(upload, number, content, false, step, caller, bytes, done));
         return done;
     }
 }

@@ -5,6 +5,7 @@ import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
 import dev.longboat.engine.Caller;
 import dev.longboat.engine.internal.base.Threads;
+import dev.longboat.engine.internal.space.JobStep;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -25,7 +27,7 @@ import java.util.function.Supplier;
 ///     compressed
 /// @param compressor compresses values, on the calling thread
 public record LargeValues(
-        Function<Caller, Target> uploads, int valueBytesMax, int entryBytesMax, Compressor compressor) {
+        BiFunction<Caller, JobStep, Target> uploads, int valueBytesMax, int entryBytesMax, Compressor compressor) {
     /// The number of bytes of one upload that may always be under way, whatever others have under
     /// way. So a caller who waits for each piece before adding the next is never refused.
     public static final int UNDER_WAY_BYTES = 8 << 20;
@@ -69,12 +71,16 @@ public record LargeValues(
     /// @throws dev.longboat.api.StoreException when an upload is refused
     Fitting upload(Transaction transaction, Caller caller, Copies copies) {
         int longest = longestKept(transaction);
+        JobStep step = JobStep.expectedOf(transaction);
         List<Target> open = new ArrayList<>();
         boolean whole = false;
         try {
             UnderWay underWay = new UnderWay();
             List<CompletableFuture<NewValue>> values = new ArrayList<>();
-            collect(transaction, longest, value -> values.add(upload(value, caller, open, underWay)));
+            collect(
+                    transaction,
+                    longest,
+                    value -> values.add(upload(value, uploads.apply(caller, step), open, underWay)));
             Transaction kept = compressor.compress(transaction, longest, copies);
             Iterator<NewValue> uploaded = values.stream().map(Threads::join).iterator();
             Fitting fitting = new Fitting(replace(kept, longest, uploaded), open);
@@ -87,9 +93,8 @@ public record LargeValues(
         }
     }
 
-    private CompletableFuture<NewValue> upload(
-            NewValue.Bytes value, Caller caller, List<Target> open, UnderWay underWay) {
-        Target upload = uploads.apply(caller);
+    private static CompletableFuture<NewValue> upload(
+            NewValue.Bytes value, Target upload, List<Target> open, UnderWay underWay) {
         open.add(upload);
         ByteBuffer rest = ByteBuffer.wrap(value.bytes());
         while (rest.hasRemaining()) {

@@ -8,6 +8,7 @@ import dev.longboat.api.StoreSettings;
 import dev.longboat.api.Transaction;
 import dev.longboat.engine.Caller;
 import dev.longboat.engine.Slip;
+import dev.longboat.engine.internal.space.JobStep;
 import dev.longboat.engine.internal.space.SpaceGuard;
 import dev.longboat.engine.internal.txn.LeaseUpkeep;
 import dev.longboat.journal.Pointer;
@@ -209,13 +210,14 @@ public sealed interface Proposal {
             int number,
             ByteBuffer content,
             boolean moves,
+            JobStep step,
             Caller caller,
             long bytes,
             CompletableFuture<Pointer> done)
             implements Ahead {
         /// Returns a piece that the store moves and waits for.
         public static Extent moving(long move, int number, ByteBuffer content, CompletableFuture<Pointer> done) {
-            return new Extent(move, number, content, true, new Caller(), 0, done);
+            return new Extent(move, number, content, true, JobStep.NONE, new Caller(), 0, done);
         }
 
         /// Returns the content where it can be read without fail. Memory outside the heap may
@@ -242,7 +244,7 @@ public sealed interface Proposal {
 
         @Override
         public Optional<StoreException> refusal(SpaceGuard space) {
-            return moves ? Optional.empty() : space.refusal();
+            return moves ? Optional.empty() : space.admit(this::step, length());
         }
 
         @Override

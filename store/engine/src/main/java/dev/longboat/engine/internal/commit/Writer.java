@@ -64,6 +64,9 @@ public interface Writer extends AutoCloseable {
         }
     }
 
+    /// Like [#close], but goes on with housekeeping. Only a single store with threads does this.
+    default void drain() {}
+
     /// Carries out all accepted proposals, and accepts no more. Blocks until this is done.
     @Override
     void close();

@@ -10,6 +10,7 @@ import dev.longboat.engine.internal.base.Threads;
 import dev.longboat.engine.internal.base.WriteBudget;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +47,11 @@ public final class WriterDriver implements Writer {
 
     @GuardedBy("this")
     private boolean closing;
+
+    /// Whether callers are refused. Set only under the lock.
+    private volatile boolean isDraining;
+
+    private final CompletableFuture<Boolean> drained = new CompletableFuture<>();
 
     /// Whether the thread waits for work, and none has come. Set only under the lock.
     private volatile boolean isIdle;
@@ -100,7 +106,7 @@ public final class WriterDriver implements Writer {
         if (!isIdle() || caller.isVirtual() || caller.isInterrupted() || !turn.tryLock()) {
             return false;
         }
-        if (!isIdle || health.hasFailed() || committer.stallsCallers()) {
+        if (!isIdle || isDraining || health.hasFailed() || committer.stallsCallers()) {
             turn.unlock();
             return false;
         }
@@ -121,7 +127,7 @@ public final class WriterDriver implements Writer {
     }
 
     private synchronized @Nullable StoreException offer(Proposal proposal, boolean own) {
-        if (closing) {
+        if (closing || (isDraining && !own)) {
             return new StoreClosedException("the store is closed");
         }
         if (health.hasFailed()) {
@@ -167,6 +173,7 @@ public final class WriterDriver implements Writer {
             writeBudget.release(waiting.bytes());
             waiting.fail(health.asException().orElseThrow());
         }
+        drained.complete(true);
         health.everybodyTold();
     }
 
@@ -185,11 +192,14 @@ public final class WriterDriver implements Writer {
     private boolean take() throws InterruptedException {
         while (!health.hasFailed()) {
             boolean ending = awaitWork();
+            boolean isLast = ending || isDraining;
             takeWhatCame();
-            waiting.stall(!ending && committer.stallsCallers());
+            waiting.stall(!isLast && committer.stallsCallers());
             if (waiting.isEmpty()) {
                 if (ending) {
                     return false;
+                } else if (isLast) {
+                    drained.complete(true);
                 }
                 committer.idle();
             } else if (ending || waiting.millisToRest() == 0) {
@@ -238,6 +248,15 @@ public final class WriterDriver implements Writer {
         }
         callers.forEach(waiting::add);
         own.forEach(waiting::addOwn);
+    }
+
+    @Override
+    public void drain() {
+        synchronized (this) {
+            isDraining = true;
+            wake();
+        }
+        drained.join();
     }
 
     @Override

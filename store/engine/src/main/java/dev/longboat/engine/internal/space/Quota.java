@@ -10,7 +10,14 @@ import java.util.function.LongSupplier;
 /// Limits how many bytes a store's live files may take. The quota is exceeded from when they take
 /// more until they take 5 % less than it allows, or have fitted again for a moment. What was
 /// admitted before may exceed it by one step of the journal. Safe for concurrent use.
+///
+/// Beyond it lies a *reserve* for the workers of queues, who must write before they free anything.
+/// What they write is counted, and not what the files take, because flushes and moves of values
+/// make those swell for a while. Space that is freed goes back to the reserve. The count is not
+/// stored, so a ceiling keeps restarts and new leaders from adding one reserve to another for ever.
 public final class Quota {
+    private static final int RESERVE_SHARE = 4;
+    private static final long RESERVE_BYTES_MIN = 4 << 20;
     private static final int HYSTERESIS = 20;
 
     /// How long the files must fit again. They may have exceeded the quota only for a while, as
@@ -24,6 +31,13 @@ public final class Quota {
 
     @GuardedBy("this")
     private OptionalLong fitsSinceNanos = OptionalLong.empty();
+
+    /// How much of the reserve is in use.
+    @GuardedBy("this")
+    private long drawnBytes;
+
+    @GuardedBy("this")
+    private long lookedAtBytes;
 
     /// @param bytes the quota; 0 for none
     /// @param usedBytes counts the bytes of live files; called often
@@ -60,6 +74,10 @@ public final class Quota {
     private synchronized void look() {
         long used = usedBytes();
         long now = clock.monotonicNanos();
+        if (used != lookedAtBytes) { // Until then, the last writes are counted but in no file.
+            lookedAtBytes = used;
+            drawnBytes = Math.clamp(used - bytes, 0, drawnBytes);
+        }
         if (used > bytes) {
             exceeded = true;
             fitsSinceNanos = OptionalLong.empty();
@@ -68,6 +86,22 @@ public final class Quota {
             fitsSinceNanos = OptionalLong.of(since);
             exceeded &= used > bytesToReturn() && now - since < CALM_NANOS;
         }
+    }
+
+    /// Takes a write from the reserve, unless that is spent. Claims leave the last quarter, so that
+    /// the jobs which run can finish.
+    synchronized boolean tryDraw(JobStep step, long writtenBytes) {
+        long reserve = Math.max(bytes / RESERVE_SHARE, RESERVE_BYTES_MIN);
+        long allowed = switch (step) {
+            case NONE -> 0;
+            case CLAIM -> reserve / 4 * 3;
+            case FINISH -> reserve;
+        };
+        if (Math.max(drawnBytes, usedBytes() - 2 * bytes) >= allowed) {
+            return false;
+        }
+        drawnBytes += writtenBytes;
+        return true;
     }
 
     /// Whether the files take more than they must go back to when the quota is exceeded.

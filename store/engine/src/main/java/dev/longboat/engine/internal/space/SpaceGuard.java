@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /// Decides whether there is room for new values. When there is not, they are refused, so that the
@@ -224,6 +225,16 @@ public final class SpaceGuard {
                     ResourceExhaustedException.diskFull(spent.reason(), freeBytes(), shares.toMakeIt())));
         }
         return quota.isExceeded() ? Optional.of(explanation.apply(quota.refusal())) : Optional.empty();
+    }
+
+    /// Like [#refusal()], but a worker's write is taken from the reserve of the [Quota].
+    ///
+    /// @param step is only asked while the quota is exceeded
+    public Optional<StoreException> admit(Supplier<JobStep> step, long bytes) {
+        if (reserve instanceof Reserve.Spent) {
+            return refusal();
+        }
+        return !quota.isExceeded() || quota.tryDraw(step.get(), bytes) ? Optional.empty() : refusal();
     }
 
     /// The reason why deletes are refused now; empty when they are accepted.

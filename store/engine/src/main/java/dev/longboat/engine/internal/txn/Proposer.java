@@ -21,6 +21,7 @@ import dev.longboat.engine.internal.lsm.StoredValue;
 import dev.longboat.engine.internal.lsm.TransactionBudget;
 import dev.longboat.engine.internal.lsm.UploadedValue;
 import dev.longboat.engine.internal.read.SiteKeys;
+import dev.longboat.engine.internal.space.JobStep;
 import dev.longboat.engine.internal.space.SpaceGuard;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.Effect;
@@ -128,7 +129,7 @@ public final class Proposer {
             return new Outcome.Deferred();
         }
         if (!effects.isEmpty()) {
-            checkRoom(transaction, effects.all(), inFlight.effectBytesMax() + effects.bytes());
+            checkRoom(transaction, effects.all(), effects.bytes());
             if (inFlight.effectBytesMax() + effects.bytes() > effectBytesMax) {
                 return new Outcome.Deferred();
             }
@@ -210,15 +211,16 @@ public final class Proposer {
     /// Refuses effects for which there is no room. Deletes and removals need less room than puts,
     /// but they need some: for themselves, and for the merge that then frees space.
     ///
-    /// @param entryBytes the most that the entry takes with them
-    private void checkRoom(Transaction transaction, List<Effect> effects, long entryBytes) {
+    /// @param bytes the most that they take in the entry
+    private void checkRoom(Transaction transaction, List<Effect> effects, long bytes) {
+        long entryBytes = view.inFlight().effectBytesMax() + bytes;
         Optional<StoreException> refusal;
         boolean isUrgent = effects.stream().anyMatch(Proposer::isUrgent) || mergesRemoval(transaction);
         if (effects.stream()
                 .anyMatch(effect -> effect.change() instanceof Change.Put
                         && !(isUrgent && isNote(effect))
                         && !isSettlement(effect))) {
-            refusal = space.refusal();
+            refusal = space.admit(() -> JobStep.of(effects), bytes);
         } else if (isUrgent) {
             refusal = space.refusalOfRemovals(entryBytes);
         } else {

@@ -1,4 +1,4 @@
-package dev.longboat.calls;
+package dev.longboat.backup.internal;
 
 import java.util.OptionalLong;
 

@@ -1,0 +1,179 @@
+package dev.longboat.s3.schedule;
+
+import dev.longboat.api.StoreException;
+import dev.longboat.backup.internal.BackupStatus;
+import dev.longboat.backup.internal.IndexHeader;
+import dev.longboat.disk.Clock;
+import dev.longboat.disk.LinuxDisk;
+import dev.longboat.engine.Store;
+import dev.longboat.s3.BackupLocation;
+import dev.longboat.s3.S3Options;
+import java.lang.System.Logger.Level;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+
+/// Runs a [BackupSchedule] on three threads: one sends, one prunes and checks, and one guards the
+/// store's space and reports stalls while those wait for the bucket. A store that is no replica has
+/// a fourth for its [BackupRepair]. Safe for concurrent use.
+public final class BackupDriver implements AutoCloseable {
+    private static final Duration SEND_STEP = Duration.ofMillis(50);
+    private static final Duration OTHER_STEP = Duration.ofMillis(200);
+
+    private final Thread.Builder threads = Thread.ofPlatform().daemon().name("lb-backup-", 1);
+    private final Store store;
+    private final BackupLocation place;
+    private final BackupSchedule schedule;
+    private final Optional<BackupRepair> repair;
+
+    /// Completes after the last backup, with the reason if it has failed.
+    private final CompletableFuture<Optional<String>> finished = new CompletableFuture<>();
+
+    private volatile Optional<Stop> finishing = Optional.empty();
+    private volatile boolean isClosed;
+
+    /// How the schedule ends. Immutable.
+    ///
+    /// @param event what the log calls that
+    /// @param timeout how long the last backup may take; zero if none is taken
+    /// @param setting what the user calls that time
+    /// @param isStoreClosing whether no write can be acknowledged any more
+    public record Stop(String event, Duration timeout, String setting, boolean isStoreClosing) {}
+
+    /// @param data the directory of the store
+    /// @param listener is told each new status, the first one at once
+    public BackupDriver(
+            BackupOrigin origin,
+            Path data,
+            BackupLocation place,
+            S3Options s3,
+            BackupPolicy policy,
+            Consumer<BackupStatus> listener) {
+        this.store = origin.store();
+        this.place = place;
+        this.schedule = new BackupSchedule(origin, () -> place.openToWrite(s3), policy, Clock.system(), listener);
+        this.repair = store.isReplica()
+                ? Optional.empty()
+                : Optional.of(BackupRepair.of(store, data.toString(), () -> place.openMounted(s3), Clock.system()));
+        // A hung mount must not hold up the start.
+        Thread.startVirtualThread(() -> warnIfLocal(place, data));
+        repeat(this::send, SEND_STEP, schedule::disconnect);
+        repair.ifPresent(it -> repeat(it::step, OTHER_STEP, () -> {}));
+        repeat(schedule::guard, OTHER_STEP, () -> {});
+        repeat(schedule.upkeep()::step, OTHER_STEP, schedule.upkeep()::disconnect);
+    }
+
+    private void send() {
+        if (finishing.isEmpty()) {
+            schedule.step();
+        } else if (!finished.isDone()) {
+            finished.complete(schedule.finish(finishing.orElseThrow().isStoreClosing()));
+        }
+    }
+
+    private void repeat(Runnable step, Duration pause, Runnable end) {
+        threads.start(() -> {
+            while (!isClosed) {
+                try {
+                    step.run();
+                } catch (StoreException e) {
+                    BackupLog.LOGGER.log(Level.DEBUG, "the store has ended under a backup", e);
+                } catch (RuntimeException | OutOfMemoryError | LinkageError e) { // The thread must go on.
+                    schedule.noteFailure(e);
+                    LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
+                }
+                LockSupport.parkNanos(pause.toNanos());
+            }
+            end.run();
+        });
+    }
+
+    public BackupSchedule schedule() {
+        return schedule;
+    }
+
+    /// Says whether to wait for a repair.
+    public BackupRepair.Outlook outlook() {
+        return repair.map(BackupRepair::outlook).orElse(BackupRepair.Outlook.NO_COPY);
+    }
+
+    /// Nothing else shows that a volume is missing if it is mounted by hand.
+    private static void warnIfLocal(BackupLocation location, Path data) {
+        location.path().ifPresent(path -> LinuxDisk.at(path).warnIfInMemory());
+        boolean isWithData = location.sharesVolumeWith(data);
+        if (isWithData || location.sharesVolumeWith(Path.of("/"))) {
+            BackupLog.LOGGER.log(
+                    Level.WARNING,
+                    "the backups in " + location + " are on the file system of " + (isWithData ? "the data" : "/")
+                            + ", and would be lost with it. If a volume belongs there, mount it and list it in /etc/fstab");
+        }
+    }
+
+    /// Takes a last backup, and logs what the backups lack.
+    ///
+    /// @return why none was taken; empty if one was, or if that is left to another node
+    public Optional<String> finish(Stop stop) {
+        if (isClosed || store.failure().isDone()) {
+            return Optional.of("the store has ended before the last backup");
+        }
+        long revision = store.revision();
+        Optional<String> failure = Optional.empty();
+        if (schedule.coverage().isSender()) {
+            failure = stop.timeout().isZero() ? Optional.of(stop.setting() + " is off") : takeLast(stop, revision);
+        }
+        report(stop, schedule.coverage(), revision, failure);
+        return failure;
+    }
+
+    private void report(Stop stop, BackupCoverage coverage, long revision, Optional<String> failure) {
+        Optional<String> gap = coverage.gap(revision);
+        if (gap.isEmpty()) {
+            BackupLog.LOGGER.log(
+                    Level.INFO,
+                    "all changes up to revision " + revision + " have been backed up to " + place
+                            + failure.map(", as far as this server has last seen: "::concat)
+                                    .orElse(""));
+        } else if (coverage.isSender()) {
+            BackupLog.LOGGER.log(
+                    Level.WARNING,
+                    stop.event() + ", and in " + place + " " + gap.get()
+                            + failure.map(": "::concat).orElse("") + ". Keep the data directory");
+        } else {
+            BackupLog.LOGGER.log(
+                    Level.INFO,
+                    coverage.newest()
+                                    .map(IndexHeader::writer)
+                                    .filter(name -> !name.isEmpty())
+                                    .orElse("the leader") + " sends the backups; as far as this node knows, "
+                            + gap.get() + " yet");
+        }
+    }
+
+    private Optional<String> takeLast(Stop stop, long revision) {
+        String limit = stop.timeout().toSeconds() + " s";
+        // This comes first, because whoever stops the server may not wait that long.
+        schedule.coverage()
+                .gap(revision)
+                .ifPresent(gap -> BackupLog.LOGGER.log(
+                        Level.INFO, "taking a last backup, for at most " + limit + ": so far " + gap));
+        schedule.beginStop();
+        finishing = Optional.of(stop);
+        return finished.completeOnTimeout(
+                        Optional.of("the last backup took more than " + limit + " (" + stop.setting() + ")"),
+                        stop.timeout().toMillis(),
+                        TimeUnit.MILLISECONDS)
+                .join();
+    }
+
+    /// Lets go of the store. A request to the bucket is not waited for.
+    @Override
+    public void close() {
+        isClosed = true;
+        repair.ifPresent(BackupRepair::close);
+        schedule.stop();
+    }
+}

@@ -1,0 +1,186 @@
+package dev.longboat.schedule;
+
+import dev.longboat.api.BackupException;
+import dev.longboat.backup.Restored;
+import dev.longboat.backup.internal.BackupStatus;
+import dev.longboat.backup.internal.ScheduleSlot;
+import dev.longboat.disk.Clock;
+import dev.longboat.disk.DataDirectory;
+import dev.longboat.disk.FileErrors;
+import dev.longboat.engine.Store;
+import dev.longboat.engine.StoreImages;
+import dev.longboat.s3.BackupKey;
+import dev.longboat.s3.schedule.BackupDriver;
+import dev.longboat.s3.schedule.BackupLog;
+import dev.longboat.s3.schedule.BackupOrigin;
+import dev.longboat.s3.schedule.BackupSchedule;
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+
+/// Backs up an embedded store in the background, as a server does. Safe for concurrent use.
+///
+/// ```java
+/// BackupPlan plan = BackupPlan.to("s3://backups/shop").every(Duration.ofMinutes(1));
+/// ScheduledBackups.restoreIfEmpty(plan, data);
+/// try (Store store = Store.open(data, StoreOptions.defaults())) {
+///     ScheduledBackups backups = ScheduledBackups.start(store, plan);
+///     serve(store);
+/// } // This takes the last backup.
+/// ```
+///
+/// Each backup sends only what is new. Old ones are pruned, stored ones are read back, and damaged
+/// files of the open store are repaired from them. A failure is logged, and tried again.
+public final class ScheduledBackups implements AutoCloseable {
+    private final ScheduleSlot slot;
+    private final Run run;
+
+    private ScheduledBackups(ScheduleSlot slot, Run run) {
+        this.slot = slot;
+        this.run = run;
+    }
+
+    /// Starts the backups of a store. They end when it is closed, with a last one that has all its
+    /// writes. This does not wait for the destination: [#failure()] says if that cannot be used.
+    ///
+    /// @throws IllegalArgumentException for a store in memory or of a cluster, and when the
+    ///     destination or the key file lies within the store's directory
+    /// @throws IllegalStateException when the store has scheduled backups already
+    /// @throws BackupException when the key file cannot be used
+    public static ScheduledBackups start(Store store, BackupPlan plan) {
+        if (store.isReplica()) {
+            throw new IllegalArgumentException(
+                    "a node of an embedded cluster has no scheduled backups: call Store.backup");
+        }
+        ScheduleSlot slot = new StoreImages(store).unwrap(ScheduleSlot.class);
+        Path data = slot.directory()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "a store in memory has no scheduled backups: open one in a directory"));
+        checkOutside(plan, data);
+        if (plan.location().number().isPresent()) {
+            throw new IllegalArgumentException(plan.location() + " names one backup; leave out its last two parts");
+        }
+        plan.key.ifPresent(BackupKey::read);
+        plan.policy.warning("keep").ifPresent(warning -> BackupLog.LOGGER.log(Level.WARNING, warning));
+        return new ScheduledBackups(slot, slot.start(() -> new Run(store, data, plan)));
+    }
+
+    private static void checkOutside(BackupPlan plan, Path data) {
+        Stream.concat(plan.location().path().stream(), plan.key.stream()).forEach(path -> {
+            if (resolved(path).startsWith(resolved(data))) {
+                throw new IllegalArgumentException(
+                        path + " lies within the store's directory, and would be lost with it");
+            }
+        });
+    }
+
+    /// Follows the links in the part of a path that exists.
+    private static Path resolved(Path path) {
+        try {
+            return path.toRealPath();
+        } catch (IOException _) {
+            Path parent = path.toAbsolutePath().getParent();
+            return parent == null
+                    ? path
+                    : resolved(parent).resolve(path.getFileName()).normalize();
+        }
+    }
+
+    /// Returns how long ago a sound backup last had all changes; empty while none is known. A loss
+    /// of the disk would cost the writes of this time. It stays low while the store is idle.
+    public Optional<Duration> age() {
+        return run.status.get().takenMillis().stream()
+                .mapToObj(taken -> Duration.ofMillis(Math.max(0, Clock.system().wallMillis() - taken)))
+                .findFirst();
+    }
+
+    /// Says why backups cannot be taken, pruned or checked now, or that one is damaged. After the
+    /// close, it says why the last one was not taken. Empty if all is well.
+    public Optional<String> failure() {
+        BackupSchedule schedule = run.driver.schedule();
+        return run.outcome
+                .getNow(schedule.failure())
+                .or(schedule.upkeep()::damage)
+                .or(() -> schedule.coverage()
+                        .newest()
+                        .filter(newest -> !newest.isSound())
+                        .map(_ -> "the newest backup has the damage of the store"));
+    }
+
+    /// Takes a last backup of what has been acknowledged, and ends the schedule. The store stays
+    /// open. A program that closes the store need not call this.
+    @Override
+    public void close() {
+        slot.end(run);
+    }
+
+    /// Restores the newest backup if a directory has no store and the destination has backups. Call
+    /// it before each opening, so that a program which has lost its disk does not begin empty.
+    ///
+    /// @return empty if there is a store already, or no backup yet
+    /// @throws StoreException as for [#restore], and when there is no store and the destination
+    ///     cannot tell whether it has backups
+    public static Optional<Restored> restoreIfEmpty(BackupPlan plan, Path data) {
+        checkOutside(plan, data);
+        return Files.notExists(data.resolve(DataDirectory.IDENTITY)) && PlanRestore.hasBackups(plan)
+                ? Optional.of(restore(plan, data))
+                : Optional.empty();
+    }
+
+    /// Restores the newest backup into a new or empty directory. For another one, give the plan its
+    /// name, such as `s3://backups/shop/backups/0000000012`.
+    ///
+    /// @throws StoreException when there is none, it is damaged or cannot be read, or the directory
+    ///     is not empty; nothing was made
+    public static Restored restore(BackupPlan plan, Path data) {
+        return PlanRestore.restore(plan, data, Optional.empty());
+    }
+
+    /// Like [#restore], with the keys that the store had when the second of `time` began.
+    public static Restored restoreAsOf(BackupPlan plan, Path data, Instant time) {
+        return PlanRestore.restore(plan, data, Optional.of(time));
+    }
+
+    /// Makes a file for [BackupPlan#keyFile] that only its owner can read. Keep a copy elsewhere.
+    ///
+    /// @throws BackupException when the file exists or cannot be written
+    public static void createKeyFile(Path file) {
+        try {
+            var _ = BackupKey.create(file);
+        } catch (IOException e) {
+            throw new BackupException("no key file is made: " + FileErrors.describe(e), e);
+        }
+    }
+
+    /// The schedule as the store holds it. Safe for concurrent use.
+    private static final class Run implements ScheduleSlot.Running {
+        private final AtomicReference<BackupStatus> status = new AtomicReference<>(BackupStatus.UNKNOWN);
+
+        /// Completes after the last backup, with the reason if it has failed.
+        private final CompletableFuture<Optional<String>> outcome = new CompletableFuture<>();
+
+        private final BackupDriver driver;
+        private final Duration timeout;
+
+        Run(Store store, Path data, BackupPlan plan) {
+            this.timeout = plan.onClose;
+            this.driver = new BackupDriver(
+                    new BackupOrigin.OfServer(store, data), data, plan.location(), plan.s3, plan.policy, status::set);
+        }
+
+        @Override
+        public void end(boolean isStoreClosing) {
+            String event = isStoreClosing ? "the store closes" : "the schedule ends";
+            try (driver) {
+                outcome.complete(driver.finish(new BackupDriver.Stop(event, timeout, "closeTimeout", isStoreClosing)));
+            }
+        }
+    }
+}
