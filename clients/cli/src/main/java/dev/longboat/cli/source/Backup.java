@@ -1,5 +1,7 @@
 package dev.longboat.cli.source;
 
+import dev.longboat.client.FolderPage;
+import dev.longboat.client.FolderQuery;
 import dev.longboat.client.Key;
 import dev.longboat.client.KeyEvent;
 import dev.longboat.client.KeyRange;
@@ -41,6 +43,11 @@ public interface Backup extends KeySource, AutoCloseable {
     /// Opens the value of a key that the view sees.
     default InputStream openValue(Key key, View view) {
         return new ByteArrayInputStream(get(key, view).orElseThrow().value().bytes());
+    }
+
+    @Override
+    default FolderPage folder(Key prefix, long revision, int limit) {
+        return BackupFolder.firstPage(this, FolderQuery.of(prefix).at(revision).limit(limit));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.longboat.cli.source;
 
+import dev.longboat.client.FolderPage;
 import dev.longboat.client.HistoryPage;
 import dev.longboat.client.HistoryQuery;
 import dev.longboat.client.Key;
@@ -32,6 +33,9 @@ public interface KeySource {
     Optional<KeyVersion> getStream(Key key, View view, OutputStream sink, Progress progress) throws IOException;
 
     HistoryPage history(HistoryQuery query);
+
+    /// Returns the first page of a folder, without deleted keys.
+    FolderPage folder(Key prefix, long revision, int limit);
 
     /// Returns the SHA-256 of a value of any length.
     default byte[] digest(Key key, View view) throws IOException {

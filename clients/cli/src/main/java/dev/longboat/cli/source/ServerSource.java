@@ -1,5 +1,7 @@
 package dev.longboat.cli.source;
 
+import dev.longboat.client.FolderPage;
+import dev.longboat.client.FolderQuery;
 import dev.longboat.client.HistoryPage;
 import dev.longboat.client.HistoryQuery;
 import dev.longboat.client.Key;
@@ -40,6 +42,11 @@ public record ServerSource(LongboatClient client) implements KeySource {
     @Override
     public Optional<KeyVersion> getStream(Key key, View view, OutputStream sink, Progress progress) throws IOException {
         return client.getStream(key, view, sink, progress);
+    }
+
+    @Override
+    public FolderPage folder(Key prefix, long revision, int limit) {
+        return client.survey().folder(FolderQuery.of(prefix).at(revision).limit(limit));
     }
 
     @Override

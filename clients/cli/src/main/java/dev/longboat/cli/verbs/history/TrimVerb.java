@@ -16,9 +16,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "trim",
         description = {
-            "Forget old versions of keys that exist.",
+            "Forget old versions of keys, also of deleted ones.",
             "That is all but the newest, all but the newest few, or those that cannot be seen at a revision any",
-            "more. In batches of up to 1,024 keys, each at one revision."
+            "more. Only --to-revision takes the last value of a deleted key. In batches of up to 1,024 keys, each at one revision."
         },
         footer = {
             "",

@@ -1,5 +1,6 @@
 package dev.longboat.cli.verbs.keys;
 
+import dev.longboat.cli.contexts.Target;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.OutputFormat;
 import dev.longboat.cli.output.Records;
@@ -7,15 +8,19 @@ import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
+import dev.longboat.cli.run.GlobalOptions;
 import dev.longboat.cli.run.Verb;
+import dev.longboat.cli.verbs.options.BackupOptions;
 import dev.longboat.cli.verbs.options.ViewOptions;
 import dev.longboat.client.FolderEntry;
 import dev.longboat.client.FolderPage;
 import dev.longboat.client.FolderQuery;
 import dev.longboat.client.Key;
 import dev.longboat.client.KeyEvent;
+import dev.longboat.client.KeyRange;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -57,19 +62,31 @@ public final class TreeVerb implements Verb {
     @Mixin
     private ViewOptions past = new ViewOptions();
 
+    @Mixin
+    private BackupOptions backup = new BackupOptions();
+
     /// Whether a folder had more in it than was shown.
     private boolean isCut;
+
+    @Override
+    public Target target(GlobalOptions options) {
+        return backup.target(options);
+    }
 
     @Override
     public ExitCode run(Call call) throws IOException {
         if (depth < 1 || limit < 1) {
             throw new UsageException("--depth and --limit are at least 1");
         }
+        return backup.read(call, past, List.of(new KeyRange.Prefix(call.key(prefix))), this::show);
+    }
+
+    private ExitCode show(Call call) throws IOException {
         boolean forPeople = call.format() == OutputFormat.table;
         Records rows = forPeople
                 ? new Records("entries", "name", "keys", "bytes")
                 : new Records("entries", "depth", "prefix", "key", "keys", "value_bytes", "exact");
-        FolderQuery root = FolderQuery.of(call.key(prefix)).limit(limit);
+        FolderQuery root = FolderQuery.of(call.key(prefix));
         list(call, root.at(past.view(call).revision()), 0, rows, forPeople);
         call.report().records(new Facts(), rows);
         if (isCut) {
@@ -80,11 +97,11 @@ public final class TreeVerb implements Verb {
 
     /// Adds the rows of a folder, and of those in it. All are read at the revision of the first.
     private void list(Call call, FolderQuery folder, int level, Records rows, boolean forPeople) {
-        FolderPage page = call.client().survey().folder(folder);
+        FolderPage page = call.source().folder(folder.prefix(), folder.revision(), limit);
         for (FolderEntry entry : page.entries()) {
             rows.row(forPeople ? shown(entry, folder.prefix(), level) : cells(entry, level));
             if (entry instanceof FolderEntry.Folder inner && level + 1 < depth) {
-                FolderQuery next = FolderQuery.of(inner.prefix()).limit(limit).at(page.revision());
+                FolderQuery next = FolderQuery.of(inner.prefix()).at(page.revision());
                 list(call, next, level + 1, rows, forPeople);
             }
         }
