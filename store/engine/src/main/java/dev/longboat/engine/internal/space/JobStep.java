@@ -23,27 +23,18 @@ public enum JobStep {
 
     /// Judges a transaction that has been evaluated.
     public static JobStep of(List<Effect> effects) {
-        boolean isOnlyQueue = true;
-        boolean hasClaim = false;
-        int addedJobs = 0;
-        for (Effect effect : effects) {
-            byte[] key = effect.storedKey();
-            if (StoredKeys.isOwn(key) || key[0] == Keyspace.SITES.id()) {
-                continue; // These are rows of leases, and notes of a site.
-            }
-            if (WorkerKeys.isClaim(key)) {
-                if (effect.change() instanceof Change.Delete) {
-                    return FINISH;
-                }
-                hasClaim = true;
-            } else if (WorkerKeys.isState(key)) {
-                addedJobs += effect.keysDelta();
-            } else {
-                isOnlyQueue = false;
-            }
+        List<Effect> onKeys = effects.stream()
+                .filter(it -> it.storedKey()[0] == Keyspace.DATA.id())
+                .toList();
+        if (onKeys.isEmpty()) {
+            return effects.stream().allMatch(it -> StoredKeys.isOwn(it.storedKey())) ? CLAIM : NONE;
         }
-        boolean isOnlyNotes = effects.stream().allMatch(effect -> effect.storedKey()[0] == Keyspace.SITES.id());
-        return hasClaim || (isOnlyQueue && addedJobs <= 0 && !isOnlyNotes) ? CLAIM : NONE;
+        List<Effect> claims =
+                onKeys.stream().filter(it -> WorkerKeys.isClaim(it.storedKey())).toList();
+        if (claims.isEmpty()) {
+            return onKeys.stream().allMatch(it -> WorkerKeys.isState(it.storedKey())) ? CLAIM : NONE;
+        }
+        return claims.stream().anyMatch(it -> it.change() instanceof Change.Delete) ? FINISH : CLAIM;
     }
 
     /// Judges a transaction whose large values go ahead of its evaluation.
