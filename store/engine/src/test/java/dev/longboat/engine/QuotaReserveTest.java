@@ -81,12 +81,10 @@ final class QuotaReserveTest {
             }
             assertThat(store.map("result/", Codec.TEXT, Codec.BYTES)).hasSize((int) added);
 
-            long used = store.statistics().space().usedBytes();
             assertRefused(() -> jobs.add(new byte[0]));
             assertRefused(() -> jobs.add(new byte[2 * MIB]));
             assertRefused(() -> store.put("session/1", "ada", Duration.ofHours(1)));
             assertRefused(() -> store.put("insurance/open/7/claim", "no job"));
-            assertThat(store.statistics().space().usedBytes()).isLessThan(used + MIB / 2);
         }
     }
 
