@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.NotLeadingException;
+import dev.longboat.api.RetentionRule;
 import dev.longboat.api.Sweep;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.LinuxDisk;
@@ -20,6 +21,7 @@ import dev.longboat.proto.v1.NodeHash;
 import dev.longboat.proto.v1.NodeState;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -112,11 +114,34 @@ final class ReplicaCheckTest extends MemberFixture {
                 .startsWith("n3 differs from");
         awaitVerdict(n1, verdict);
 
+        store(n1).configureRetentionRules(List.of(RetentionRule.of("a", Duration.ofMinutes(1))));
+        store(n1).trimTo(Key.of("a"), overwritten);
+        assertThat(compare(n1).getVerdict())
+                .as("another prefix has forgotten it")
+                .startsWith("n3 differs from");
+
         store(n1).trimTo(overwritten);
         await(() -> compare(n1).getVerdict().startsWith("n1, n2 and n3 have the same data")
                 && n1.status().join().getVerdict().startsWith("Healthy."));
         assertThat(folder.resolve("n3").resolve(DifferenceFile.NAME)).doesNotExist();
         assertThat(store(restarted).get("key").orElseThrow().value().text()).isEqualTo("the same again");
+    }
+
+    @Test
+    void differenceUnderAForgottenPrefix_staysUntilTheKeyIsWrittenAgain() throws IOException {
+        List<Member> three = three();
+        Member n1 = three.getFirst();
+        diverge(n1, three.get(2));
+        awaitVerdict(n1, "Healthy. One more node may fail.");
+        store(n1).configureRetentionRules(List.of(RetentionRule.of("k", Duration.ofMinutes(1))));
+        assertThat(compare(n1).getVerdict()).startsWith("n3 differs from");
+
+        store(n1).trimTo(Key.of("k"), store(n1).put("other", "").revision());
+        assertThat(compare(n1).getVerdict()).startsWith("n3 differs from");
+
+        store(n1).trimTo(Key.of("k"), store(n1).put("key", "the same again").revision());
+        await(() -> compare(n1).getVerdict().startsWith("n1, n2 and n3 have the same data")
+                && n1.status().join().getVerdict().startsWith("Healthy."));
     }
 
     @Test

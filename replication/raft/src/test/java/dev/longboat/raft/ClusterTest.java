@@ -51,6 +51,9 @@ final class ClusterTest {
                             "reforms: Remove",
                             "reforms: HandOver");
         }
+        if (tally.getOrDefault("seeds", 0L) >= 100) {
+            assertThat(tally).containsKeys("prefixes trimmed", "reads of forgotten prefixes refused");
+        }
     }
 
     @Test

@@ -62,7 +62,13 @@ final class Ledger {
                 store.leases(0, 1000).stream().map(each -> each.lease().id()).toList();
         agree(
                 "index " + applied,
-                List.of(store.revision(), store.oldestRevision(), store.settings(), living, status.members()));
+                List.of(
+                        store.revision(),
+                        store.oldestRevision(),
+                        store.settings(),
+                        store.prefixHorizons(),
+                        living,
+                        status.members()));
         if (applied > index) {
             leases.stream().filter(lease -> !living.contains(lease)).forEach(this::ended);
             index = applied;

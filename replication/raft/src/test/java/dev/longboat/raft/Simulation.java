@@ -55,6 +55,7 @@ final class Simulation {
     private final Ages ages;
     private final Clients clients;
     private final Program program;
+    private final PrefixRules prefixRules;
     private final Operator operator;
     private final Nemesis nemesis;
     private final Rot rot;
@@ -108,6 +109,7 @@ final class Simulation {
         ages = new Ages(world, machines);
         clients = new Clients(world, ledger, rot, machines);
         program = new Program(world, ledger, clients);
+        prefixRules = new PrefixRules(world, seed);
         operator = new Operator(this, world);
         nemesis = new Nemesis(this, world);
         watchers = List.of(new Watcher(world, ledger), new Watcher(world, ledger));
@@ -276,6 +278,7 @@ final class Simulation {
                 samples.below(rushMillis), () -> nemesis.strike(samples.oneIn(2) ? leader() : world.anyOf(machines)));
         while (world.millis() < end) {
             mostlyLeader().node().ifPresent(node -> program.attempt(() -> program.use(node.store())));
+            prefixRules.use(program, machines);
             world.pass(1 + samples.below(calmMillis / 3));
         }
     }

@@ -4,7 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.api.InvalidRequestException;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.Operation;
+import dev.longboat.api.RetentionRule;
+import dev.longboat.api.Revert;
+import dev.longboat.api.RevisionException;
+import dev.longboat.api.Revisions;
 import dev.longboat.api.TrimSettings;
+import dev.longboat.api.Undo;
 import dev.longboat.engine.Caller;
 import dev.longboat.engine.Features;
 import dev.longboat.engine.Store;
@@ -61,6 +69,47 @@ final class TrimStateFeatureTest {
 
         assertThatThrownBy(() -> follower.configureTrimming(DROPPING)).hasMessageContaining("upgrade");
         assertThatThrownBy(() -> follower.advanceRevision(1000)).hasMessageContaining("upgrade");
+    }
+
+    @Test
+    void rulesForPrefixes_waitForEveryMember_andThenHoldAtAllNodes() throws IOException {
+        List<RetentionRule> rules = List.of(RetentionRule.of("tmp/", Duration.ofMinutes(1)));
+        Key prefix = rules.getFirst().prefix();
+        all.forEach(speaker -> announce(speaker, Features.SUPPORTED));
+        announce(trio.followers().getLast(), new Features(Features.SUPPORTED.bits() & ~0x40000));
+        for (Store store : List.of(follower, trio.store(trio.leader()))) {
+            assertThatThrownBy(() -> store.configureRetentionRules(rules)).hasMessageContaining("upgrade");
+            assertThatThrownBy(() -> store.revert(Revert.to(KeyRange.all(), 1), List.of(prefix), ""))
+                    .hasMessageContaining("upgrade");
+        }
+
+        all.forEach(speaker -> announce(speaker, Features.SUPPORTED));
+        follower.configureRetentionRules(rules);
+        for (String value : List.of("2", "3", "4")) {
+            follower.putAll(List.of(Operation.put("config", value), Operation.put("tmp/a", value)));
+        }
+        follower.trimTo(prefix, 4);
+
+        assertThatThrownBy(() -> follower.revert(KeyRange.all(), 2))
+                .isInstanceOfSatisfying(
+                        RevisionException.class, e -> assertThat(e.prefix()).contains(prefix));
+        assertThat(follower.undos()
+                        .without(List.of(prefix))
+                        .run(Undo.of(Revisions.of(4)), "")
+                        .keys())
+                .isEqualTo(1);
+        assertThat(follower.revert(Revert.to(KeyRange.all(), 2), List.of(prefix), "")
+                        .keys())
+                .isEqualTo(1);
+        for (NodeId id : all) {
+            trio.restart(id);
+            assertThat(trio.text(id, "config")).contains("2");
+            assertThat(trio.text(id, "tmp/a")).contains("4");
+            assertThat(trio.store(id).prefixHorizons().oldestRevision(KeyRange.all()))
+                    .isEqualTo(4);
+            assertThat(trio.node(id).featuresInUse().containsAll(Features.PREFIX_RETENTION))
+                    .isTrue();
+        }
     }
 
     @Test

@@ -32,8 +32,9 @@ final class Watcher {
 
     /// Reads all that a store has to report. What it has trimmed is passed over.
     void follow(Store store) {
-        if (watch == null || !store.equals(watched) || told < store.oldestRevision()) {
-            long from = Math.max(told, store.oldestRevision()) + 1;
+        long oldest = Math.max(store.oldestRevision(), store.prefixHorizons().oldestRevision(KeyRange.all()));
+        if (watch == null || !store.equals(watched) || told < oldest) {
+            long from = Math.max(told, oldest) + 1;
             Watch next = store.watch(WatchQuery.of(KeyRange.all()).from(from));
             if (watch != null) {
                 watch.close();

@@ -11,12 +11,14 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import dev.longboat.api.Key;
+import dev.longboat.api.RetentionRule;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.etcdproto.CompactionRequest;
 import dev.longboat.etcdproto.RangeRequest;
 import dev.longboat.etcdproto.RangeRequest.SortOrder;
 import dev.longboat.etcdproto.RangeRequest.SortTarget;
 import dev.longboat.etcdproto.RangeResponse;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -89,6 +91,19 @@ final class RangeTest {
         assertRefused(EtcdError.COMPACTED, () -> etcd.kv.compact(toThree));
         assertRefused(EtcdError.FUTURE_REVISION, () -> read(get("c").setRevision(6)));
         assertRefused(EtcdError.KEY_NOT_PROVIDED, () -> read(get("")));
+    }
+
+    @Test
+    void revisionThatAPrefixHasForgotten_isCompactedOnlyThere() {
+        putFour();
+        etcd.store.configureRetentionRules(List.of(RetentionRule.of("a", Duration.ofMinutes(1))));
+        etcd.store.trimTo(Key.of("a"), 5);
+
+        assertRefused(EtcdError.COMPACTED, () -> read(get("a").setRevision(3)));
+        assertRefused(EtcdError.COMPACTED, () -> read(range("a", "z").setRevision(3)));
+        assertRefused(
+                EtcdError.COMPACTED, () -> read(range("a", "z").setRevision(3).setCountOnly(true)));
+        assertThat(shown(read(range("b", "z").setRevision(3)).getKvsList())).containsExactly("c=1");
     }
 
     @Test

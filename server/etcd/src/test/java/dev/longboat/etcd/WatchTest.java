@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Operation;
+import dev.longboat.api.RetentionRule;
 import dev.longboat.api.Transaction;
 import dev.longboat.calls.AnswerSender;
 import dev.longboat.engine.Caller;
@@ -145,6 +146,18 @@ final class WatchTest {
         assertThat(canceled.getCompactRevision()).isEqualTo(mark);
         call.create(key("a").setStartRevision(mark).setPrevKv(true));
         assertThat(call.events(1)).containsExactly("3 DELETE a=");
+    }
+
+    @Test
+    void startThatAPrefixHasForgotten_isCompactedOnlyThere() {
+        etcd.store.configureRetentionRules(List.of(RetentionRule.of("a", Duration.ofMinutes(1))));
+        put("b", "1");
+        etcd.store.trimTo(Key.of("a"), put("a", "2"));
+
+        assertThat(call.create(key("a").setStartRevision(2)).getCreated()).isTrue();
+        assertThat(call.next().getCompactRevision()).isEqualTo(3);
+        call.create(key("b").setStartRevision(2));
+        assertThat(call.events(1)).containsExactly("2 PUT b=1");
     }
 
     @Test

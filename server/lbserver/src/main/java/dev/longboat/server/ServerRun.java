@@ -276,11 +276,11 @@ final class ServerRun {
                 tell(data + "cannot be opened: " + e.getMessage());
                 yield ExitCode.DATA_UNUSABLE;
             }
-            case InvalidRequestException _,
-                    RevisionException _,
-                    StoreClosedException _,
-                    BackupException _,
-                    NotLeadingException _ -> throw e;
+            case InvalidRequestException _ -> {
+                tell(e.getMessage() + ". Nothing was changed");
+                yield ExitCode.USAGE;
+            }
+            case RevisionException _, StoreClosedException _, BackupException _, NotLeadingException _ -> throw e;
         };
     }
 

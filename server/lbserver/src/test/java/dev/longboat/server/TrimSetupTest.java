@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.api.Retention;
+import dev.longboat.api.RetentionRule;
 import dev.longboat.api.TrimSettings;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
@@ -14,6 +15,7 @@ import dev.longboat.server.config.Given;
 import dev.longboat.server.config.Machine;
 import dev.longboat.server.config.Setting;
 import dev.longboat.server.config.Settings;
+import dev.longboat.server.config.TrimConfig;
 import dev.longboat.server.node.TrimSetup;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
@@ -86,6 +88,15 @@ final class TrimSetupTest {
         "ETCD_HISTORY=newest-3, not all or a time",
         "ETCD_HISTORY=soon, not all or a time",
         "DELETED_KEYS=yes, not keep",
+        "RETENTION_FOR=a/, not PREFIX=AGE",
+        "RETENTION_FOR=a/=newest-1, not PREFIX=AGE",
+        "RETENTION_FOR==1h, needs a prefix",
+        "RETENTION_FOR=a/=59s, at least a minute",
+        "RETENTION_FOR=.=1h, keys of the store itself",
+        "'RETENTION_FOR=a/b=1h,c=1h,a/=2h', a/ and a/b overlap",
+        "RETENTION_FOR=a/=1h RETENTION=newest-3, is newest-3",
+        "RETENTION_FOR=a/=1y RETENTION=1d, can only shorten",
+        "RETENTION_FOR=a/=1h SITE=bergen, a site must keep one history",
         "DELETED_KEYS=drop SITE=bergen, a site must keep"
     })
     void wrongSettings_areRefused(String settings, String reason) {
@@ -97,6 +108,31 @@ final class TrimSetupTest {
     void storeThatKeepsFewVersions_doesNotServeTheEtcdApi() {
         store.configure(store.settings().withRetention(Retention.newest()));
         assertThatThrownBy(() -> start("ETCD_PORT=0")).hasMessageContaining("give --retention all");
+    }
+
+    @Test
+    void rules_stayUntilTheyAreReplacedOrRemoved() throws ConfigException {
+        start("RETENTION_FOR=Mail/=1d,a=b/=90m");
+        start("RETENTION_FOR=as-is DELETED_KEYS=keep");
+        assertThat(store.prefixHorizons().rules())
+                .containsExactly(
+                        RetentionRule.of("Mail/", Duration.ofDays(1)),
+                        RetentionRule.of("a=b/", Duration.ofMinutes(90)));
+        start("RETENTION_FOR=a=1m");
+        assertThat(store.prefixHorizons().rules()).containsExactly(RetentionRule.of("a", Duration.ofMinutes(1)));
+        assertThatThrownBy(() -> start("SITE=bergen")).hasMessageContaining("cannot be a site");
+        start("RETENTION_FOR=none");
+        assertThat(store.prefixHorizons().all()).isEmpty();
+    }
+
+    @Test
+    void storeThatKeepsFewVersions_takesNoRule_andDoesNotClaimToDropKeys() throws ConfigException {
+        store.configure(store.settings().withRetention(Retention.newest()));
+        assertThatThrownBy(() -> start("RETENTION_FOR=a/=1h DELETED_KEYS=drop")).hasMessageContaining("newest-1");
+        assertThat(store.trimSettings()).isEqualTo(TrimSettings.defaults());
+        assertThat(TrimConfig.told(start("DELETED_KEYS=drop"), Retention.newest()))
+                .contains("names of deleted keys stay")
+                .doesNotContain("are dropped");
     }
 
     @Test

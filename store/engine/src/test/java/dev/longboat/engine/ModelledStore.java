@@ -17,9 +17,11 @@ import dev.longboat.api.Order;
 import dev.longboat.api.Revert;
 import dev.longboat.api.Reverted;
 import dev.longboat.api.RevisionException;
+import dev.longboat.api.Revisions;
 import dev.longboat.api.StoreSettings;
 import dev.longboat.api.Tally;
 import dev.longboat.api.Transaction;
+import dev.longboat.api.Undo;
 import dev.longboat.api.Undone;
 import dev.longboat.api.View;
 import dev.longboat.engine.internal.commit.RevertAttempt;
@@ -116,7 +118,9 @@ final class ModelledStore implements AutoCloseable {
 
     /// Does a [#step()] in a store that mostly drops deleted keys. Keys are often deleted, and the
     /// horizon stays close, so that many begin anew before merges have left out their old rows.
-    void droppingStep() {
+    ///
+    /// @param byRules whether the close horizons are those of prefixes with random rules
+    void droppingStep(boolean byRules) {
         if (!model.dropsDeletedKeys() ? samples.oneIn(4) : samples.oneIn(40)) {
             model.dropDeletedKeys(!model.dropsDeletedKeys());
             store.configureTrimming(store.trimSettings().withDropsDeletedKeys(model.dropsDeletedKeys()));
@@ -125,7 +129,11 @@ final class ModelledStore implements AutoCloseable {
             commit(Transaction.of(new Operation.Delete(KeyRange.only(history.key()))), false);
         }
         long close = model.revision() - samples.below(4);
-        if (close > model.horizon() && samples.oneIn(3)) {
+        if (byRules && samples.oneIn(2)) {
+            RuleModel.Step step = model.rules.draw(history, model);
+            step.call().accept(store);
+            model.rules = step.after();
+        } else if (!byRules && close > model.horizon() && samples.oneIn(3)) {
             store.trimTo(close);
             model.trimTo(close);
         }
@@ -158,7 +166,7 @@ final class ModelledStore implements AutoCloseable {
         KeyRange range = history.range();
         long then = history.readable();
         String author = RandomHistory.authorOf(then);
-        if (samples.oneIn(3)) {
+        if (!RuleModel.refuses(range, then, model.reach(), () -> store.revert(range, then)) && samples.oneIn(3)) {
             RevertAttempt.Plan plan = RevertAttempt.Plan.of(Revert.to(range, then));
             try (RevertAttempt attempt = store.reverts.attempt(plan, author)) {
                 long before = model.revision();
@@ -168,9 +176,10 @@ final class ModelledStore implements AutoCloseable {
                 }
             }
         }
-        Reverted foreseen = store.foreseeRevert(range, then);
+        List<Key> leftOut = store.prefixHorizons().forgottenAt(range, then);
+        Reverted foreseen = store.foreseeRevert(Revert.to(range, then), leftOut, _ -> {});
         StoreModel.Outcome expected = model.revert(range, then, author, List.of(), clock.wallMillis());
-        Reverted done = store.revert(Revert.to(range, then), author);
+        Reverted done = store.revert(Revert.to(range, then), leftOut, author);
         assertThat(Told.reverted(done)).isEqualTo(expected.told());
         assertThat(foreseen.at(done.revision())).isEqualTo(done);
         answers.update(expected.told().getBytes(StandardCharsets.UTF_8));
@@ -186,7 +195,11 @@ final class ModelledStore implements AutoCloseable {
             return;
         }
         StoreModel.Outcome expected = model.undo(undone, author, clock.wallMillis());
-        Undone done = store.undo(undone, author, key -> assertThat(model.keys()).contains(key));
+        Undos kept = store.undos().without(store.prefixHorizons().forgottenAt(KeyRange.all(), undone - 1));
+        Undone done = RuleModel.refuses(
+                        KeyRange.all(), undone - 1, model.reach(), () -> store.undo(undone, author, _ -> {}))
+                ? kept.run(Undo.of(Revisions.of(undone)), author)
+                : store.undo(undone, author, key -> assertThat(model.keys()).contains(key));
         assertThat(Told.undone(done.revision(), done)).isEqualTo(expected.told());
         answers.update(expected.told().getBytes(StandardCharsets.UTF_8));
     }
@@ -288,7 +301,7 @@ final class ModelledStore implements AutoCloseable {
 
     /// Changes the settings, mostly in a store that keeps only some versions.
     private void configure() {
-        if (samples.oneIn(3) || model.reach().limitsVersions()) {
+        if (model.rules.ruled().isEmpty() && (samples.oneIn(3) || model.reach().limitsVersions())) {
             StoreSettings settings = history.settings();
             store.configure(settings);
             model.configure(settings);
@@ -341,6 +354,7 @@ final class ModelledStore implements AutoCloseable {
         assertThat(store.revision()).isEqualTo(model.revision());
         assertThat(store.settings()).isEqualTo(model.settings());
         assertThat(store.oldestRevision()).isEqualTo(Math.max(1, model.horizon()));
+        assertThat(store.prefixHorizons()).isEqualTo(model.reach().prefixHorizons());
         checkTotals();
         assertThat(Told.leases(store)).isEqualTo(Told.leases(model, model.revision()));
         Key key = history.key();
@@ -392,6 +406,10 @@ final class ModelledStore implements AutoCloseable {
     }
 
     private void checkGet(Key key, Held read) {
+        Runnable get = () -> read.snapshot().get(key);
+        if (RuleModel.refuses(KeyRange.only(key), read.view().revision(), read.reach(), get)) {
+            return;
+        }
         Optional<String> expected =
                 model.find(key, read.began(), read.view(), read.reach()).map(Told::version);
         boolean had = model.had(key, read.began(), read.view(), read.reach());
@@ -434,6 +452,10 @@ final class ModelledStore implements AutoCloseable {
         int limit = 1 + samples.below(3);
         List<String> told = new ArrayList<>();
         try (Snapshot snapshot = store.snapshot(view)) {
+            Runnable first = () -> snapshot.history(key, Long.MAX_VALUE, 1);
+            if (RuleModel.refuses(KeyRange.only(key), view.revision(), model.reach(), first)) {
+                return;
+            }
             for (long before = Long.MAX_VALUE; before > 0; ) {
                 List<KeyEvent> page = snapshot.history(key, before, limit);
                 page.forEach(event -> told.add(Told.event(event)));
@@ -453,6 +475,10 @@ final class ModelledStore implements AutoCloseable {
         Snapshot snapshot = read.snapshot();
         View view = read.view();
         KeyRange range = history.range();
+        Runnable[] reads = {() -> snapshot.count(range), () -> snapshot.range(range, Order.ASCENDING)};
+        if (RuleModel.refuses(range, view.revision(), read.reach(), reads)) {
+            return;
+        }
         long limit = samples.oneIn(3) ? samples.below(5) : Long.MAX_VALUE;
         List<ModelEvent.Put> seen = model.range(range, read.began(), view, read.reach());
         List<String> expected = seen.stream().map(Told::version).toList();
@@ -527,11 +553,13 @@ final class ModelledStore implements AutoCloseable {
         for (long revision = model.horizon(); revision <= model.revision(); revision++) {
             View view = View.at(revision);
             try (Snapshot snapshot = store.snapshot(view)) {
-                List<String> expected = model.range(KeyRange.all(), model.revision(), view).stream()
-                        .map(Told::version)
-                        .toList();
-                Held read = new Held(snapshot, model.revision(), view, model.reach());
-                checkScan(read, KeyRange.all(), Order.ASCENDING, Long.MAX_VALUE, expected);
+                for (KeyRange kept : snapshot.prefixHorizons().keptAt(KeyRange.all(), revision)) {
+                    List<String> expected = model.range(kept, model.revision(), view).stream()
+                            .map(Told::version)
+                            .toList();
+                    Held read = new Held(snapshot, model.revision(), view, model.reach());
+                    checkScan(read, kept, Order.ASCENDING, Long.MAX_VALUE, expected);
+                }
             }
         }
         model.keys().forEach(key -> checkGet(key, View.NEWEST));

@@ -78,11 +78,12 @@ final class ModelledWatches {
             boolean wasSignalled = signalled.getAndSet(false);
             WatchBatch[] told = new WatchBatch[1];
             RevisionException refusal = catchThrowableOfType(RevisionException.class, () -> told[0] = watch.poll());
-            boolean missed = model.isChanged(request.keys(), next, model.horizon() - 1);
+            long horizon = RuleModel.within(request.keys(), model.reach()).horizon();
+            boolean missed = model.isChanged(request.keys(), next, horizon - 1);
             if (refusal != null) {
-                assertThat(next).isLessThan(model.horizon());
-                assertThat(refusal.asked()).isBetween(next, model.horizon() - 1);
-                assertThat(refusal.limit()).isEqualTo(model.horizon());
+                assertThat(next).isLessThan(horizon);
+                assertThat(refusal.asked()).isBetween(next, horizon - 1);
+                assertThat(refusal.limit()).isEqualTo(refusal.asked() < model.horizon() ? model.horizon() : horizon);
                 overtaken++;
                 watch.close();
                 return false;
@@ -133,7 +134,9 @@ final class ModelledWatches {
         int oneIn = List.of(1, 2, 10, 60).get(samples.below(4));
         RevisionException refusal =
                 catchThrowableOfType(RevisionException.class, () -> watches.add(new Watched(store, request, oneIn)));
-        assertThat(refusal != null).isEqualTo(from > 0 && from < model.horizon());
+        assertThat(refusal != null)
+                .isEqualTo(
+                        from > 0 && from < RuleModel.within(keys, model.reach()).horizon());
     }
 
     /// Lets each watch go on in a store that was opened again.

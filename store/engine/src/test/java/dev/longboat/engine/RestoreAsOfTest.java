@@ -10,6 +10,7 @@ import dev.longboat.api.Keyspace;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Retention;
+import dev.longboat.api.RetentionRule;
 import dev.longboat.api.Transaction;
 import dev.longboat.backup.BackupDirectory;
 import dev.longboat.backup.BackupSource;
@@ -24,6 +25,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -110,6 +113,30 @@ final class RestoreAsOfTest {
             assertThat(contents(back)).isEqualTo(then);
             assertThat(back.revision()).isEqualTo(restored.restored().revision());
             assertThat(back.get("deleted/0").orElseThrow().version().revision()).isGreaterThan(1_000_000_000);
+        }
+    }
+
+    @Test
+    void forgottenPrefix_isRefused_orStaysAsTheBackupHasIt() throws IOException {
+        store.configureTrimming(store.trimSettings().withDropsDeletedKeys(true));
+        store.configureRetentionRules(List.of(RetentionRule.of("job/", Duration.ofMinutes(1))));
+        List.of("a", "job/done", "job/open", "z").forEach(key -> store.put(key, "then"));
+        Instant time = moment();
+        store.delete("job/done");
+        List.of("a", "job/open", "job/new", "new", "z").forEach(key -> store.put(key, "later"));
+        store.trimTo(Key.of("job/"), store.revision());
+
+        assertThatThrownBy(() -> restore(time)).hasMessageContaining("under the prefix job/");
+        assertThat(data).doesNotExist();
+        List<Key> leftOut = new ArrayList<>();
+        StoreRestore.restoreKeptAsOf(backup(), data, time, OptionalLong.empty(), _ -> {}, leftOut::add);
+
+        assertThat(leftOut).containsExactly(Key.of("job/"));
+        try (Store back = Store.open(data, StoreRestore.OPTIONS)) {
+            assertThat(contents(back))
+                    .isEqualTo(Map.of("a", "then", "job/new", "later", "job/open", "later", "z", "then"));
+            assertThat(back.prefixHorizons().rules())
+                    .isEqualTo(store.prefixHorizons().rules());
         }
     }
 

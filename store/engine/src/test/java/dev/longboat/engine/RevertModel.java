@@ -36,7 +36,12 @@ final class RevertModel {
     ///
     /// @param unreadable those whose old values the disk does not give
     Reverted revert(List<Key> keys, List<Key> unreadable) {
-        return revert(keys, unreadable, false);
+        return revert(keys.stream().filter(this::isKept).toList(), unreadable, false);
+    }
+
+    /// Prefixes that have forgotten the revision are left out.
+    private boolean isKept(Key key) {
+        return RuleModel.along(key, model.reach()).horizon() <= then;
     }
 
     private Reverted revert(List<Key> keys, List<Key> unreadable, boolean isUndo) {
@@ -86,7 +91,8 @@ final class RevertModel {
 
     /// Takes back what the revision after the earlier one did, and tells what became of its keys.
     Undone undo() {
-        List<Key> told = model.keys().stream().filter(this::isTold).toList();
+        List<Key> told =
+                model.keys().stream().filter(this::isKept).filter(this::isTold).toList();
         List<Key> taken = told.stream()
                 .filter(key -> isUndone(newest(key)) && !(newest(key) instanceof Removal))
                 .toList();

@@ -33,7 +33,7 @@ final class SalvageModelTest {
     void everyKey_isRightOrNamed() {
         Seeds.of(SalvageModelTest.class).run(40, seed -> {
             SplittableRandom random = new SplittableRandom(seed);
-            StoreWithPast model = new StoreWithPast(random);
+            StoreWithPast model = new StoreWithPast(random, seed % 2 == 0);
             assertThat(checkSalvage(model, model.disk, "no harm")).isEmpty();
             for (int round = 0; round < 10; round++) {
                 SimDisk disk = model.disk.crash(CrashChoice.keepAll());
@@ -153,6 +153,7 @@ final class SalvageModelTest {
         if (knowsSettings) {
             assertThat(store.settings()).as(harm).isEqualTo(model.settings);
             assertThat(store.oldestRevision()).as(harm).isEqualTo(model.oldestRevision);
+            assertThat(store.prefixHorizons()).as(harm).isEqualTo(model.prefixHorizons);
         }
         if (losses.isEmpty()) {
             model.revisionsAt.forEach((time, revision) ->

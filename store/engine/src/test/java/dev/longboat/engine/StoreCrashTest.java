@@ -65,6 +65,21 @@ final class StoreCrashTest {
         });
     }
 
+    /// A rule or a horizon that was acknowledged stays, and so does the past of the other keys.
+    @Test
+    @Tag("ci")
+    void cutAnywhere_whilePrefixesHaveRules_losesNothingAcknowledged() {
+        Seeds.of(StoreCrashTest.class).runOnThreads(Effort.of(2, 4), seed -> {
+            StorePromises promises = new StorePromises();
+            promises.hasRules = true;
+            promises.model().dropDeletedKeys(seed % 2 == 0);
+            assertThat(cutEverywhere(StoreBug.NONE, promises, seed, 7, 100)
+                            .tally()
+                            .all())
+                    .isPositive();
+        });
+    }
+
     /// Makes sure that the crash test covers what it should: some of its workloads do each of
     /// these.
     @Test

@@ -53,6 +53,7 @@ final class StoreModel {
     private long horizon;
     private long changes;
     private boolean dropsDeletedKeys;
+    RuleModel rules = RuleModel.NONE;
 
     /// The horizon at which deleted keys were last kept again.
     private long droppedBelow;
@@ -86,7 +87,8 @@ final class StoreModel {
 
     /// How far back a read sees that begins now.
     Reach reach() {
-        return new Reach(horizon, settings.retention().versionsMax(), dropsDeletedKeys ? horizon : droppedBelow);
+        return new Reach(horizon, settings.retention().versionsMax(), dropsDeletedKeys ? horizon : droppedBelow)
+                .withPrefixes(rules.prefixes());
     }
 
     boolean dropsDeletedKeys() {
@@ -97,14 +99,15 @@ final class StoreModel {
     void dropDeletedKeys(boolean drops) {
         droppedBelow = reach().droppedBelow();
         dropsDeletedKeys = drops;
+        rules = rules.raised(_ -> 0, drops);
     }
 
     /// Whether a key counts as never seen by a read that began at a revision.
     boolean isDropped(Key key, long began, Reach reach) {
+        long below = RuleModel.along(key, reach).droppedBelow();
         return key.isIn(Keyspace.DATA)
-                && reach.droppedBelow() > 0
-                && events(key).stream()
-                        .noneMatch(event -> event.revision() >= reach.droppedBelow() && event.revision() <= began)
+                && below > 0
+                && events(key).stream().noneMatch(event -> event.revision() >= below && event.revision() <= began)
                 && find(key, began, View.NEWEST, reach).isEmpty();
     }
 
@@ -184,12 +187,12 @@ final class StoreModel {
 
     /// Whether a read may refuse to answer because versions are forgotten.
     boolean forgets(View view, Reach reach) {
-        return reach.limitsVersions() || (!view.bound().equals(new View.Unbounded()) && reach.horizon() > 0);
+        return reach.limitsVersions() || (!view.bound().equals(new View.Unbounded()) && reach.horizonMax() > 0);
     }
 
     /// Returns all puts and deletes of a key that can be seen, newest first.
     List<ModelEvent> seen(Key key, long began, Reach reach) {
-        return upTo(key, began).seen(reach);
+        return upTo(key, began).seen(RuleModel.along(key, reach));
     }
 
     private KeyModel upTo(Key key, long began) {
@@ -495,7 +498,7 @@ final class StoreModel {
         }
         Optional<Put> before = live(key);
         // What the horizon or the retention hides behind the version is erased with it.
-        boolean hides = erase.revision() <= horizon
+        boolean hides = erase.revision() <= RuleModel.along(key, reach()).horizon()
                 || (reach().limitsVersions() && standing(key).size() == 1);
         remove(key, hides ? 1 : erase.revision(), erase.revision());
         live(key)

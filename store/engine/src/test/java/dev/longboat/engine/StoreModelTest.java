@@ -89,6 +89,16 @@ final class StoreModelTest {
     @Test
     @Tag("ci")
     void droppedKeys_answerLikeTheModel_underAnyOptions() {
+        runDropping(false);
+    }
+
+    @Test
+    @Tag("ci")
+    void rulesForPrefixes_answerLikeTheModel_underAnyOptions() {
+        runDropping(true);
+    }
+
+    private static void runDropping(boolean byRules) {
         StoreOptions tiny = StoreOptions.tiny();
         List<StoreOptions> variants = List.of(
                 tiny,
@@ -99,17 +109,18 @@ final class StoreModelTest {
                         .blockBytes(64)
                         .build());
         Seeds.of(StoreModelTest.class).run(2, seed -> {
-            List<Long> answers =
-                    variants.stream().map(options -> runDropping(seed, options)).toList();
+            List<Long> answers = variants.stream()
+                    .map(options -> runDropping(seed, options, byRules))
+                    .toList();
             assertThat(answers).containsOnly(answers.getFirst());
         });
     }
 
-    private static long runDropping(long seed, StoreOptions options) {
+    private static long runDropping(long seed, StoreOptions options, boolean byRules) {
         try (ModelledStore store = new ModelledStore(seed, options, seed % 2 == 0 ? 5 : 24, 300, false)) {
             for (int step = 0; step < STEPS || store.restartedKeys() == 0; step++) {
                 assertThat(step).describedAs("steps until a key begins anew").isLessThan(10 * STEPS);
-                store.droppingStep();
+                store.droppingStep(byRules);
             }
             store.checkAll();
             return store.answers();

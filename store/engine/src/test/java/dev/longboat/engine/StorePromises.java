@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Knows what a store has promised, whatever happens to its process and its disk: acknowledged
 /// changes are there, failed changes are not, and a change that was never answered is there as a
@@ -18,6 +19,9 @@ import java.util.Optional;
 final class StorePromises {
     private final StoreModel model = new StoreModel();
     private long acknowledged = model.revision();
+
+    /// Whether the workload gives prefixes rules.
+    boolean hasRules;
 
     /// How far back the store reaches if the last trim or the last change of its settings has
     /// succeeded. Empty when the outcome is known.
@@ -42,14 +46,19 @@ final class StorePromises {
 
     /// Notes that a revision is about to become the oldest readable one.
     void trimming(long revision) {
-        pending = Optional.of(new Reach(revision, reach().versionsMax()));
+        pending = Optional.of(new Reach(revision, reach().versionsMax(), 0, model.rules.prefixes()));
+    }
+
+    /// Notes that the rules or their horizons are about to change.
+    void ruling(RuleModel after) {
+        pending = Optional.of(reach().withPrefixes(after.prefixes()));
     }
 
     /// Notes that the retention is about to change.
     void retaining(Retention retention) {
         int versionsMax = retention.versionsMax();
         long horizon = versionsMax > reach().versionsMax() ? model.revision() : reach().horizon();
-        pending = Optional.of(new Reach(horizon, versionsMax));
+        pending = Optional.of(new Reach(horizon, versionsMax, 0, model.rules.prefixes()));
     }
 
     /// Checks that the trim or the change of the settings has succeeded.
@@ -82,6 +91,7 @@ final class StorePromises {
 
     /// Settles what an open store shows, which has been verified.
     void settle(Store store) {
+        model.rules = new RuleModel(reach(store).prefixes());
         settle(store.revision());
         model.configure(store.settings());
         model.trimTo(store.oldestRevision());
@@ -98,7 +108,7 @@ final class StorePromises {
                 .describedAs("the store's revision, of %d to %d", acknowledged, model.revision())
                 .isBetween(acknowledged, model.revision());
         Reach reach = reach(store);
-        assertThat(reach).isIn(reach(), pending.orElse(reach()));
+
         assertThat(revision == 1 || store.trimSettings().dropsDeletedKeys() == model.dropsDeletedKeys())
                 .describedAs("whether the store drops deleted keys like the model")
                 .isTrue();
@@ -117,13 +127,20 @@ final class StorePromises {
         return revision;
     }
 
-    private static Reach reach(Store store) {
-        return new Reach(store.oldestRevision(), store.settings().retention().versionsMax());
+    /// Returns the promised reach that a store shows.
+    private Reach reach(Store store) {
+        return Stream.concat(pending.stream(), Stream.of(reach()))
+                .filter(each -> each.horizon() == store.oldestRevision()
+                        && each.versionsMax() == store.settings().retention().versionsMax()
+                        && each.prefixHorizons().equals(store.prefixHorizons()))
+                .findFirst()
+                .orElseThrow(() ->
+                        new AssertionError(store.parts.state().reach() + " is neither " + reach() + " nor " + pending));
     }
 
     /// How far back the store reaches, as far as it is known.
     private Reach reach() {
-        return new Reach(Math.max(1, model.horizon()), model.reach().versionsMax());
+        return new Reach(Math.max(1, model.horizon()), model.reach().versionsMax(), 0, model.rules.prefixes());
     }
 
     private void forgetWhatChanged() {
@@ -138,18 +155,25 @@ final class StorePromises {
     private void check(Store store, long revision, View view, Reach reach) {
         List<String> wanted = expected.computeIfAbsent(new Asked(revision, view, reach), this::expectation);
         try (Snapshot snapshot = store.snapshot(view)) {
-            List<String> found = Told.rest(snapshot.range(KeyRange.all(), Order.ASCENDING), Long.MAX_VALUE);
+            var _ = RuleModel.refuses(KeyRange.all(), view.revision(), reach, () -> snapshot.count(KeyRange.all()));
+            List<KeyRange> kept = snapshot.prefixHorizons().keptAt(KeyRange.all(), view.revision());
+            List<String> found = kept.stream()
+                    .flatMap(keys -> Told.rest(snapshot.range(keys, Order.ASCENDING), Long.MAX_VALUE).stream())
+                    .toList();
             if (!found.equals(wanted)) {
                 assertThat(found)
                         .describedAs("everything at %s of revision %d", view, revision)
                         .isEqualTo(wanted);
             }
-            assertThat(snapshot.count(KeyRange.all())).isEqualTo(wanted.size());
+            assertThat(kept.stream().mapToLong(snapshot::count).sum()).isEqualTo(wanted.size());
         }
     }
 
     private List<String> expectation(Asked asked) {
         return model.range(KeyRange.all(), asked.revision(), asked.view(), asked.reach()).stream()
+                .filter(put -> asked.view().isNewest()
+                        || RuleModel.along(put.version().key(), asked.reach()).horizon()
+                                <= asked.view().revision())
                 .map(Told::version)
                 .toList();
     }

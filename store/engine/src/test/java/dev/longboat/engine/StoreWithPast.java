@@ -6,7 +6,9 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
+import dev.longboat.api.PrefixHorizons;
 import dev.longboat.api.Retention;
+import dev.longboat.api.RetentionRule;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.StoreSettings;
 import dev.longboat.api.Transaction;
@@ -24,6 +26,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// A stopped store with a random past, and the model of it: puts of all sizes, deletes, purges,
 /// erases, trims, reverts, leases, a horizon, restarts and kills. Confined to the test's thread.
@@ -44,6 +47,7 @@ final class StoreWithPast {
     SimDisk disk = new SimDisk();
     long revision;
     long oldestRevision;
+    PrefixHorizons prefixHorizons = PrefixHorizons.NONE;
     StoreSettings settings = StoreSettings.defaults();
 
     private final Map<Key, Long> leaseOf = new TreeMap<>();
@@ -52,6 +56,11 @@ final class StoreWithPast {
     private long lease;
 
     StoreWithPast(SplittableRandom random) {
+        this(random, false);
+    }
+
+    /// @param hasRules whether prefixes get rules and horizons
+    StoreWithPast(SplittableRandom random, boolean hasRules) {
         this.random = random;
         this.valueBytesMax = random.nextBoolean() ? 8 : 200;
         this.options = SmallStore.OPTIONS.toBuilder()
@@ -65,6 +74,9 @@ final class StoreWithPast {
                 for (int steps = 10 + random.nextInt(70); steps > 0; steps--) {
                     clock.advance(Duration.ofMillis(random.nextInt(400)));
                     step(store);
+                    if (hasRules && random.nextInt(5) == 0) {
+                        rule(store);
+                    }
                 }
                 remember(store);
                 killed = disk.crash(CrashChoice.keepAll());
@@ -133,9 +145,24 @@ final class StoreWithPast {
         lease = store.grant(Duration.ofHours(1)).id();
     }
 
+    private void rule(Store store) {
+        List<RetentionRule> rules = store.prefixHorizons().rules();
+        if (!rules.isEmpty() && random.nextInt(5) > 0) {
+            store.trimTo(rules.get(random.nextInt(rules.size())).prefix(), store.revision() - random.nextInt(4));
+        } else if (store.settings().retention().equals(Retention.all())) {
+            store.configureRetentionRules(Stream.of("key/0", random.nextBoolean() ? "key/1" : "key/10", "key/2")
+                    .filter(_ -> random.nextInt(4) > 0)
+                    .map(prefix -> RetentionRule.of(prefix, Duration.ofDays(1)))
+                    .toList());
+        }
+    }
+
     private void configure(Store store) {
         switch (random.nextInt(5)) {
-            case 0 -> store.configure(store.settings().withRetention(new Retention.Versions(1 + random.nextInt(3))));
+            case 0 -> {
+                store.configureRetentionRules(List.of());
+                store.configure(store.settings().withRetention(new Retention.Versions(1 + random.nextInt(3))));
+            }
             case 1 -> store.configure(store.settings().withRetention(Retention.all()));
             case 2 -> store.advanceRevision(store.revision() + 1000);
             default -> store.configureTrimming(TrimSettings.defaults().withDropsDeletedKeys(true));
@@ -158,6 +185,7 @@ final class StoreWithPast {
         KEYS.forEach(key -> histories.put(key, history(store, key)));
         revision = store.revision();
         oldestRevision = store.oldestRevision();
+        prefixHorizons = store.prefixHorizons();
         settings = store.settings();
         revisionsAt.clear();
         for (long millis = ModelledStore.EPOCH_MILLIS; millis < clock.wallMillis(); millis += 1000) {

@@ -144,6 +144,12 @@ final class StoreWorkload {
     }
 
     private void step(Store store) throws IOException {
+        if (promises.hasRules && samples.oneIn(4)) {
+            RuleModel.Step step = promises.model().rules.draw(history, promises.model());
+            promises.ruling(step.after());
+            reach(store, () -> step.call().accept(store));
+            return;
+        }
         switch (samples.below(promises.model().dropsDeletedKeys() ? 34 : 24)) {
             case 24, 25, 26, 27, 28 -> trimTo(store);
             case 29, 30, 31, 32, 33 -> commit(Transaction.of(new Operation.Delete(history.range())));
@@ -193,7 +199,8 @@ final class StoreWorkload {
         StoreModel model = promises.model();
         StoreModel.Outcome expected = model.revert(range, then, author, List.of(), clock.wallMillis());
         attempt(expected, () -> {
-            Reverted done = store.revert(Revert.to(range, then), author);
+            Reverted done =
+                    store.revert(Revert.to(range, then), store.prefixHorizons().forgottenAt(range, then), author);
             String told = Told.reverted(done);
             if (!told.equals(expected.told())) {
                 promises.fail();
@@ -208,7 +215,7 @@ final class StoreWorkload {
     private void trimTo(Store store) throws IOException {
         StoreModel model = promises.model();
         long ahead = model.revision() - model.horizon();
-        if (ahead < 2) {
+        if (ahead < (promises.hasRules ? 20 : 2)) {
             return;
         }
         long revision = model.horizon() + 1 + samples.below((int) ahead);
@@ -218,7 +225,7 @@ final class StoreWorkload {
 
     private void retain(Store store) throws IOException {
         StoreSettings settings = promises.model().settings();
-        Retention retention = settings.retention() instanceof Retention.All
+        Retention retention = settings.retention() instanceof Retention.All && !promises.hasRules
                 ? new Retention.Versions(1 + samples.below(3))
                 : Retention.all();
         promises.retaining(retention);

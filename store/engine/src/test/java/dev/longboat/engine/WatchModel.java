@@ -47,7 +47,7 @@ record WatchModel(StoreModel model) {
         if (event instanceof Removal removal && now.isEmpty() && hadEnded(key, removal)) {
             return Optional.empty();
         }
-        Optional<String> previous = request.previous() && at > Math.max(2, model.horizon())
+        Optional<String> previous = request.previous() && at > Math.max(2, horizon(key))
                 ? model.find(key, model.revision(), View.at(at - 1)).map(Told::version)
                 : Optional.empty();
         return now.isPresent()
@@ -56,15 +56,19 @@ record WatchModel(StoreModel model) {
                         .filter(_ -> request.deletes());
     }
 
+    private long horizon(Key key) {
+        return RuleModel.along(key, model.reach()).horizon();
+    }
+
     /// Whether a removal only took away what was behind the delete of a key.
     private boolean hadEnded(Key key, Removal removal) {
         return model.seen(key, model.revision(), model.reach()).stream()
                 .filter(event -> event.revision() <= removal.revision())
                 .findFirst()
                 .filter(left -> left.revision() > removal.to())
-                .filter(left -> left.revision() >= model.horizon())
+                .filter(left -> left.revision() >= horizon(key))
                 .filter(left ->
-                        left.revision() == model.horizon() || !model.reach().limitsVersions())
+                        left.revision() == horizon(key) || !model.reach().limitsVersions())
                 .isPresent();
     }
 }

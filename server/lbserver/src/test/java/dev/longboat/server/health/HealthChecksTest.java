@@ -182,7 +182,7 @@ final class HealthChecksTest {
                             .check(space)
                             .getFirst()
                             .nextStep())
-                    .contains("--deleted-keys drop");
+                    .contains("--deleted-keys drop", "--retention-for PREFIX=AGE");
         }
     }
 
