@@ -28,7 +28,7 @@ record FullStore() implements Event {
         Runnable whileFull = uses.prepareForFull();
         eventually(() -> {
             fill(store);
-            assertThat(fullness(store)).isPresent();
+            assertThat(fullness(store).map(HealthCondition::name)).contains("store_full");
         });
         whileFull.run();
         uses.workElsewhere();
@@ -61,9 +61,10 @@ record FullStore() implements Event {
         }
     }
 
+    /// A full store may free just enough by itself to be only short of space.
     private static Optional<HealthCondition> fullness(Deployment store) {
         return store.health().stream()
-                .filter(it -> it.name().equals("store_full"))
+                .filter(it -> it.name().equals("store_full") || it.name().equals("space_low"))
                 .findFirst();
     }
 }
