@@ -54,6 +54,7 @@ import dev.longboat.cli.verbs.kube.KubeVerb;
 import dev.longboat.cli.verbs.leases.LeaseVerb;
 import dev.longboat.cli.verbs.leases.LockVerb;
 import dev.longboat.cli.verbs.leases.TtlVerb;
+import dev.longboat.cli.verbs.queues.QueueVerb;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -88,6 +89,7 @@ public final class Verbs {
                             KubeVerb.class)),
             new VerbGroup(Phrase.of("Import and export"), List.of(ImportVerb.class, ExportVerb.class)),
             new VerbGroup(Phrase.of("Expire and lock keys"), List.of(TtlVerb.class, LeaseVerb.class, LockVerb.class)),
+            new VerbGroup(Phrase.of("Look after work queues"), List.of(QueueVerb.class)),
             new VerbGroup(
                     Phrase.of("Operate servers, clusters and sites"),
                     List.of(
@@ -139,6 +141,7 @@ public final class Verbs {
             TtlVerb.class,
             LeaseVerb.class,
             LockVerb.class,
+            QueueVerb.class,
             EraseVerb.class,
             PurgeVerb.class);
 

@@ -9,6 +9,7 @@ import dev.longboat.client.KeyVersion;
 import dev.longboat.client.Progress;
 import dev.longboat.client.RangeQuery;
 import dev.longboat.client.View;
+import dev.longboat.concurrent.JobQueue;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.security.DigestOutputStream;
@@ -36,6 +37,11 @@ public interface KeySource {
 
     /// Returns the first page of a folder, without deleted keys.
     FolderPage folder(Key prefix, long revision, int limit);
+
+    /// Returns a queue whose jobs are not decoded; empty for a snapshot of etcd, which has none.
+    default Optional<JobQueue<byte[]>> queue(String name) {
+        return Optional.empty();
+    }
 
     /// Returns the SHA-256 of a value of any length.
     default byte[] digest(Key key, View view) throws IOException {

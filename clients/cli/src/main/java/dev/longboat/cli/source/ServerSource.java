@@ -11,6 +11,8 @@ import dev.longboat.client.LongboatClient;
 import dev.longboat.client.Progress;
 import dev.longboat.client.RangeQuery;
 import dev.longboat.client.View;
+import dev.longboat.concurrent.Codec;
+import dev.longboat.concurrent.JobQueue;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Instant;
@@ -47,6 +49,11 @@ public record ServerSource(LongboatClient client) implements KeySource {
     @Override
     public FolderPage folder(Key prefix, long revision, int limit) {
         return client.survey().folder(FolderQuery.of(prefix).at(revision).limit(limit));
+    }
+
+    @Override
+    public Optional<JobQueue<byte[]>> queue(String name) {
+        return Optional.of(client.queue(name, Codec.BYTES));
     }
 
     @Override

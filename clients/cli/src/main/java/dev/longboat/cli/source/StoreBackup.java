@@ -19,6 +19,8 @@ import dev.longboat.client.KeyValue;
 import dev.longboat.client.Progress;
 import dev.longboat.client.RangeQuery;
 import dev.longboat.client.View;
+import dev.longboat.concurrent.Codec;
+import dev.longboat.concurrent.JobQueue;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.Disk;
@@ -202,6 +204,11 @@ public final class StoreBackup implements Backup {
                 .orElseThrow()
                 .value()
                 .open();
+    }
+
+    @Override
+    public Optional<JobQueue<byte[]>> queue(String name) {
+        return Optional.of(store.queue(name, Codec.BYTES));
     }
 
     @Override
