@@ -19,6 +19,7 @@
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-engine</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-quorum</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-client</artifactId></dependency>
+    <dependency><groupId>dev.longboat</groupId><artifactId>longboat-s3</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-cli</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-server</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-rig</artifactId><scope>test</scope></dependency>

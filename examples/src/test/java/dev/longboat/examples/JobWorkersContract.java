@@ -115,6 +115,18 @@ abstract class JobWorkersContract extends JobQueueContract {
     }
 
     @Test
+    void loopInAnOutage_restsForEachJobThatItSetsAside() throws InterruptedException {
+        JobQueue<String> queue = queue().withTries(1);
+        long began = 0;
+        for (int i = 0; i < 5; i++) {
+            queue.add("a");
+            began = System.nanoTime();
+            queue.runNext(HANG, job -> job.fail("down"));
+        }
+        assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThanOrEqualTo(Duration.ofMillis(400));
+    }
+
+    @Test
     void jobThatOneWorkerCannotDecode_isLeftToTheOthers_untilItsGraceIsOver() throws InterruptedException {
         String name = prefix();
         JobQueue<String> newer = store().queue(name, Codec.TEXT).withTries(1);

@@ -14,10 +14,12 @@ import java.util.regex.Pattern;
 final class ServedStore implements AutoCloseable {
     private static final Pattern READY = Pattern.compile("ready on \\S+:(\\d+) .*");
 
-    private final Process process;
+    private final ProcessBuilder builder;
     private final String endpoint;
+    private Process process;
 
-    private ServedStore(Process process, String endpoint) {
+    private ServedStore(ProcessBuilder builder, Process process, String endpoint) {
+        this.builder = builder;
         this.process = process;
         this.endpoint = endpoint;
     }
@@ -38,6 +40,20 @@ final class ServedStore implements AutoCloseable {
                 "--data=" + data);
         builder.command().addAll(List.of(options));
         Process process = builder.redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        String port = awaitPort(process);
+        builder.command().replaceAll(word -> word.equals("--port=0") ? "--port=" + port : word);
+        return new ServedStore(builder, process, "localhost:" + port);
+    }
+
+    /// Kills the server, and starts it again on the same port.
+    void restart(Runnable meanwhile) throws IOException {
+        close();
+        meanwhile.run();
+        process = builder.start();
+        awaitPort(process);
+    }
+
+    private static String awaitPort(Process process) throws IOException {
         BufferedReader lines = process.inputReader();
         Matcher ready = READY.matcher("");
         while (!ready.matches()) {
@@ -45,7 +61,7 @@ final class ServedStore implements AutoCloseable {
             assertThat(line).as("the server ends before it is ready").isNotNull();
             ready.reset(line);
         }
-        return new ServedStore(process, "localhost:" + ready.group(1));
+        return ready.group(1);
     }
 
     String endpoint() {

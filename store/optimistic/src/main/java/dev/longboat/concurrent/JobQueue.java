@@ -61,7 +61,7 @@ public interface JobQueue<T> {
     /// sleeps for up to ten seconds, so that an outage does not empty the queue.
     ///
     /// @return false if no job came within `timeout`
-    /// @throws InterruptedException also if an interrupt fails the handler. That try is not counted.
+    /// @throws InterruptedException also if an interrupt fails the handler. That costs no try.
     boolean runNext(Duration timeout, JobHandler<T> handler) throws InterruptedException;
 
     /// Counts the jobs that wait, pause or run.

@@ -99,12 +99,12 @@ record RetryPolicy(
         return call == Call.CLAIM ? 0 : Math.min(backoffMillis(deferrals), LOOP_PAUSE_MILLIS_MAX);
     }
 
-    /// Returns about the sum of a job's pauses, within the bound of a single one.
+    /// Returns somewhat more than the sum of a job's pauses, within the bound of a single one.
     long restMillis() {
         long pauses = IntStream.range(1, Math.min(triesMax(), DOUBLINGS_MAX))
                 .mapToLong(this::dueMillis)
                 .sum();
-        return Math.min(dueMillis(1) + pauses, pauseMillisMax);
+        return Math.min(dueMillis(1) + pauses * 3 / 2, pauseMillisMax);
     }
 
     private long backoffMillis(int failures) {

@@ -27,7 +27,7 @@ final class RetryPolicyTest {
         assertThat(runNext(0).dueMillis(3)).isEqualTo(50);
         assertThat(runNext(0).yieldMillis(3, 0)).isEqualTo(1600);
         assertThat(runNext(0).yieldMillis(3, 2000)).isEqualTo(18_000);
-        assertThat(runNext(30).restMillis()).isEqualTo(6400);
+        assertThat(runNext(30).restMillis()).isEqualTo(9400);
     }
 
     @Test

@@ -105,6 +105,8 @@ final class Programs {
                 runToEnd(EXAMPLES + name, served.resolve("data").toString());
             } else if (name.equals("Shop")) {
                 runToEnd(EXAMPLES + name);
+            } else if (name.equals("PostOffice")) {
+                runToEnd(EXAMPLES + name, "post-data", "post-backups");
             } else if (name.equals("Lighthouse")) {
                 runLighthouse();
             } else if (!name.startsWith("Remote")) {

@@ -34,7 +34,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description =
-                "Jobs a second for one worker and for eight, after many finished jobs, and the cost of a store in memory.")
+                "Jobs a second for one worker and for eight, beside failing jobs, after many finished jobs, and the cost of a store in memory.")
 public final class JobsExperiment implements Callable<Integer> {
     private static final int WORKERS = 8;
     private static final Duration WORK = Duration.ofMillis(50);
@@ -62,6 +62,7 @@ public final class JobsExperiment implements Callable<Integer> {
         try (Scratch scratch = new Scratch();
                 Store store = Store.open(scratch.directory().resolve("embedded"), StoreOptions.defaults())) {
             measureWorkers("embedded", Collections.nCopies(WORKERS, store));
+            new FailingJobs("embedded", store).measure();
             try (ServerProcess server =
                     ServerProcess.start(ServerSettings.below(scratch.directory()), Key.of("none"))) {
                 List<LongboatClient> clients = Stream.generate(() -> LongboatClient.connect(server.endpoint()))
@@ -70,6 +71,7 @@ public final class JobsExperiment implements Callable<Integer> {
                 try {
                     rate(clients, "warm-up", BATCH, Duration.ZERO);
                     measureWorkers("server", clients);
+                    new FailingJobs("server", clients.getFirst()).measure();
                 } finally {
                     clients.forEach(LongboatClient::close);
                 }

@@ -1,0 +1,112 @@
+package dev.longboat.releases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longboat.concurrent.Codec;
+import dev.longboat.concurrent.JobQueue;
+import dev.longboat.concurrent.JobWorkers;
+import dev.longboat.concurrent.WorkerOptions;
+import dev.longboat.engine.Store;
+import dev.longboat.engine.StoreOptions;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// A worker with the jars of 1.3.0 runs a job in each state that this build leaves.
+@Tag("ci")
+final class QueueUpgradeTest {
+    private static final List<String> QUEUES = List.of("often", "undecodable", "retried", "closed", "loop", "paused");
+    private static final String WORKER = """
+            import dev.longboat.client.LongboatClient;
+            import dev.longboat.concurrent.*;
+            import dev.longboat.engine.*;
+
+            void main(String[] arguments) throws Exception {
+                try (AutoCloseable store = arguments[0].contains(":")
+                        ? LongboatClient.connect(arguments[0])
+                        : Store.open(Path.of(arguments[0]), StoreOptions.builder().ballastBytes(0).build())) {
+                    for (String name : arguments[1].split(",")) {
+                        JobQueue<String> queue = ((TypedStore) store).queue(name, Codec.TEXT);
+                        while (queue.size() > 0) {
+                            queue.runNext(Duration.ofSeconds(1), job -> IO.println("ran " + job.value() + " " + job.tries()));
+                        }
+                    }
+                }
+            }
+            """;
+
+    @TempDir
+    private Path directory;
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void oldWorker_runsEveryJob_thatNewWorkersHaveTouched(boolean isServed) throws Exception {
+        Build old = Programs.compile(
+                RollingUpgradeTest.release(RollingUpgradeTest.Earlier.SIXTH_RELEASE),
+                List.of(Files.writeString(directory.resolve("Worker.java"), WORKER)),
+                directory.resolve("classes"));
+        try (Store store = Store.open(
+                directory.resolve("data"),
+                StoreOptions.builder().ballastBytes(0).build())) {
+            touch(store);
+        }
+        try (Processes processes = new Processes(directory)) {
+            int port = ServerUnderTest.freePort();
+            if (isServed) {
+                processes.launch("data", port);
+                processes.awaitReady("data");
+            }
+            Process worker = old.program(
+                            directory,
+                            "Worker",
+                            List.of(isServed ? "127.0.0.1:" + port : "data", String.join(",", QUEUES)))
+                    .redirectErrorStream(true)
+                    .start();
+            try {
+                assertThat(worker.inputReader().lines())
+                        .containsOnlyOnce(
+                                "ran often 1",
+                                "ran undecodable 1",
+                                "ran retried 1",
+                                "ran closed 1",
+                                "ran loop 2",
+                                "ran paused 1");
+                assertThat(worker.waitFor()).isZero();
+            } finally {
+                worker.destroyForcibly();
+            }
+        }
+    }
+
+    private static void touch(Store store) throws InterruptedException {
+        QUEUES.forEach(name -> store.queue(name, Codec.TEXT).add(name));
+        fail(store.queue("often", Codec.TEXT).withTries(1000), 12, Duration.ofMillis(1));
+
+        JobQueue<Long> numbers = store.queue("undecodable", Codec.DECIMAL);
+        assertThat(numbers.claim(Duration.ofMillis(1))).isEmpty();
+
+        JobQueue<String> retried = store.queue("retried", Codec.TEXT).withTries(1);
+        fail(retried, 1, Duration.ofMillis(1));
+        retried.retry(retried.failed().findFirst().orElseThrow().id());
+
+        assertThat(store.queue("closed", Codec.TEXT).claim(Duration.ZERO)).isPresent();
+        store.queue("loop", Codec.TEXT).runNext(Duration.ZERO, job -> job.fail("down"));
+        fail(store.queue("paused", Codec.TEXT), 1, Duration.ofSeconds(2));
+    }
+
+    private static void fail(JobQueue<String> queue, int times, Duration pause) throws InterruptedException {
+        CountDownLatch failures = new CountDownLatch(times);
+        try (JobWorkers _ = queue.startWorkers(WorkerOptions.of(1).withPauses(pause, pause), job -> {
+            job.fail("down");
+            failures.countDown();
+        })) {
+            failures.await();
+        }
+    }
+}
