@@ -48,8 +48,21 @@ public final class JobsExperiment implements Callable<Integer> {
             description = "Jobs that make the history of the old queue (default ${DEFAULT-VALUE}).")
     private int finished = 10_000;
 
+    @Option(
+            names = "--churn",
+            paramLabel = "N",
+            description = "Measure only the space of N jobs and N sessions, from 10000, under a short rule.")
+    private int churn;
+
     @Override
     public Integer call() throws IOException, InterruptedException, ExecutionException {
+        if (churn != 0) {
+            if (churn < 10_000) {
+                throw new IllegalArgumentException("--churn must be at least 10000");
+            }
+            new Churn().run(churn);
+            return 0;
+        }
         long[] nanos = LongStream.generate(JobsExperiment::openAndClose)
                 .limit(2 * OPENINGS)
                 .toArray();
