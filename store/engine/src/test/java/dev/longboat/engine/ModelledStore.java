@@ -278,7 +278,7 @@ final class ModelledStore implements AutoCloseable {
             model.trimTo(revision);
         }
         if (model.horizon() > 1) {
-            assertThatThrownBy(() -> store.get(history.key(), View.at(model.horizon() - 1)))
+            assertThatThrownBy(() -> store.tryGet(history.key(), View.at(model.horizon() - 1)))
                     .isInstanceOfSatisfying(
                             RevisionException.class,
                             e -> assertThat(e.reason()).isNotEqualTo(RevisionException.Reason.FUTURE));

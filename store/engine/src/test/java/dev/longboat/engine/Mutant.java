@@ -137,7 +137,7 @@ enum Mutant {
     BUSY_WATCH_IS_TAKEN_FOR_QUIET(
             StoreProof.WATCHES, Mutation.replaced("engine.Watch", "tell", "ChangeFeed.skipQuiet")),
     PASS_SKIPS_A_REVISION(StoreProof.WATCHES, Mutation.replaced("engine.Watch", "past", "CatchUp.through")),
-    HORIZON_PASSES_UNSAID(StoreProof.WATCHES, Mutation.replaced("engine.Watch", "tell", "Reach.horizon")),
+    HORIZON_PASSES_UNSAID(StoreProof.WATCHES, Mutation.dropped("engine.Watch", "tell", "Reach.checkKept")),
 
     // Compressed values
     MOVED_PIECES_ARE_TAKEN_FOR_PLAIN(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.LargeChange;
 import dev.longboat.api.Operation;
 import dev.longboat.api.PrefixHorizon;
 import dev.longboat.api.Retention;
@@ -77,12 +78,10 @@ final class PrefixRetentionTest {
         return store.prefixHorizons().oldestRevision(RULE.keys());
     }
 
-    private long rowsUnderThePrefix() {
+    private long rowsIn(KeyRange keys) {
         var set = store.parts.state().hold();
         try {
-            return set.tables().stream()
-                    .mapToLong(table -> table.rowsIn(RULE.keys()))
-                    .sum();
+            return set.tables().stream().mapToLong(table -> table.rowsIn(keys)).sum();
         } finally {
             store.parts.state().release(set);
         }
@@ -143,15 +142,33 @@ final class PrefixRetentionTest {
         store.put("config", "1");
         pass(90);
         assertThat(store.statistics().journalBytes()).isLessThan(journalBytes / 3);
-        assertThat(rowsUnderThePrefix()).isEqualTo(101);
+        assertThat(rowsIn(RULE.keys())).isEqualTo(101);
 
         reopen(tiny().dropsDeletedKeys(true));
         pass(20);
-        assertThat(rowsUnderThePrefix()).isEqualTo(1);
+        assertThat(rowsIn(RULE.keys())).isEqualTo(1);
         assertThat(store.get("tmp/live")).isPresent();
         long merges = store.statistics().compactions();
         pass(60);
         assertThat(store.statistics().compactions()).isEqualTo(merges);
+    }
+
+    @Test
+    void largeChangeUnderThePrefix_isForgottenWithIt() {
+        reopen(tiny().retentionFor("tmp/", MINUTE));
+        for (String prefix : List.of("config/", "tmp/", "tmp/", "tmp/")) {
+            store.putAll(IntStream.range(0, 5)
+                    .mapToObj(i -> Operation.put(prefix + i, ""))
+                    .toList());
+        }
+        store.trimTo(RULE.prefix(), 4);
+
+        try (Snapshot now = store.snapshot()) {
+            assertThat(now.largeChanges(9)).extracting(LargeChange::revision).containsExactly(5L, 2L);
+        }
+        store.space().vacuum().join();
+        assertThat(rowsIn(KeyRange.ofStored(new byte[] {0, 'm'}, new byte[] {0, 'n'})))
+                .isEqualTo(2);
     }
 
     @Test
@@ -174,7 +191,7 @@ final class PrefixRetentionTest {
         store.trimTo(RULE.prefix(), store.revision());
         pass(1);
 
-        assertThat(rowsUnderThePrefix()).isEqualTo(1);
+        assertThat(rowsIn(RULE.keys())).isEqualTo(1);
         assertThat(store.parts.manifest().state().applied().reach().horizonMax())
                 .isEqualTo(store.revision());
     }

@@ -88,7 +88,8 @@ final class Churn {
         long journalBytesMax = 0;
         while (clock.seconds().get() < end) {
             long second = clock.seconds().getAndIncrement();
-            store.commit(workOf(second));
+            store.commit(sessionsOf(second));
+            store.commit(jobsOf(second));
             if (second % 60 == 0) {
                 versions.add(store.put(SETTING.text(), Integer.toString(versions.size()))
                         .revision());
@@ -109,9 +110,8 @@ final class Churn {
                 journalBytesMax / 1e6);
     }
 
-    /// Adds jobs, claims those of the last second, and finishes those of the one before. Sessions
-    /// begin on a lease, and older ones end with theirs.
-    private static Transaction workOf(long second) {
+    /// Begins sessions on a lease, and ends older ones with theirs.
+    private static Transaction sessionsOf(long second) {
         long lease = second + 1;
         List<Operation> work = new ArrayList<>(List.of(new Operation.Grant(lease, YEAR.toMillis())));
         if (lease > SESSION_SECONDS) {
@@ -120,6 +120,14 @@ final class Churn {
         for (long number = second * PER_SECOND; number < (second + 1) * PER_SECOND; number++) {
             Key session = Key.of("session/" + Long.toHexString(Long.reverse(number)));
             work.add(new Operation.Put(session, NewValue.of(new byte[SESSION_BYTES]), lease));
+        }
+        return Transaction.of(work.toArray(Operation[]::new));
+    }
+
+    /// Adds jobs, claims those of the last second, and finishes those of the one before.
+    private static Transaction jobsOf(long second) {
+        List<Operation> work = new ArrayList<>();
+        for (long number = second * PER_SECOND; number < (second + 1) * PER_SECOND; number++) {
             work.add(Operation.put("mail/job/" + number, JOB));
             work.add(Operation.put("mail/open/" + number, "0"));
             long claimed = number - PER_SECOND;

@@ -94,7 +94,7 @@ final class OwnRows {
 
     private boolean stays(byte[] key, Change change) throws IOException {
         if (LargeChanges.isKey(key)) {
-            return LargeChanges.isKept(change.at(), reach, lastCommitTime);
+            return LargeChanges.isKept(change, reach, lastCommitTime);
         }
         if (DeadlineRows.isKey(key)) {
             return isCurrentDeadline(DeadlineRows.lease(key));

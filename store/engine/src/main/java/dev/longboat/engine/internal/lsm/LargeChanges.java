@@ -60,8 +60,14 @@ public final class LargeChanges {
     /// Whether a merge keeps a row.
     ///
     /// @param lastCommitTime the store's last commit time, in milliseconds
-    public static boolean isKept(Moment at, Reach reach, long lastCommitTime) {
-        return at.revision() > reach.horizon() && (!reach.limitsVersions() || at.stamp() >= knownFrom(lastCommitTime));
+    public static boolean isKept(Change row, Reach reach, long lastCommitTime) {
+        return isAboveHorizon(of(row, ""), reach)
+                && (!reach.limitsVersions() || row.at().stamp() >= knownFrom(lastCommitTime));
+    }
+
+    /// Whether a change lies above the store's horizon, and that of a prefix with all of its keys.
+    public static boolean isAboveHorizon(LargeChange change, Reach reach) {
+        return change.revision() > reach.of(change.keys().storedFrom()).horizon();
     }
 
     /// Returns from when on large changes are known in a store that keeps only a limited number of

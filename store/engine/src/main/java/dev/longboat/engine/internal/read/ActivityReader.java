@@ -93,7 +93,7 @@ public final class ActivityReader implements AutoCloseable {
         List<LargeChange> found = new ArrayList<>();
         rows.seek(LargeChanges.key(from), Long.MAX_VALUE);
         while (found.size() < COMPARED_MAX && isAtLarge() && rows.revision() < to) {
-            found.add(large());
+            large().ifPresent(found::add);
             rows.next();
         }
         return found.stream().max(Comparator.comparingLong(each -> each.puts() + each.deletes()));
@@ -105,7 +105,7 @@ public final class ActivityReader implements AutoCloseable {
         long first = firstLarge();
         rows.seekBefore(LargeChanges.key(revision + 1), Long.MAX_VALUE);
         while (found.size() < limit && isAtLarge() && rows.revision() >= first) {
-            found.add(large());
+            large().ifPresent(found::add);
             rows.previous();
         }
         return found;
@@ -125,9 +125,10 @@ public final class ActivityReader implements AutoCloseable {
         return rows.valid() && LargeChanges.isKey(rows.key());
     }
 
-    private LargeChange large() {
+    private Optional<LargeChange> large() {
         Change row = VersionReader.changeAt(rows);
-        return LargeChanges.of(row, values.author(row.at()));
+        return Optional.of(LargeChanges.of(row, values.author(row.at())))
+                .filter(change -> LargeChanges.isAboveHorizon(change, read.reach()));
     }
 
     @Override
