@@ -12,8 +12,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// What the leader of one term knows of the other nodes, and what it sends them. Confined to the
@@ -43,6 +45,10 @@ final class FollowerTracker {
     /// The highest index and round that a node has confirmed, when it last answered, and what it
     /// could write then.
     private record Progress(long index, long round, long heardMillis, WriteCapacity capacity) {
+        boolean can(WriteCapacity wanted) {
+            return capacity.includes(wanted);
+        }
+
         Progress then(Progress next) {
             return new Progress(
                     Math.max(index, next.index), Math.max(round, next.round), next.heardMillis, next.capacity);
@@ -188,26 +194,58 @@ final class FollowerTracker {
                 || log.lastMembership().members().voters().stream().allMatch(this::answers);
     }
 
-    /// Whether another leader could take an entry back. The voters that lack it must be able to
-    /// elect one of them. And a majority must have all earlier entries, and room for a membership
-    /// entry.
+    /// Whether another voter could be elected, and could then commit. Either the voters that lack
+    /// an entry elect one of them, which takes it back. Or a sound voter has the whole log, and may
+    /// send what this node cannot.
     ///
-    /// @param hasRoomHere whether this node has that room
-    boolean couldTakeBack(EntryId entry, Members members, boolean hasRoomHere) {
-        List<Progress> others = members.voters().stream()
+    /// @param hasRoomHere whether this node has room for a membership entry
+    boolean couldAnotherCommit(boolean hasRoomHere) {
+        int majority = log.lastMembership().members().majority();
+        LongPredicate couldContinue = index ->
+                countVoters(other -> other.can(other.index() < index ? WriteCapacity.ENTRIES : WriteCapacity.NOTES))
+                                + (hasRoomHere ? 1 : 0)
+                        >= majority;
+        long last = log.last().index();
+        for (long kept = log.applied().index(); kept < last; kept++) {
+            long index = kept;
+            if (countVoters(other -> other.index() <= index && other.can(WriteCapacity.VOTES)) >= majority
+                    && couldContinue.test(index)) {
+                return true;
+            }
+        }
+        return countVoters(other -> other.index() == last && other.can(WriteCapacity.PUTS)) > 0
+                && couldContinue.test(last);
+    }
+
+    /// Counts among the other voters that answer.
+    private long countVoters(Predicate<Progress> isSo) {
+        return log.lastMembership().members().voters().stream()
                 .filter(this::answers)
                 .map(known::get)
                 .filter(Objects::nonNull)
-                .toList();
-        long electors = others.stream()
-                .filter(other ->
-                        other.index() < entry.index() && other.capacity().includes(WriteCapacity.VOTES))
+                .filter(isSo)
                 .count();
-        long takers = others.stream()
-                .filter(other ->
-                        other.index() >= entry.index() - 1 && other.capacity().includes(WriteCapacity.NOTES))
-                .count();
-        return electors >= members.majority() && takers + (hasRoomHere ? 1 : 0) >= members.majority();
+    }
+
+    /// Says for people what is known of each voter that lacks the last entry.
+    String describeLaggards() {
+        return sender.others(log.lastMembership().members().voters()).stream()
+                .flatMap(node -> describeLag(node).map(lag -> sender.name(node) + " " + lag).stream())
+                .collect(Collectors.joining("; "));
+    }
+
+    private Optional<String> describeLag(NodeId node) {
+        Progress progress = known.get(node);
+        if (progress == null || !answers(node)) {
+            return Optional.of("does not answer");
+        }
+        if (progress.index() == log.last().index()) {
+            return Optional.empty();
+        }
+        if (needsSnapshot(node)) {
+            return Optional.of("needs a snapshot, and disk space for it");
+        }
+        return Optional.of(isStalled(node) ? "lacks disk space or needs a snapshot" : "has not got it");
     }
 
     private boolean answers(NodeId node) {

@@ -1,8 +1,6 @@
 package dev.longboat.raft;
 
-import dev.longboat.disk.TooManyFilesException;
 import dev.longboat.engine.Replica;
-import dev.longboat.engine.ReplicaEntry;
 import dev.longboat.engine.internal.repair.ReplicaDamage;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -28,10 +26,9 @@ import org.jspecify.annotations.Nullable;
 /// - A leader that cannot read what another node lacks transfers leadership to one that has it too.
 ///   If there is none, that node fetches a snapshot. So does a follower that cannot read the values
 ///   which a revert brings back.
-/// - A leader without a free file descriptor uses those in reserve to read what it sends. If they
-///   are gone too, and no other node has a large value yet, it falls silent, so that the others
-///   elect a new leader. That write goes to the new one, or fails. If the others are no majority
-///   without it, only it can be elected, and nothing is served until it has one again.
+/// - If an entry makes no progress, for whatever reason, the leader steps down, provided that
+///   another one could commit. Otherwise it stays for the reads, tells the entry's callers that the
+///   outcome is unknown, and refuses changes until the entry is committed.
 final class LeaderRole {
     private static final System.Logger LOGGER = System.getLogger("dev.longboat.raft");
 
@@ -40,6 +37,7 @@ final class LeaderRole {
     private final RaftLog log;
     private final Raft raft;
     private final StallDetector stallDetector;
+    private final RepairFacts facts;
     private final WritePause pause;
     private final Deque<Call.Reconfigure> reconfigurations = new ArrayDeque<>();
 
@@ -48,15 +46,25 @@ final class LeaderRole {
 
     private @Nullable InFlight underWay;
 
-    /// What MicroRaft works on, with what is to be done when it has succeeded or failed.
-    private record InFlight(CompletableFuture<?> future, Runnable succeeded, Runnable failed) {}
+    /// Why changes are refused until that has ended.
+    private Optional<String> stall = Optional.empty();
 
-    LeaderRole(MessageSender sender, Replica replica, RaftLog log, Raft raft) {
+    /// What MicroRaft works on, with what is to be done when it has succeeded, failed or stalled.
+    private record InFlight(CompletableFuture<?> future, Runnable succeeded, Runnable failed, Runnable stalled) {}
+
+    LeaderRole(
+            MessageSender sender,
+            Replica replica,
+            RaftLog log,
+            Raft raft,
+            StallDetector stallDetector,
+            RepairFacts facts) {
         this.sender = sender;
         this.replica = replica;
         this.log = log;
         this.raft = raft;
-        this.stallDetector = new StallDetector(sender, log);
+        this.stallDetector = stallDetector;
+        this.facts = facts;
         this.pause = new WritePause(sender);
     }
 
@@ -134,21 +142,35 @@ final class LeaderRole {
     }
 
     /// An entry that no majority takes holds up all writes, also those that would make room. Only
-    /// a leader that lacks it can take it back, so the followers that have it stand back too.
+    /// a leader that lacks it can take it back, so the followers that have a large one stand back.
     private void endStall() {
         stallDetector.step(raft.leadsIn(raft.term()));
         if (stallDetector.isSuspected() && raft.leader().isPresent()) {
             raft.standBack();
         }
-        if (stallDetector.stuck().filter(this::couldBeTakenBack).isPresent()) {
-            LOGGER.log(System.Logger.Level.WARNING, "the leader steps down, because too few nodes take a large entry");
+        if (!stallDetector.isStalled()) {
+            return;
+        }
+        if (raft.followers().couldAnotherCommit(replica.hasRoomForSmallEntries())) {
+            LOGGER.log(System.Logger.Level.WARNING, "the leader steps down, because " + stallReason());
             stallDetector.forget();
             raft.fallSilent();
+        } else if (underWay != null) {
+            String reason = stallReason();
+            if (stall.isEmpty()) {
+                LOGGER.log(System.Logger.Level.WARNING, "the leader refuses writes, because " + reason);
+            }
+            stall = Optional.of(reason);
+            underWay.stalled().run();
+            replica.stall(reason);
         }
     }
 
-    private boolean couldBeTakenBack(EntryId entry) {
-        return raft.followers().couldTakeBack(entry, log.lastMembership().members(), replica.hasRoomForSmallEntries());
+    private String stallReason() {
+        boolean isDamaged = facts.state().isUnsound()
+                || !replica.unwrap(ReplicaDamage.class).files().isEmpty();
+        return "no majority takes the newest entry (" + raft.followers().describeLaggards()
+                + (isDamaged ? "; the leader's store is damaged)" : ")");
     }
 
     /// Begins the next thing, unless one is under way.
@@ -184,6 +206,7 @@ final class LeaderRole {
                 log.lastMembership().since() <= log.applied().index();
         Optional<String> objection =
                 areMembersSettled && mayJudge(reform) ? membershipChecks().despiteLag(reform) : Optional.empty();
+        objection = objection.or(() -> stall);
         objection.ifPresent(reason -> reconfigure.outcome().complete(new Reform.Outcome.Refused(reason)));
         return objection.isPresent();
     }
@@ -217,7 +240,7 @@ final class LeaderRole {
             }
             case Replica.Batch.Reading _ -> raft.confirm();
         };
-        underWay = new InFlight(decided, replica::answer, this::end);
+        underWay = new InFlight(decided, replica::answer, this::end, () -> {});
         return decided.isDone();
     }
 
@@ -225,7 +248,7 @@ final class LeaderRole {
         Members members = log.lastMembership().members();
         CompletableFuture<Reform.Outcome> outcome = reconfigure.outcome();
         Runnable unknown = () -> outcome.complete(new Reform.Outcome.Unknown());
-        underWay = new InFlight(outcome, unknown, unknown); // This holds if the node fails now.
+        underWay = new InFlight(outcome, unknown, unknown, unknown); // This holds if the node fails now.
         Optional<String> objection = hasRoomFor(reconfigure.reform())
                 ? membershipChecks().to(reconfigure.reform())
                 : Optional.of(sender.self() + " has no room on its disk");
@@ -239,7 +262,7 @@ final class LeaderRole {
             case Reform.Remove(var node) -> raft.commit(members.without(node));
             case Reform.HandOver(var node) -> raft.handOver(node);
         };
-        underWay = new InFlight(made, () -> outcome.complete(new Reform.Outcome.Done()), unknown);
+        underWay = new InFlight(made, () -> outcome.complete(new Reform.Outcome.Done()), unknown, unknown);
     }
 
     private void finish(boolean hasSucceeded) {
@@ -248,6 +271,11 @@ final class LeaderRole {
         if (last != null) {
             (hasSucceeded ? last.succeeded() : last.failed()).run();
         }
+        if (stall.isPresent() && hasSucceeded) {
+            LOGGER.log(System.Logger.Level.INFO, "the leader takes writes again");
+            replica.answer(); // A reform has no batch whose answer would have ended the stall.
+        }
+        stall = Optional.empty();
     }
 
     /// Gives up what is under way, and refuses what waits.
@@ -257,31 +285,6 @@ final class LeaderRole {
         replica.follow();
         reconfigurations.forEach(Call::refuse);
         reconfigurations.clear();
-    }
-
-    /// Sends a follower a part of an entry, if the backlog still has it. If not even the reserve
-    /// has a file handle to read a part that no other node has, nothing more can be committed here.
-    void send(NodeId to, Message.PartRequest wanted) throws IOException {
-        Optional<ReplicaEntry> entry = log.find(wanted.index());
-        if (!raft.leadsIn(wanted.term()) || entry.isEmpty()) {
-            return;
-        }
-        stallDetector.note(to, wanted);
-        try {
-            log.read(entry.get(), it -> it.part(wanted.number()))
-                    .ifPresent(part -> sender.send(to, new Message.PartReply(wanted, part)));
-        } catch (TooManyFilesException e) {
-            LOGGER.log(
-                    System.Logger.Level.WARNING,
-                    "the leader steps down, because it has no free file descriptor: " + e.getMessage());
-            raft.fallSilent();
-        } catch (IOException e) {
-            LOGGER.log(
-                    System.Logger.Level.WARNING,
-                    "the leader steps down, because it cannot read its newest entry: " + e.getMessage());
-            replica.unwrap(ReplicaDamage.class).suspectLog();
-            raft.fallSilent();
-        }
     }
 
     /// Tells how far a reader must have applied, when a majority has confirmed the lead. If it does

@@ -42,6 +42,7 @@ import java.util.function.Supplier;
 /// The store of every node takes every call. A read sees all that was acknowledged before it, and
 /// changes are passed on to the leader. A call that no leader has helped within five seconds fails
 /// with a [dev.longboat.api.NotLeadingException], which tells whether a change may have happened.
+/// So does a change that no majority takes, within 15 seconds of its last progress.
 ///
 /// The futures of this class complete on the store-journal thread. What depends on them must not
 /// block.
@@ -409,7 +410,7 @@ public final class Node implements AutoCloseable {
     /// Goes on with a snapshot of another node's store. If its log is at least as recent as this
     /// node's, it has every entry that may have been committed with this node's help. Otherwise it
     /// is discarded, as is one that cannot be opened, is from a term of which this node has not
-    /// heard, lacks what a node that was set back owes, or has damage in an uncommitted entry.
+    /// heard, lacks what a node that was set back owes, or has an entry that is not whole (RA22).
     private void exchange() throws IOException {
         RaftReplica old = raftReplica;
         EntryId own = old.last();
@@ -470,7 +471,7 @@ public final class Node implements AutoCloseable {
                 || !directory.isRepaidBy(next.last())
                 || !raftReplica.repairs().isSatisfiedBy(next.last())
                 || next.last().term() > directory.file().term()
-                || next.hasUncommittedDamage()) {
+                || !next.hasWholeLog()) {
             next.close();
             return Optional.empty();
         }

@@ -4,7 +4,6 @@ import dev.longboat.disk.Disk;
 import dev.longboat.engine.Replica;
 import dev.longboat.engine.ReplicaEntry;
 import dev.longboat.engine.Slip;
-import dev.longboat.engine.internal.repair.ReplicaDamage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -115,6 +114,11 @@ final class RaftLog {
         return entries.tailMap(index, false).values();
     }
 
+    /// Returns the entries that are not applied.
+    Collection<ReplicaEntry> uncommitted() {
+        return after(replica.appliedIndex());
+    }
+
     /// Reads bytes of an entry for another node.
     ///
     /// @return empty when the entry is applied and cannot be read. This node can do without it
@@ -136,22 +140,18 @@ final class RaftLog {
         }
     }
 
-    /// Returns why a part of an entry that is not applied cannot be read, if the store is known to
-    /// be damaged. No snapshot may bring such an entry: its receiver would confirm it, and a write
-    /// would be acknowledged of which no node has a good copy.
-    Optional<IOException> findUncommittedDamage() {
-        if (replica.unwrap(ReplicaDamage.class).files().isEmpty()) {
-            return Optional.empty();
-        }
+    /// Reads every part of the uncommitted entries, as if they were sent, and returns whether all
+    /// are whole (RA22).
+    boolean isWhole() {
         try {
-            for (ReplicaEntry entry : after(replica.appliedIndex())) {
+            for (ReplicaEntry entry : uncommitted()) {
                 for (int part = 0; part < entry.partCount(); part++) {
                     var _ = entry.part(part);
                 }
             }
-            return Optional.empty();
-        } catch (IOException e) {
-            return Optional.of(e);
+            return true;
+        } catch (IOException _) {
+            return false;
         }
     }
 

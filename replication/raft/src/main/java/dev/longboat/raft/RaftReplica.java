@@ -5,6 +5,7 @@ import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.disk.Disk;
 import dev.longboat.engine.Features;
 import dev.longboat.engine.Replica;
+import dev.longboat.engine.ReplicaEntry;
 import dev.longboat.engine.Store;
 import dev.longboat.raft.RepairState.Action;
 import java.io.Closeable;
@@ -30,6 +31,7 @@ final class RaftReplica implements Closeable {
     private final int segmentBytes;
     private final RaftLog log;
     private final Raft raft;
+    private final StallDetector stallDetector;
     private final LeaderRole leaderRole;
     private final FollowerRole followerRole;
     private final Repairs repairs;
@@ -44,6 +46,7 @@ final class RaftReplica implements Closeable {
     private final EarlyElection earlyElection;
     private final SyncTimes syncTimes;
     private final SlowDiskCheck slowDiskCheck;
+    private final Interval unreadableWarning;
     private final CompletableFuture<Void> exchanged = new CompletableFuture<>();
     private boolean isStarted;
     private boolean closed;
@@ -63,15 +66,18 @@ final class RaftReplica implements Closeable {
         this.replica = replica;
         this.backlogBytes = options.backlogBytes();
         this.segmentBytes = options.store().segmentBytes();
+        this.unreadableWarning = new Interval(sender, MessageSender.PATIENCE_MILLIS);
         this.syncTimes = new SyncTimes(sender::millis);
         this.log = new RaftLog(replica, sender.cluster(), options.loadedBytes(), syncTimes);
         RepairFacts facts = new RepairFacts(directory, context, openFailure);
         this.divergenceCheck = new DivergenceCheck(sender, log, directory);
         this.raft = new Raft(sender, log, directory, facts, options.messageBytes());
-        this.leaderRole = new LeaderRole(sender, replica, log, raft);
+        this.stallDetector = new StallDetector(sender, log);
+        this.leaderRole = new LeaderRole(sender, replica, log, raft, stallDetector, facts);
         this.repairs = new Repairs(
                 sender, new Repairs.Parts(replica, log, raft, leaderRole, directory), context, options, facts);
-        this.snapshotSources = new SnapshotSources(sender, replica, log, options.messageBytes(), context.features());
+        this.snapshotSources =
+                new SnapshotSources(sender, replica, log, options.messageBytes(), context.features(), stallDetector);
         this.readIndexQueue = new ReadIndexQueue(sender);
         this.earlyElection = new EarlyElection(sender, log, raft);
         this.slowDiskCheck = new SlowDiskCheck(sender, log, syncTimes, leaderRole);
@@ -121,8 +127,8 @@ final class RaftReplica implements Closeable {
         return log.last();
     }
 
-    boolean hasUncommittedDamage() {
-        return log.findUncommittedDamage().isPresent();
+    boolean hasWholeLog() {
+        return log.isWhole();
     }
 
     /// The snapshot that is ready to take the place of the store.
@@ -234,6 +240,7 @@ final class RaftReplica implements Closeable {
             case Message.AppendReply answer -> {
                 if (raft.leadsIn(answer.term())) {
                     rollbackDetector.check(from, answer);
+                    stallDetector.note(from, StallDetector.Transfer.ENTRIES, answer.index());
                 }
                 raft.count(from, answer);
             }
@@ -245,7 +252,7 @@ final class RaftReplica implements Closeable {
             case Message.LeaderGone gone -> earlyElection.take(from, gone);
             case Message.SyncTimeRequest _ -> slowDiskCheck.answer(from);
             case Message.SyncTimeReply reply -> slowDiskCheck.take(from, reply);
-            case Message.PartRequest wanted -> leaderRole.send(from, wanted);
+            case Message.PartRequest wanted -> sendPart(from, wanted);
             case Message.PartReply part -> followerRole.take(from, part);
             case Message.ReadIndexRequest wanted -> leaderRole.confirm(wanted, index -> sender.send(from, index));
             case Message.ReadIndexReply index -> readIndexQueue.take(index);
@@ -269,11 +276,32 @@ final class RaftReplica implements Closeable {
                 snapshotSources.send(borrower, wanted);
             }
         } catch (CorruptionException | ResourceExhaustedException e) {
-            repairs.noteUnreadableSnapshot();
-            LOGGER.log(System.Logger.Level.WARNING, "the store cannot be read for a snapshot: " + e.getMessage());
-            repairs.suspectLog();
+            noteUnreadable("the store cannot be read for a snapshot: ", e);
             leaderRole.giveWay();
         }
+    }
+
+    /// Sends a part of an entry, if the backlog still has it. If it cannot be read, the other node
+    /// asks again, until the [StallDetector] ends the wait.
+    private void sendPart(NodeId to, Message.PartRequest wanted) {
+        Optional<ReplicaEntry> entry = log.find(wanted.index());
+        if (!raft.leadsIn(wanted.term()) || entry.isEmpty()) {
+            return;
+        }
+        stallDetector.note(to, StallDetector.Transfer.PARTS, wanted.number());
+        try {
+            log.read(entry.get(), it -> it.part(wanted.number()))
+                    .ifPresent(part -> sender.send(to, new Message.PartReply(wanted, part)));
+        } catch (IOException e) {
+            noteUnreadable("the newest entry cannot be read for another node: ", e);
+        }
+    }
+
+    private void noteUnreadable(String what, Exception cause) {
+        if (unreadableWarning.tryRestart()) {
+            LOGGER.log(System.Logger.Level.WARNING, what + cause.getMessage());
+        }
+        repairs.suspectLog();
     }
 
     /// Asks the leader on behalf of the reads that wait.

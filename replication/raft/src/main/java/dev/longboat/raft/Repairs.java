@@ -52,14 +52,6 @@ final class Repairs implements Closeable {
     /// For how long writes may wait for a hand-over.
     private final Interval handOver;
 
-    /// For how long the entry after `appliedAtLook` may wait at a leader that sends no snapshots.
-    private final Interval commit;
-
-    private long appliedAtLook;
-
-    /// Whether a snapshot could not be read while that entry has waited.
-    private boolean hasFailedToLend;
-
     /// The nodes of which a stand-in has heard. It does not know the members.
     private final Set<NodeId> heard = new ConcurrentSkipListSet<>();
 
@@ -95,7 +87,6 @@ final class Repairs implements Closeable {
         this.frameRepair = new FrameRepair(sender, directory, context);
         this.look = new Interval(sender, LOOK_MILLIS);
         this.handOver = new Interval(sender, 2 * MessageSender.SILENCE_MILLIS);
-        this.commit = new Interval(sender, MessageSender.PATIENCE_MILLIS);
         if (damage.hasGapsInMemory()) {
             raft.standBack();
         }
@@ -175,10 +166,6 @@ final class Repairs implements Closeable {
         upkeep.suspectLog();
     }
 
-    void noteUnreadableSnapshot() {
-        hasFailedToLend = true;
-    }
-
     /// Does what is due. Nothing may be added to the log in the rest of the step.
     ///
     /// @param isFetching whether the node fetches a snapshot anyway
@@ -193,7 +180,6 @@ final class Repairs implements Closeable {
             keepBooks();
             upkeep.checkAgain();
             replaceDamagedTables(isFetching);
-            stepDownIfStuck();
             if (isStandIn() && lostEntries.isLeaderless() && may(Action.REPAIR)) {
                 frameRepair.ask(heard);
             }
@@ -239,31 +225,6 @@ final class Repairs implements Closeable {
             unsound.announce(members, true);
             followUnsound(isFetching);
         }
-    }
-
-    /// Followers that need a snapshot still answer, so a leader that sends none would keep the
-    /// lead, and its writes would wait for ever (RA9). If it is elected again, it refuses calls
-    /// until a majority has taken its first entry.
-    private void stepDownIfStuck() {
-        long applied = log.applied().index();
-        boolean isWaiting = applied == appliedAtLook && applied < log.last().index();
-        appliedAtLook = applied;
-        if (!isWaiting || !leaderRole.isOn() || canSendSnapshot()) {
-            hasFailedToLend = false;
-            commit.restart();
-        } else if (commit.tryRestart()) {
-            LOGGER.log(
-                    System.Logger.Level.WARNING,
-                    "the leader steps down, because it can send no snapshot and too few nodes take its entries");
-            raft.fallSilent();
-        }
-    }
-
-    /// No follower takes a damaged table while a sound voter is awaited. Even if that voter is
-    /// there, the hand-over does not help, because it waits behind the entry.
-    private boolean canSendSnapshot() {
-        boolean isRefused = state().isUnsound() && unsound.awaitsSoundVoter();
-        return may(Action.LEND) && !hasFailedToLend && !isRefused;
     }
 
     private void followUnsound(boolean isFetching) throws IOException {

@@ -25,6 +25,7 @@ final class SnapshotSources implements AutoCloseable {
     private final RaftLog log;
     private final int rangeBytes;
     private final MemberFeatures features;
+    private final StallDetector stallDetector;
     private final Map<NodeId, PinnedSnapshot> snapshots = new TreeMap<>();
 
     /// A snapshot that another node fetches.
@@ -33,7 +34,14 @@ final class SnapshotSources implements AutoCloseable {
     /// @param isBegun whether the borrower has had the first range
     private record PinnedSnapshot(long number, Image image, List<ImageFile> files, boolean isBegun, long askedMillis) {}
 
-    SnapshotSources(MessageSender sender, Replica replica, RaftLog log, int rangeBytes, MemberFeatures features) {
+    SnapshotSources(
+            MessageSender sender,
+            Replica replica,
+            RaftLog log,
+            int rangeBytes,
+            MemberFeatures features,
+            StallDetector stallDetector) {
+        this.stallDetector = stallDetector;
         this.features = features;
         this.sender = sender;
         this.replica = replica;
@@ -55,10 +63,12 @@ final class SnapshotSources implements AutoCloseable {
         }
     }
 
+    /// A snapshot with a broken entry would be fetched in vain, and nodes before 1.3.0 take it.
     private PinnedSnapshot lend(NodeId borrower) throws IOException {
-        log.findUncommittedDamage().ifPresent(cause -> {
-            throw new CorruptionException("an entry that is not committed is damaged: " + cause.getMessage(), cause);
-        });
+        if (!replica.unwrap(ReplicaDamage.class).files().isEmpty() && !log.isWhole()) {
+            String problem = "a value that is not committed is damaged";
+            throw new CorruptionException(problem, new IOException(problem));
+        }
         Image image = replica.openImage();
         List<ImageFile> files = image.files().stream()
                 .filter(file -> !file.name().equals(DataDirectory.IDENTITY))
@@ -80,6 +90,11 @@ final class SnapshotSources implements AutoCloseable {
                     "no snapshot can be made", new DamagedFileException(file.name(), offset, "it cannot be read"));
         }
         Message.SnapshotRequest wanted = new Message.SnapshotRequest(snapshot.number(), place, offset);
+        long bytesBefore = snapshot.files().stream()
+                .limit(place)
+                .mapToLong(ImageFile::bytes)
+                .sum();
+        stallDetector.note(borrower, StallDetector.Transfer.SNAPSHOT, bytesBefore + offset);
         long imageBytes = snapshot.files().stream().mapToLong(ImageFile::bytes).sum();
         sender.send(
                 borrower,

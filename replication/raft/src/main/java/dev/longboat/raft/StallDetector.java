@@ -2,23 +2,34 @@ package dev.longboat.raft;
 
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 
-/// Notices that the parts of a leader's entry get no further, as when the other nodes have no room
-/// for them. The leader may then give up, and a follower that has the entry should not succeed it.
-/// Confined to the store-journal thread.
+/// Notices that the uncommitted entries get no further, whatever the cause (RA9). MicroRaft does
+/// not, because followers that take nothing still answer. Progress is a commit, or a voter that
+/// gets further than before with entries, parts or a snapshot. So a transfer that fails and begins
+/// again is none. Confined to the store-journal thread.
 final class StallDetector {
-    /// Followers give up their own large values well before this, which may make room.
-    private static final long MILLIS_MAX = 3 * MessageSender.PATIENCE_MILLIS;
+    /// Followers give up their own large values before this, which may make room. If the leader
+    /// steps down, the callers wait for [MessageSender#SILENCE_MILLIS] and for at most
+    /// [MessageSender#PATIENCE_MILLIS] more. All three together are below 15 seconds.
+    private static final long MILLIS_MAX = 8000;
 
-    private static final long SUSPECTED_MILLIS = MILLIS_MAX - MessageSender.PATIENCE_MILLIS;
+    /// What a follower takes from its leader.
+    enum Transfer {
+        ENTRIES,
+        PARTS,
+        SNAPSHOT
+    }
+
+    private record Track(NodeId node, Transfer transfer) {}
 
     private final MessageSender sender;
     private final RaftLog log;
-    private final Map<NodeId, Message.PartRequest> lastWanted = new HashMap<>();
 
-    /// The first entry with parts that is not applied.
-    private Optional<EntryId> entry;
+    /// How far each transfer has come since the last commit.
+    private final Map<Track, Long> reached = new HashMap<>();
+
+    /// The index of the first entry that is not applied; 0 if there is none.
+    private long waitingIndex;
 
     private boolean hasLed;
     private long movedMillis;
@@ -27,43 +38,56 @@ final class StallDetector {
     StallDetector(MessageSender sender, RaftLog log) {
         this.sender = sender;
         this.log = log;
-        this.entry = firstWaiting(log);
-        this.movedMillis = sender.millis() - SUSPECTED_MILLIS;
+        this.waitingIndex = firstWaiting(log);
+        this.movedMillis = sender.millis() - MessageSender.PATIENCE_MILLIS;
     }
 
-    /// Notes that a node has asked for a part. Asking for the same one again is no progress.
-    void note(NodeId from, Message.PartRequest wanted) {
-        if (wanted.index() > log.applied().index() && !wanted.equals(lastWanted.put(from, wanted))) {
+    /// Notes how far a node has come with a transfer.
+    void note(NodeId node, Transfer transfer, long position) {
+        if (!hasLed || !log.lastMembership().members().voters().contains(node)) {
+            return;
+        }
+        Track track = new Track(node, transfer);
+        Long before = reached.putIfAbsent(track, position);
+        if (before != null && position > before) {
+            reached.put(track, position);
             movedMillis = sender.millis();
+            if (transfer == Transfer.ENTRIES) {
+                reached.remove(new Track(node, Transfer.PARTS)); // Those of the next entry count from 0.
+            }
         }
     }
 
     /// Looks at the log. This must be called in every step.
     void step(boolean leads) {
-        Optional<EntryId> waiting = firstWaiting(log);
-        if (!waiting.equals(entry) || leads != hasLed) {
-            entry = waiting;
+        long waiting = firstWaiting(log);
+        if (waiting != waitingIndex || leads != hasLed) {
+            waitingIndex = waiting;
             hasLed = leads;
             movedMillis = sender.millis();
-            lastWanted.clear();
+            reached.clear();
         }
     }
 
-    private static Optional<EntryId> firstWaiting(RaftLog log) {
-        return log.after(log.applied().index()).stream()
-                .filter(it -> it.partCount() > 0)
-                .map(EntryId::of)
-                .findFirst();
+    private static long firstWaiting(RaftLog log) {
+        long next = log.applied().index() + 1;
+        return next <= log.last().index() ? next : 0;
     }
 
-    /// The entry that has made no progress for too long under this node's lead.
-    Optional<EntryId> stuck() {
-        return entry.filter(_ -> hasLed && sender.millis() - movedMillis >= MILLIS_MAX);
+    /// Whether an entry has made no progress for too long under this node's lead.
+    boolean isStalled() {
+        return hasLed && hasWaited(MILLIS_MAX);
     }
 
-    /// Whether this follower has held such an entry for so long that its leader may soon give up.
+    /// Whether this follower has held a large entry for so long that its leader may soon give up.
     boolean isSuspected() {
-        return entry.isPresent() && !hasLed && sender.millis() - movedMillis >= SUSPECTED_MILLIS;
+        return !hasLed
+                && hasWaited(MessageSender.PATIENCE_MILLIS)
+                && log.uncommitted().stream().anyMatch(entry -> entry.partCount() > 0);
+    }
+
+    private boolean hasWaited(long millis) {
+        return waitingIndex != 0 && sender.millis() - movedMillis >= millis;
     }
 
     /// Begins to count the time again.

@@ -31,11 +31,6 @@ final class UnsoundNodes {
         awaited.restart();
     }
 
-    /// Whether the time in which a sound voter is awaited has not run out.
-    boolean awaitsSoundVoter() {
-        return !awaited.isOver();
-    }
-
     /// Tells the others that this node is unsound, unless it has just done so.
     void announce(Members members, boolean lacksMajority) {
         if (!announcement.tryRestart()) {
@@ -44,7 +39,7 @@ final class UnsoundNodes {
         RepairMessage.Advice lastResort =
                 lacksMajority ? RepairMessage.Advice.TAKE : RepairMessage.Advice.TAKE_UNLESS_SOUND;
         for (NodeId node : sender.others(members.all())) {
-            boolean mayFindSuccessor = awaitsSoundVoter()
+            boolean mayFindSuccessor = !awaited.isOver()
                     && sender.others(members.voters()).stream()
                             .anyMatch(voter -> !voter.equals(node) && !contains(voter));
             sender.send(node, new RepairMessage.Unsound(mayFindSuccessor ? RepairMessage.Advice.WAIT : lastResort));

@@ -5,7 +5,7 @@
 /// - *Elections and commits.* [Raft] wraps MicroRaft, with the [MicroRaftScheduler], the
 ///   [MicroRaftStorage] and the [MicroRaftAdapter]. No other type knows the library.
 /// - *Log replication.* The [RaftLog] is the journal of the store. The [FollowerTracker] has each
-///   follower's progress and [WriteCapacity]. The [StallDetector] notices a large entry that too
+///   follower's progress and [WriteCapacity]. The [StallDetector] notices an entry that too
 ///   few of them take. [CommitNotices] lets the news of a commit wait for the next entry.
 /// - *Snapshots.* A node that lags too far runs a [SnapshotFetch] from the leader's
 ///   [SnapshotSources], paced by a [RetransmissionTimer], and on a full disk a [SnapshotBackoff].
@@ -36,7 +36,7 @@
 /// - RA7. A watch that resumes at another node misses nothing and repeats nothing.
 /// - RA8. A lease does not expire before its time, whichever nodes have led.
 /// - RA9. While a majority of the voters reach each other and have disk space, the store works.
-///   Every call is answered.
+///   Every call is answered, and a change within 15 seconds of its last progress.
 /// - RA10. A change is made at most once, and after the earlier ones of its caller that were
 ///   acknowledged, at whichever node it was asked for. A leadership transfer fails none, and the
 ///   leader's death none of the transactions of another node, as far as their slips are known.
@@ -50,10 +50,10 @@
 /// - RA16. A node whose log is whole votes and confirms entries while it is repaired.
 /// - RA17. A node that damage may have cost entries elects nobody who lacks them.
 /// - RA18. A node reports the damage that it has found until it is gone, also after a restart.
-/// - RA19. A write with a `WriteId` is applied only in the id's term, and never after
-///   a node has said that it was not applied.
+/// - RA19. A write with a `WriteId` is applied only in its term, and never once it was called void.
 /// - RA20. A node that has seen a leader lack its applied entries keeps them, and stands aside.
 /// - RA21. A node does only what its [RepairState] allows.
+/// - RA22. A node confirms only entries that it has received whole, also in a snapshot.
 @NullMarked
 package dev.longboat.raft;
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.raft.internal.DamageReport;
 import dev.longboat.testkit.AtRest;
+import dev.longboat.testkit.SimDisk;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -95,6 +96,11 @@ record Damage(Trio trio) implements AutoCloseable {
             }
         }
         throw new AssertionError("no table has the key");
+    }
+
+    /// Shrinks a disk until it has this much space left.
+    static void leaveFree(SimDisk disk, long bytes) {
+        disk.capacityBytes(disk.atRest().size() + bytes);
     }
 
     List<String> files(NodeId node, String part) {

@@ -3,14 +3,16 @@ package dev.longboat.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.api.Commit;
-import dev.longboat.api.NotLeadingException;
 import dev.longboat.testkit.CrashChoice;
 import dev.longboat.testkit.Effort;
 import dev.longboat.testkit.SimDisk;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -20,9 +22,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Combines each damage of the leader with each state of a follower, with and without the third
 /// node, while a write is under way (RA9). The faults last until the write has its answer.
-///
-/// Two kinds of cases without the third node are not covered: a full follower, and a damaged open
-/// entry while the follower needs a snapshot.
 @Tag("ci")
 final class FaultMatrixTest {
     private static final Duration ANSWER_TIME_MAX = Duration.ofSeconds(15);
@@ -40,6 +39,7 @@ final class FaultMatrixTest {
     enum LeaderDamage {
         NONE,
         OPEN_ENTRY,
+        OPEN_LARGE_VALUE,
         APPLIED_ENTRY,
         TABLE,
         MISSING_TABLE,
@@ -55,24 +55,37 @@ final class FaultMatrixTest {
         STAND_IN
     }
 
-    enum Expected {
-        SERVED,
-        ANSWERED,
-        NOT_COVERED
+    /// Why two connected nodes may refuse writes, in the words of limits.md.
+    enum Limit {
+        NO_SPACE("has no space for the entry, or for the snapshot that it needs"),
+        UNSOUND_LEADER("needs a snapshot, and the leader has a damaged table or differs"),
+        ONLY_COPY("The only copy of a large value is damaged before it is committed");
+
+        private final String words;
+
+        Limit(String words) {
+            this.words = words;
+        }
     }
 
     record Case(LeaderDamage leader, FollowerState follower, boolean isThirdAway) {
-        Expected expected() {
+        /// Empty if the write must be served.
+        Optional<Limit> limit() {
+            if (leader == LeaderDamage.OPEN_LARGE_VALUE) {
+                boolean canTakeOver = follower == FollowerState.CURRENT
+                        || follower == FollowerState.BEHIND
+                        || follower == FollowerState.FULL;
+                return Optional.of(Limit.ONLY_COPY).filter(_ -> isThirdAway || !canTakeOver);
+            }
             if (!isThirdAway || follower == FollowerState.CURRENT) {
-                return Expected.SERVED;
+                return Optional.empty();
             }
             if (follower == FollowerState.FULL) {
-                return Expected.NOT_COVERED;
+                return Optional.of(Limit.NO_SPACE);
             }
             return switch (leader) {
-                case NONE, APPLIED_ENTRY -> Expected.SERVED;
-                case TABLE, MISSING_TABLE, DIFFERS -> Expected.ANSWERED;
-                case OPEN_ENTRY -> Expected.NOT_COVERED;
+                case NONE, OPEN_ENTRY, OPEN_LARGE_VALUE, APPLIED_ENTRY -> Optional.empty();
+                case TABLE, MISSING_TABLE, DIFFERS -> Optional.of(Limit.UNSOUND_LEADER);
             };
         }
     }
@@ -85,15 +98,15 @@ final class FaultMatrixTest {
     }
 
     static List<Case> served() {
-        return cases(Expected.SERVED);
+        return cases(true);
     }
 
-    static List<Case> answered() {
-        return cases(Expected.ANSWERED);
+    static List<Case> refused() {
+        return cases(false);
     }
 
-    /// Returns all such cases in a long run, and otherwise every fourth.
-    private static List<Case> cases(Expected expected) {
+    /// Returns all such cases in a long run, and otherwise every third.
+    private static List<Case> cases(boolean areServed) {
         List<Case> cases = new ArrayList<>();
         for (LeaderDamage leader : LeaderDamage.values()) {
             for (FollowerState follower : FollowerState.values()) {
@@ -101,9 +114,9 @@ final class FaultMatrixTest {
                 cases.add(new Case(leader, follower, false));
             }
         }
-        cases.removeIf(each -> each.expected() != expected);
+        cases.removeIf(each -> each.limit().isEmpty() != areServed);
         return IntStream.range(0, cases.size())
-                .filter(i -> i % Effort.of(4, 1) == 0)
+                .filter(i -> i % Effort.of(3, 1) == 0)
                 .mapToObj(cases::get)
                 .toList();
     }
@@ -113,28 +126,41 @@ final class FaultMatrixTest {
     void write_whoseMajorityCanCatchUp_isServed(Case faults) throws IOException {
         CompletableFuture<Commit> write = writeDuring(faults);
 
-        assertThat(write).isCompleted();
+        assertThat(write).isDone();
         trio.store(trio.leader()).put("next", "value");
-        assertThat(trio.text(trio.leader(), "new")).contains(Damage.mark(OPEN));
+        if (faults.leader() == LeaderDamage.OPEN_LARGE_VALUE) { // Another leader has taken it back.
+            assertThat(write).isCompletedExceptionally();
+            assertThat(trio.text(trio.leader(), "new")).isEmpty();
+        } else {
+            assertThat(write).isCompleted();
+            NodeId confirmer = faults.isThirdAway() ? follower : third;
+            assertThat(trio.text(confirmer, "new")).contains(Damage.mark(OPEN));
+        }
     }
 
     @ParameterizedTest
-    @MethodSource("answered")
-    void write_thatNeedsTheSnapshotOfAnUnsoundLeader_hasAnUnknownOutcomeInTime(Case faults) throws IOException {
+    @MethodSource("refused")
+    void write_thatNoMajorityCanTake_isUnknownInTime_andTheLeaderServesReads(Case faults) throws IOException {
         CompletableFuture<Commit> write = writeDuring(faults);
+        CompletableFuture<Commit> next = trio.putAsync(leader, "next", "value");
+        trio.stepWithoutTime(1);
 
-        assertThat(write).isCompletedExceptionally();
-        assertThat(write.exceptionNow())
-                .isInstanceOfSatisfying(
-                        NotLeadingException.class,
-                        failure -> assertThat(failure.perhapsDone()).isTrue());
+        StuckWriteTest.assertFailed(write, true);
+        StuckWriteTest.assertFailed(next, false);
+        assertThat(trio.leads(leader)).isTrue();
+        if (faults.leader() != LeaderDamage.DIFFERS) {
+            assertThat(damage.get(leader, KEYS - 2)).isEqualTo(Damage.value(KEYS - 2));
+        }
+        assertThat(Files.readString(Path.of("../../docs/limits.md")))
+                .contains(faults.limit().orElseThrow().words);
     }
 
     /// Returns a write at the leader when its time for an answer is over.
     private CompletableFuture<Commit> writeDuring(Case faults) throws IOException {
         prepareFollower(faults.follower());
         trio.cutOnly(follower, third);
-        CompletableFuture<Commit> write = trio.putAsync(leader, "new", Damage.mark(OPEN));
+        String padding = faults.leader() == LeaderDamage.OPEN_LARGE_VALUE ? "x".repeat(10_000) : "";
+        CompletableFuture<Commit> write = trio.putAsync(leader, "new", Damage.mark(OPEN) + padding);
         trio.pass(Duration.ofMillis(50));
         damageLeader(faults.leader());
         if (faults.isThirdAway()) {
@@ -157,11 +183,7 @@ final class FaultMatrixTest {
         trio.pass(Duration.ofSeconds(1));
         switch (state) {
             case CURRENT, BEHIND -> {}
-            case FULL -> {
-                long ampleBytes = 1 << 30;
-                disk.capacityBytes(ampleBytes);
-                disk.capacityBytes(ampleBytes - disk.usableBytes() + (64 << 10));
-            }
+            case FULL -> Damage.leaveFree(disk, 64 << 10);
             case SET_BACK -> trio.restore(follower, old);
             case STAND_IN -> {
                 damage.files(follower, "IDENTITY").forEach(disk.atRest()::remove);
@@ -173,7 +195,7 @@ final class FaultMatrixTest {
     private void damageLeader(LeaderDamage kind) {
         switch (kind) {
             case NONE -> {}
-            case OPEN_ENTRY -> damage.ofValue(leader, OPEN);
+            case OPEN_ENTRY, OPEN_LARGE_VALUE -> damage.ofValue(leader, OPEN);
             case APPLIED_ENTRY -> damage.ofValue(leader, KEYS - 1);
             case TABLE -> damage.ofTable(leader);
             case MISSING_TABLE ->

@@ -3,9 +3,20 @@ package dev.longboat.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.api.Commit;
+import dev.longboat.api.Key;
+import dev.longboat.api.NewValue;
 import dev.longboat.api.NotLeadingException;
+import dev.longboat.api.Operation;
+import dev.longboat.api.Transaction;
+import dev.longboat.engine.Caller;
+import dev.longboat.engine.Features;
+import dev.longboat.engine.Store;
+import dev.longboat.engine.WriteId;
+import dev.longboat.raft.internal.DamageReport;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -14,8 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A write is answered in time, although its majority needs a snapshot that the leader cannot give
-/// (RA9). The tests leave open which answer it gets, and who leads afterwards.
+/// A write that makes no progress gets a true answer in time, and one that does is awaited (RA9).
 @Tag("ci")
 final class StuckWriteTest {
     private static final Duration ANSWER_TIME_MAX = Duration.ofSeconds(15);
@@ -57,6 +67,20 @@ final class StuckWriteTest {
         assertWriteGetsATrueAnswerInTime();
     }
 
+    @Test
+    void write_atALeaderWithADamagedTable_isServedAsTheLastResort_ifTheThirdVoterDiffers() {
+        leaveBehind(one);
+        trio.node(other).noteDiffers(true);
+        damage.ofTable(leader);
+        trio.cutOnly();
+        trio.pass(Duration.ofSeconds(2));
+        trio.lose(envelope -> envelope.from().equals(other) && !(envelope.message() instanceof Message.Repair));
+
+        trio.store(leader).put("new", "value");
+
+        damage.await(one, DamageReport.State.NO_SOUND_STORE);
+    }
+
     /// The fourth voter could take over, but it and the leader are no majority.
     @Test
     void write_atALeaderWithADamagedTable_isAnswered_whileAHandOverWaitsBehindIt() throws IOException {
@@ -68,7 +92,137 @@ final class StuckWriteTest {
         damage.ofTable(leader);
         trio.cutOnly(other);
 
-        assertWriteGetsATrueAnswerInTime();
+        CompletableFuture<Commit> write = trio.putAsync(leader, "new", "value");
+        trio.pass(ANSWER_TIME_MAX);
+
+        assertThat(write).isDone();
+        trio.runUntil(() -> trio.leads(fourth));
+        assertThat(trio.text(fourth, "new")).contains("value");
+    }
+
+    @Test
+    void writesAtAFollower_areToldWhy_andOnlyTheUnknownOneHappens() {
+        loseEntries();
+        CompletableFuture<Commit> first = trio.putAsync(one, "first", "value");
+        trio.pass(Duration.ofSeconds(1));
+        CompletableFuture<Commit> queued = trio.putAsync(one, "queued", "value");
+        trio.pass(ANSWER_TIME_MAX.minusSeconds(1));
+        CompletableFuture<Commit> late = trio.putAsync(one, "late", "value");
+        trio.pass(Duration.ofMillis(100));
+
+        assertFailed(first, true);
+        assertFailed(queued, false);
+        assertFailed(late, false);
+        assertThat(late.exceptionNow()).hasMessageContaining(other + " does not answer");
+        assertThat(trio.text(one, "first")).isEmpty();
+
+        trio.cutOnly();
+        trio.pass(Duration.ofSeconds(3));
+        trio.store(other).put("next", "value");
+        assertThat(trio.text(other, "first")).contains("value");
+        assertThat(trio.text(other, "queued")).isEmpty();
+        assertThat(trio.text(other, "late")).isEmpty();
+    }
+
+    /// Its client would repeat a write that is called void (RA19).
+    @Test
+    void writeWithAnId_isNotCalledVoid_whileItMayStillCommit() {
+        trio.followers().forEach(node -> trio.node(leader).noteFeatures(node, Features.SUPPORTED));
+        Store store = trio.store(leader);
+        WriteId id = new WriteId(
+                1, 1, trio.node(leader).status().term(), store.put("known", "").revision());
+        Transaction put = Transaction.of(new Operation.Put(Key.of("new"), NewValue.of(new byte[1])));
+        loseEntries();
+        CompletableFuture<?> write = id.commit(store, put, new Caller());
+        trio.pass(ANSWER_TIME_MAX);
+        CompletableFuture<?> meanwhile = id.resolve(store, put);
+        trio.await(meanwhile);
+
+        assertFailed(write, true);
+        assertThat(meanwhile).isCompletedExceptionally();
+
+        trio.cutOnly();
+        trio.pass(Duration.ofSeconds(3));
+        CompletableFuture<Optional<Commit>> afterwards = id.resolve(store, put);
+        trio.await(afterwards);
+        assertThat(afterwards.join()).isPresent();
+    }
+
+    @Test
+    void changeOfTheMembers_isAnswered_andWritesGoOnAfterIt() {
+        loseEntries();
+        NodeId added = new NodeId(4);
+        trio.cutOnly(other, added);
+        CompletableFuture<Reform.Outcome> reform = trio.node(leader).reform(new Reform.Add(added));
+        CompletableFuture<Commit> queued = trio.putAsync(leader, "queued", "value");
+        trio.pass(ANSWER_TIME_MAX);
+
+        assertThat(reform).isCompletedWithValue(new Reform.Outcome.Unknown());
+        assertFailed(queued, false);
+
+        trio.cutOnly(added);
+        trio.pass(Duration.ofSeconds(3));
+        assertThat(trio.store(leader).put("next", "value").revision()).isPositive();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void write_behindASlowTransfer_isAwaited(boolean isSnapshot) {
+        if (isSnapshot) {
+            leaveBehind(one);
+        }
+        trio.cutOnly(other);
+        long begunMillis = trio.millis();
+        long[] dueMillis = {0};
+        trio.lose(envelope -> {
+            if (!(envelope.message() instanceof Message.SnapshotReply
+                    || envelope.message() instanceof Message.PartReply)) {
+                return false;
+            }
+            boolean isEarly = trio.millis() < dueMillis[0];
+            dueMillis[0] = isEarly || trio.millis() > begunMillis + 20_000 ? dueMillis[0] : trio.millis() + 1000;
+            return isEarly;
+        });
+
+        trio.store(leader).put("new", "x".repeat(isSnapshot ? 1 : 100_000));
+
+        assertThat(trio.millis() - begunMillis).isGreaterThan(ANSWER_TIME_MAX.toMillis());
+    }
+
+    @Test
+    void write_behindASnapshotThatAlwaysBreaksOff_isAnswered() {
+        leaveBehind(one);
+        trio.cutOnly(other);
+        trio.lose(envelope -> envelope.message() instanceof Message.SnapshotReply reply
+                && reply.wanted().file() == 4);
+
+        CompletableFuture<Commit> write = trio.putAsync(leader, "new", "value");
+        trio.pass(ANSWER_TIME_MAX);
+
+        assertFailed(write, true);
+    }
+
+    static void assertFailed(CompletableFuture<?> write, boolean isPerhapsDone) {
+        assertThat(write).isCompletedExceptionally();
+        assertThat(write.exceptionNow())
+                .hasMessageContaining("no majority takes the newest entry")
+                .isInstanceOfSatisfying(
+                        NotLeadingException.class,
+                        failure -> assertThat(failure.perhapsDone()).isEqualTo(isPerhapsDone));
+    }
+
+    /// Cuts one follower off. The other one answers, but takes nothing, for no reason that it knows.
+    private void loseEntries() {
+        trio.pass(Duration.ofSeconds(1));
+        trio.cutOnly(other);
+        trio.lose(envelope -> {
+            if (envelope.to().equals(one) && envelope.message() instanceof Message.AppendEntries append) {
+                trio.deliver(new Envelope(
+                        envelope.cluster(), envelope.from(), one, append.with(append.previous(), List.of())));
+                return true;
+            }
+            return false;
+        });
     }
 
     /// Cuts a node off until it needs a snapshot.

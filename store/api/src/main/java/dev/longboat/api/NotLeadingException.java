@@ -1,7 +1,7 @@
 package dev.longboat.api;
 
-/// Thrown when a node of a cluster cannot reach a leader, or has lost it during a change. A store
-/// that is opened alone never throws it.
+/// Thrown when a node of a cluster cannot reach a leader, has lost it during a change, or has one
+/// whose changes no majority takes. A store that is opened alone never throws it.
 public final class NotLeadingException extends StoreException {
     private static final long serialVersionUID = 1L;
 
@@ -20,6 +20,11 @@ public final class NotLeadingException extends StoreException {
     /// Returns the exception for a request during which the lead was lost.
     public static NotLeadingException meanwhile() {
         return new NotLeadingException("the leader was lost meanwhile; whether it was done is unknown", true);
+    }
+
+    /// Returns an exception with the same outcome and another message.
+    public NotLeadingException withMessage(String message) {
+        return new NotLeadingException(message, perhapsDone);
     }
 
     /// Whether the request may have been carried out nevertheless.

@@ -8,6 +8,7 @@ import dev.longboat.disk.ExhaustedException;
 import dev.longboat.disk.Packer;
 import dev.longboat.disk.Unpacker;
 import dev.longboat.engine.internal.base.Failures;
+import dev.longboat.engine.internal.base.Stalls;
 import dev.longboat.engine.internal.lsm.UploadedValue;
 import dev.longboat.engine.internal.space.JobStep;
 import dev.longboat.engine.internal.wire.Part;
@@ -135,7 +136,7 @@ public final class Desk implements AutoCloseable {
     private static ByteBuffer failed(Throwable thrown) {
         Throwable failure = Failures.unwrapped(thrown);
         if (failure instanceof StoreClosedException
-                || (failure instanceof NotLeadingException lost && !lost.perhapsDone())) {
+                || (failure instanceof NotLeadingException lost && !lost.perhapsDone() && !Stalls.includes(lost))) {
             return NOT_DONE;
         }
         Packer answer = new Packer().put(false);

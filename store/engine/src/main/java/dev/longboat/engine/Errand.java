@@ -10,6 +10,7 @@ import dev.longboat.api.Transaction;
 import dev.longboat.disk.Packer;
 import dev.longboat.disk.Unpacker;
 import dev.longboat.engine.internal.base.Failures;
+import dev.longboat.engine.internal.base.Stalls;
 import dev.longboat.engine.internal.lsm.SegmentPins;
 import dev.longboat.engine.internal.lsm.UploadedValue;
 import dev.longboat.engine.internal.wire.Part;
@@ -171,6 +172,8 @@ public final class Errand {
         var _ = errands.carryOut(it.request(), caller, this::noteEvaluated).whenComplete((result, failure) -> {
             if (failure == null) {
                 it.done().complete(result);
+            } else if (Stalls.includes(Failures.unwrapped(failure))) {
+                it.done().completeExceptionally(Failures.unwrapped(failure));
             } else if (Failures.unwrapped(failure) instanceof NotLeadingException lost && !lost.perhapsDone()) {
                 putBack();
             } else if (Failures.unwrapped(failure) instanceof NotLeadingException
@@ -251,7 +254,7 @@ public final class Errand {
     /// Whether an answer only says that the leader does not know the outcome.
     public static boolean isInDoubt(ByteBuffer answer) {
         Unpacker source = new Unpacker(answer);
-        return !source.flag() && ResultCodec.failure(source) instanceof NotLeadingException;
+        return !source.flag() && ResultCodec.failure(source) instanceof NotLeadingException lost && lost.perhapsDone();
     }
 
     /// Lets it wait again at its old place, because it has certainly not been done.

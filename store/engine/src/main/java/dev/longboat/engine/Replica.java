@@ -8,6 +8,7 @@ import dev.longboat.engine.internal.base.Failures;
 import dev.longboat.engine.internal.base.UnreadableException;
 import dev.longboat.engine.internal.commit.Proposal;
 import dev.longboat.engine.internal.lsm.EntryLog;
+import dev.longboat.engine.internal.lsm.UncommittedTail;
 import dev.longboat.engine.internal.wire.Part;
 import dev.longboat.journal.ChainedSegment;
 import dev.longboat.journal.JournalStatistics;
@@ -353,6 +354,12 @@ public final class Replica implements AutoCloseable {
         writer.answerBatch();
     }
 
+    /// Keeps the lead, but refuses changes until the next [#answer()] or [#follow()], because the
+    /// last entry gets no further. Its callers are told that the outcome is unknown.
+    public void stall(String reason) {
+        writer.stall(reason);
+    }
+
     /// Makes no more changes. Errands that have not begun wait again. If the last batch has an
     /// entry and no answer, its callers are told that the outcome is unknown.
     public void follow() {
@@ -367,7 +374,7 @@ public final class Replica implements AutoCloseable {
     public Image openImage() throws IOException {
         log.sync();
         try {
-            return StoreImage.take(parts, segmentBytes);
+            return StoreImage.forSnapshot(parts, segmentBytes, new UncommittedTail(log, writer.randomness()));
         } catch (IOException e) {
             writer.proposeOwn(Proposal.Seal.endingDraft(new CompletableFuture<>()));
             throw Failures.ofRead(e);

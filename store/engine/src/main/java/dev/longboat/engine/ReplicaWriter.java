@@ -7,6 +7,8 @@ import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.StoreException;
 import dev.longboat.disk.ExhaustedException;
+import dev.longboat.disk.Randomness;
+import dev.longboat.engine.internal.base.Stalls;
 import dev.longboat.engine.internal.base.StoreHealth;
 import dev.longboat.engine.internal.base.Threads;
 import dev.longboat.engine.internal.base.WriteBudget;
@@ -64,6 +66,9 @@ final class ReplicaWriter implements Writer, Replicator, Leader {
 
     /// The term in which this node leads. It is changed under this object's monitor.
     private volatile OptionalLong term = OptionalLong.empty();
+
+    /// Why this leader refuses changes. It is set under this object's monitor.
+    private volatile Optional<String> stall = Optional.empty();
 
     /// Whether nothing is accepted any more. It is changed under this object's monitor.
     private volatile boolean closed;
@@ -159,6 +164,10 @@ final class ReplicaWriter implements Writer, Replicator, Leader {
 
     void wake() {
         host.wake();
+    }
+
+    Randomness randomness() {
+        return ports.randomness();
     }
 
     RepairWaits repairWaits() {
@@ -275,6 +284,9 @@ final class ReplicaWriter implements Writer, Replicator, Leader {
         if (needsLead(proposal) && term.isEmpty()) {
             return Optional.of(NotLeadingException.before());
         }
+        if (needsLead(proposal) && stall.isPresent()) {
+            return stall.map(Stalls::refusal);
+        }
         came.add(() -> adding.accept(needsLead(proposal) ? changes : local, proposal));
         return Optional.empty();
     }
@@ -384,6 +396,25 @@ final class ReplicaWriter implements Writer, Replicator, Leader {
     private void endBatch() {
         unanswered = List.of();
         proposed = Optional.empty();
+        if (stall.isPresent()) {
+            synchronized (this) {
+                stall = Optional.empty();
+            }
+        }
+    }
+
+    /// Does what [Replica#stall] says.
+    void stall(String reason) {
+        synchronized (this) {
+            stall = Optional.of(reason);
+        }
+        wired().committer().abandon(unanswered, Stalls.unknown(reason));
+        refuse(changes, Stalls.refusal(reason));
+    }
+
+    /// Whether writes that have ended may still be committed under this lead.
+    boolean isStalled() {
+        return stall.isPresent();
     }
 
     synchronized void lead(long led) {
@@ -519,7 +550,7 @@ final class ReplicaWriter implements Writer, Replicator, Leader {
                 return work.run(here);
             }
         } catch (NotLeadingException e) {
-            if (e.perhapsDone()) {
+            if (e.perhapsDone() || Stalls.includes(e)) {
                 throw e;
             }
         }

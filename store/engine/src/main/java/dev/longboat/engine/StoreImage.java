@@ -19,6 +19,7 @@ import dev.longboat.engine.internal.check.RevisionScan;
 import dev.longboat.engine.internal.lsm.LiveTable;
 import dev.longboat.engine.internal.lsm.SegmentPins;
 import dev.longboat.engine.internal.lsm.TableSet;
+import dev.longboat.engine.internal.lsm.UncommittedTail;
 import dev.longboat.journal.ChainedSegment;
 import dev.longboat.journal.JournalFiles;
 import dev.longboat.journal.JournalVerifier;
@@ -66,6 +67,9 @@ import org.jspecify.annotations.Nullable;
 /// be there: when the image is opened, damage is refused and never taken for an unfinished end that
 /// a crash left.
 ///
+/// If the tables of a replica have all that it has applied, a snapshot replays nothing of its
+/// journal, but only an [UncommittedTail]. So a flush always makes a snapshot possible.
+///
 /// Confined to one thread at a time. Lifetime: keeps the store's files until it is closed.
 final class StoreImage implements MarkedImage.Source {
     private static final String MANIFEST = ManifestFile.nameOf(1);
@@ -94,7 +98,12 @@ final class StoreImage implements MarkedImage.Source {
     /// What an image is taken with. Immutable.
     ///
     /// @param earlier how far an earlier image reached; the journal up to there is not read again
-    record Plan(int segmentBytes, Optional<RevisionScan> earlier) {}
+    /// @param uncommitted is there only for a snapshot of a replica with such entries
+    record Plan(int segmentBytes, Optional<RevisionScan> earlier, Optional<UncommittedTail> uncommitted) {
+        Plan(int segmentBytes, Optional<RevisionScan> earlier) {
+            this(segmentBytes, earlier, Optional.empty());
+        }
+    }
 
     private StoreImage(
             OpenStore store, TableSet held, SegmentPins.Range pinned, ManifestState live, Position durable, Plan plan)
@@ -105,14 +114,23 @@ final class StoreImage implements MarkedImage.Source {
         this.segments = segments(live);
         ChainedSegment last = live.segments().getLast();
         int end = durable.segment() == last.id() ? durable.offset() : JournalFiles.FIRST_FRAME_OFFSET;
-        ChainedSegment next = new ChainedSegment(live.nextSegment(), 1, ChainedSegment.OPEN);
-        this.state = live.after(new ManifestEdit.Chained(end, next)).without(ManifestState.REPLICATED);
         make(DataDirectory.IDENTITY, store.directory().identity().encode());
+        ManifestState onDisk = endingAt(end, live).without(ManifestState.REPLICATED);
+        if (plan.uncommitted().isPresent()
+                && live.applied().index() == store.state().index()) {
+            Position start = new Position(live.nextSegment(), JournalFiles.FIRST_FRAME_OFFSET);
+            ByteBuffer tail = plan.uncommitted().get().segment(id(), start.segment());
+            make(JournalFiles.nameOf(start.segment()), tail);
+            onDisk = onDisk.reaching(store.state().applied(start));
+            this.state = endingAt(tail.remaining(), onDisk);
+        } else {
+            this.state = onDisk;
+        }
         for (ChainedSegment segment : state.segments()) {
             String name = JournalFiles.nameOf(segment.id());
             if (segment.isOpen()) {
                 make(name, JournalFiles.emptySegment(id(), segment, plan.segmentBytes()));
-            } else {
+            } else if (!made.containsKey(name)) {
                 ImageFile.Kind kind = segment.id() == last.id() ? ImageFile.Kind.TAIL : ImageFile.Kind.SEGMENT;
                 files.add(new ImageFile(name, segment.end(), kind));
             }
@@ -121,8 +139,14 @@ final class StoreImage implements MarkedImage.Source {
             files.add(new ImageFile(Table.nameOf(table.id()), table.fileBytes(), ImageFile.Kind.TABLE));
         }
         make(MANIFEST, ManifestFile.whole(id(), 1, state));
-        this.reached = RevisionScan.of(disk(), id(), state, plan.earlier());
+        this.reached = RevisionScan.of(disk(), id(), onDisk, plan.earlier());
         tables.forEach(LiveTable::pinFile);
+    }
+
+    /// Gives the last segment an end, and lets an open one follow it.
+    private static ManifestState endingAt(int end, ManifestState state) {
+        ChainedSegment next = new ChainedSegment(state.nextSegment(), 1, ChainedSegment.OPEN);
+        return state.after(new ManifestEdit.Chained(end, next));
     }
 
     /// Takes an image of what a store or a replica has committed.
@@ -254,9 +278,10 @@ final class StoreImage implements MarkedImage.Source {
         }
     }
 
-    /// Takes an image of the files as they are, with entries that are not committed.
-    static StoreImage take(OpenStore store, int segmentBytes) throws IOException {
-        return take(store, new Plan(segmentBytes, Optional.empty()));
+    /// Takes an image with the entries that are not committed. For the store-journal thread.
+    static StoreImage forSnapshot(OpenStore store, int segmentBytes, UncommittedTail uncommitted) throws IOException {
+        Optional<UncommittedTail> tail = Optional.of(uncommitted).filter(it -> !it.isEmpty());
+        return take(store, new Plan(segmentBytes, Optional.empty(), tail));
     }
 
     private static StoreImage take(OpenStore store, Plan plan) throws IOException {

@@ -93,7 +93,8 @@ final class WriteFence {
                     .thenCompose(_ -> writer.confirmLead())
                     .thenCompose(_ -> resolve(id, author));
         }
-        return CompletableFuture.completedFuture(slips.find(id, author, leadsInTermOf(id) && fence(name)));
+        boolean isFenced = leadsInTermOf(id) && !writer.isStalled() && fence(name);
+        return CompletableFuture.completedFuture(slips.find(id, author, isFenced));
     }
 
     private boolean fence(Name name) {

@@ -79,7 +79,8 @@ public sealed interface Proposal {
         /// A task may be done twice, so one whose outcome is unknown counts as not done.
         @Override
         public void fail(StoreException e) {
-            done.completeExceptionally(e instanceof NotLeadingException ? NotLeadingException.before() : e);
+            done.completeExceptionally(
+                    e instanceof NotLeadingException lost && lost.perhapsDone() ? NotLeadingException.before() : e);
         }
     }
 

@@ -20,6 +20,7 @@ import java.nio.ByteOrder;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -39,7 +40,7 @@ public final class EntryLog {
     public static final int EXTENT_HEAD_BYTES = 16;
 
     /// The group of the journal to which all entries of the store belong.
-    private static final int GROUP = 0;
+    static final int GROUP = 0;
 
     private final AppliedState state;
     private final SegmentPins pins;
@@ -139,6 +140,11 @@ public final class EntryLog {
     /// Returns the last entry, which is not committed yet.
     public PlacedEntry last() {
         return uncommitted.getLast();
+    }
+
+    /// Returns the entries that are not committed yet, in their order.
+    List<PlacedEntry> uncommitted() {
+        return List.copyOf(uncommitted);
     }
 
     /// Returns the place before which every frame has been applied, or will never count.

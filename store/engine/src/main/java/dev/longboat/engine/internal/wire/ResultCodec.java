@@ -8,7 +8,6 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Lease;
-import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.OperationResult;
 import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.api.RevisionException;
@@ -17,6 +16,7 @@ import dev.longboat.api.Value;
 import dev.longboat.disk.Packer;
 import dev.longboat.disk.Unpacker;
 import dev.longboat.engine.internal.base.Failures;
+import dev.longboat.engine.internal.base.Stalls;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -189,7 +189,7 @@ public final class ResultCodec {
                         source.oneOf(ResourceExhaustedException.Reason.values()), message, source.u64(), source.u64()));
             case CORRUPTION -> new CorruptionException("at the leader: " + message, new IOException(message));
             case COMPRESSION -> new CompressionException("at the leader: " + message);
-            case UNKNOWN -> NotLeadingException.meanwhile();
+            case UNKNOWN -> Stalls.decode(message);
         };
     }
 }
