@@ -1,8 +1,12 @@
 package dev.longboat.raft;
 
+import dev.longboat.api.StoreException;
 import dev.longboat.disk.DiskFile;
+import dev.longboat.disk.NodeLayout;
+import dev.longboat.engine.Replica;
 import dev.longboat.engine.ReplicaEntry;
 import dev.longboat.testkit.CrashChoice;
+import dev.longboat.testkit.SimDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -13,9 +17,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Reads all messages, and holds the nodes to what they say there. So a broken promise is found
-/// even in a history in which nobody happens to rely on it (RA1, RA4, RA5, RA13). Confined to the
-/// test's thread.
+/// even in a history in which nobody happens to rely on it (RA1, RA4, RA5, RA13, RA22). Confined
+/// to the test's thread.
 final class Auditor {
+    private final Simulation simulation;
     private final World world;
     private final Map<Seat, NodeId> votes = new HashMap<>();
     private final Map<Seat, Long> confirmed = new HashMap<>();
@@ -39,10 +44,14 @@ final class Auditor {
     /// The nodes that knew of a loss before the last probe came, as after damage to their journal.
     private final Set<NodeId> aware = new HashSet<>();
 
+    /// The machines that have been sent a part or a snapshot since their entries were last read.
+    private final Set<Machine> supplied = new HashSet<>();
+
     /// A node in a term.
     private record Seat(NodeId node, long term) {}
 
-    Auditor(World world) {
+    Auditor(Simulation simulation, World world) {
+        this.simulation = simulation;
         this.world = world;
     }
 
@@ -87,6 +96,9 @@ final class Auditor {
             }
             case Message.AppendReply answer -> {
                 world.require(addressed.contains(from), () -> from + " answers for another node");
+                world.require(
+                        hasWhole(machine, answer.index()),
+                        () -> from + " confirms an entry that it has not received whole");
                 confirmed.merge(new Seat(from, answer.term()), answer.index(), Math::max);
             }
             case Message.RolledBack _ -> {
@@ -97,6 +109,29 @@ final class Auditor {
             }
             case Message.PartReply _ -> world.note("parts", from);
             default -> {}
+        }
+    }
+
+    /// Reads the uncommitted entries up to an index from a copy of the machine's disk, if they may
+    /// have come from a damaged one.
+    private boolean hasWhole(Machine machine, long index) {
+        long committed = simulation.ledger().index();
+        if (index <= committed || !supplied.remove(machine) || !simulation.rot().hasStruckOnlyOthers(machine)) {
+            return true;
+        }
+        SimDisk copy = machine.disk().crash(CrashChoice.keepAll());
+        copy.capacityBytes(1L << 50);
+        try (Replica replica = IdleHost.open(
+                copy, NodeLayout.storeOn(copy), simulation.options().store())) {
+            for (ReplicaEntry entry : replica.takeFound()) {
+                boolean counts = entry.index() > Math.max(committed, replica.appliedIndex()) && entry.index() <= index;
+                for (int part = 0; counts && part < entry.partCount(); part++) {
+                    var _ = entry.part(part);
+                }
+            }
+            return true;
+        } catch (IOException | StoreException _) {
+            return false;
         }
     }
 
@@ -124,6 +159,9 @@ final class Auditor {
     void arrived(Machine receiver, Envelope envelope) {
         if (envelope.message() instanceof Message.AppendReply answer) {
             unread.computeIfAbsent(receiver, _ -> new HashSet<>()).add(new Seat(envelope.from(), answer.term()));
+        } else if (envelope.message() instanceof Message.PartReply
+                || envelope.message() instanceof Message.SnapshotReply) {
+            supplied.add(receiver);
         } else if (envelope.message() instanceof Message.RollbackProbe) {
             aware.remove(receiver.id());
             receiver.node().filter(Node::isSetBack).ifPresent(node -> aware.add(node.id()));

@@ -32,6 +32,10 @@ enum ClusterBug implements Property {
     LOST_LEAD_IS_TAKEN_FOR_SUCCESS(
             Mutation.dropped("raft.LeaderRole", "settle", "CompletableFuture.isCompletedExceptionally")),
     UNKNOWN_OUTCOME_IS_TOLD_AS_NOT_DONE(Mutation.dropped("engine.ReplicaWriter", "follow", "Optional.isPresent")),
+    STALL_IS_NOT_NOTICED(Mutation.dropped("raft.LeaderRole", "endStall", "StallDetector.isStalled")),
+
+    // Backups
+    BACKUP_HAS_UNCOMMITTED_ENTRIES(Mutation.dropped("engine.StoreImage", "forBackup", "Store.isReplica")),
 
     // Errands
     ERRAND_OF_UNKNOWN_OUTCOME_IS_SENT_AGAIN(Mutation.replaced("raft.ForwardClient", "close", "Errand.giveUp")),
@@ -78,6 +82,8 @@ enum ClusterBug implements Property {
 
     // Damage
     SNAPSHOT_IS_NOT_CHECKED(Mutation.dropped("raft.SnapshotCheck", "check", "StoppedStore.isDamaged")),
+    BROKEN_ENTRY_OF_A_SNAPSHOT_IS_CONFIRMED(Mutation.dropped("raft.RaftLog", "isWhole", "ReplicaEntry.partCount")),
+    SNAPSHOT_NEEDS_THE_OPEN_ENTRY_ON_DISK(Mutation.dropped("engine.StoreImage", "<init>", "Optional.isPresent")),
     RESTART_FORGETS_THE_DAMAGE(Mutation.dropped("engine.internal.repair.ReplicaDamage", "save", "DamageFile.write")),
     NODE_THAT_HAS_LOST_ITS_STORE_VOTES(Mutation.dropped("raft.ReplicaOpener", "mark", "NodeDirectory.mark")),
     NODE_THAT_DIFFERS_ANSWERS_READS(Mutation.dropped("raft.Repairs", "<init>", "ReplicaDamage.refuseReadsFor")),

@@ -10,8 +10,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Runs the [Simulation] with many seeds. It shows RA1 to RA11, RA13 to RA18 and RA21, and most
-/// seeds make copies (RA6). `make sim TEST=cluster COUNT=10000` runs it at length.
+/// Runs the [Simulation] with many seeds. It shows RA1 to RA11, RA13 to RA18, RA21 and RA22, and
+/// most seeds make copies (RA6). `make sim TEST=cluster MINUTES=30` runs it at length.
 final class ClusterTest {
     @Test
     @Tag("ci")
@@ -33,6 +33,9 @@ final class ClusterTest {
                             "remote writes found applied",
                             "remote writes found void",
                             "planned stops",
+                            "backups restored",
+                            "majorities that serve beside faults",
+                            "open entries damaged",
                             "parts",
                             "reverts",
                             "leases renewed",

@@ -19,7 +19,7 @@ import java.util.Optional;
 /// the test's thread.
 final class Ledger {
     /// Of so many indexes, one is compared with all keys and values.
-    private static final int THOROUGH_EVERY = 4;
+    private final int thoroughEvery;
 
     private final World world;
     private final Map<String, Object> facts = new HashMap<>();
@@ -29,8 +29,10 @@ final class Ledger {
     private List<Long> leases = List.of();
     private Members members;
     private long index;
+    private long revision;
 
-    Ledger(World world, Cluster cluster) {
+    Ledger(World world, Cluster cluster, int thoroughEvery) {
+        this.thoroughEvery = thoroughEvery;
         this.world = world;
         this.members = MembershipEntry.founding(cluster).members();
     }
@@ -38,6 +40,11 @@ final class Ledger {
     /// The highest index that any node has applied.
     long index() {
         return index;
+    }
+
+    /// The revision at that index.
+    long revision() {
+        return revision;
     }
 
     /// The members at that index.
@@ -72,15 +79,21 @@ final class Ledger {
         if (applied > index) {
             leases.stream().filter(lease -> !living.contains(lease)).forEach(this::ended);
             index = applied;
+            revision = store.revision();
             members = status.members();
             leases = living;
         }
-        if (applied % THOROUGH_EVERY == 0) {
+        if (applied % thoroughEvery == 0) {
             machine.look(this::checkContents);
         }
     }
 
     void checkContents(Store store) {
+        checkContents(store, store.revision());
+    }
+
+    /// Compares the newest keys of a store with those of the cluster at a revision.
+    void checkContents(Store store, long then) {
         List<Object> contents = new ArrayList<>();
         try (Snapshot snapshot = store.snapshot(View.at(store.revision()));
                 KeyCursor keys = snapshot.range(KeyRange.all(), Order.ASCENDING)) {
@@ -93,7 +106,7 @@ final class Ledger {
                     count == contents.size() && count == store.statistics().keys(),
                     () -> "the index of live keys counts " + count + " in " + contents);
         }
-        agree("the store at revision " + store.revision(), contents);
+        agree("the store at revision " + then, contents);
     }
 
     /// Takes what a revision has done: each key with the name of its value, or with none if it was

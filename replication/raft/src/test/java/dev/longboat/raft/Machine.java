@@ -42,6 +42,11 @@ final class Machine implements NodeRunner, Clock {
     /// Whether its disk has been made to fail since the node started.
     private boolean isHarmed;
 
+    /// The size of a disk that stays full, also over restarts.
+    private OptionalLong fullBytes = OptionalLong.empty();
+
+    private long failedMillis = Long.MIN_VALUE;
+
     Machine(Simulation simulation, World world, boolean isFront) {
         this.isFront = isFront;
         this.simulation = simulation;
@@ -222,8 +227,24 @@ final class Machine implements NodeRunner, Clock {
 
     /// Gives the disk room again, and takes back the errors that were planned for it.
     void mend() {
-        disk.capacityBytes(1L << 50);
+        disk.capacityBytes(fullBytes.orElse(1L << 50));
         disk.clearFaults();
+        isHarmed |= fullBytes.isPresent();
+    }
+
+    /// Leaves the disk only this much space, until [#freeSpace].
+    void keepFull(long freeBytes) {
+        fullBytes = OptionalLong.of(disk.atRest().size() + freeBytes);
+        mend();
+    }
+
+    void freeSpace() {
+        fullBytes = OptionalLong.empty();
+    }
+
+    /// Whether its disk has ended the node within the last half minute.
+    boolean hasFailedLately() {
+        return failedMillis > world.millis() - 30_000;
     }
 
     void pause(long millis) {
@@ -258,6 +279,7 @@ final class Machine implements NodeRunner, Clock {
         if (!isHarmed || !isOfDisk) {
             world.violate(this + " has failed: " + cause, failure);
         }
+        failedMillis = world.millis();
         world.note("nodes ended by their disk", this + " " + cause);
         node = null;
         kill();

@@ -21,6 +21,19 @@ final class Nemesis {
     private final List<Blow> blows = new ArrayList<>();
     private boolean hasRetired;
 
+    /// The machines whose faults last in retirement.
+    private List<Machine> minority = List.of();
+
+    /// A kind of fault that does not end.
+    private enum Lasting {
+        ISOLATION,
+        DEAFNESS,
+        MUTENESS,
+        BROKEN_LINK,
+        FULL_DISK,
+        CRASH_LOOP
+    }
+
     /// A kind of fault.
     enum Blow {
         ISOLATION,
@@ -153,12 +166,42 @@ final class Nemesis {
 
     /// Mends everything, and strikes no more.
     void retire() {
+        retireBut(List.of());
+    }
+
+    /// Like [#retire], but these machines keep their broken links, and get a lasting fault.
+    void retireBut(List<Machine> machines) {
         hasRetired = true;
-        simulation.network().mend();
+        minority = machines;
+        simulation.network().mendBut(minority);
         for (Machine machine : simulation.machines()) {
+            machine.freeSpace();
             machine.mend();
             machine.disk().crashAtCall(Long.MAX_VALUE, CrashMoment.BEFORE);
             machine.start();
+        }
+        minority.forEach(this::afflict);
+    }
+
+    private void afflict(Machine victim) {
+        Lasting fault = samples.oneOf(Lasting.values());
+        world.note("lasting faults: " + fault, victim);
+        List<Machine> all = simulation.machines();
+        switch (fault) {
+            case ISOLATION -> isolate(victim);
+            case DEAFNESS -> all.forEach(other -> simulation.network().cut(other, victim));
+            case MUTENESS -> all.forEach(other -> simulation.network().cut(victim, other));
+            case BROKEN_LINK -> separate(List.of(victim), List.of(world.anyOf(all)));
+            case FULL_DISK -> victim.keepFull(samples.below(100_000));
+            case CRASH_LOOP -> crashAgainAndAgain(victim);
+        }
+    }
+
+    private void crashAgainAndAgain(Machine victim) {
+        if (minority.contains(victim)) {
+            victim.kill();
+            victim.start();
+            world.after(500 + samples.below(5000), () -> crashAgainAndAgain(victim));
         }
     }
 

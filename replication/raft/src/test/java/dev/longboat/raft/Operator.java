@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Changes the members at any moment, and replaces disks. It takes care of one thing only: the
 /// voters whose disks are gone for good never become half of all. Confined to the test's thread.
@@ -68,6 +69,29 @@ final class Operator {
         if (reform instanceof Reform.Remove && simulation.rot().isUnhealed() && !wiped.contains(reform.node())) {
             return;
         }
+        begin(node, reform);
+    }
+
+    /// Takes a step towards three voters without a lost member. The leader must just have
+    /// committed a write, so that the ledger has the true members.
+    void mendMembers(Node leader) {
+        if (isWaiting) {
+            return;
+        }
+        isInDoubt = false;
+        lastMade = Optional.empty();
+        Members members = simulation.ledger().members();
+        Stream<Reform> removals = members.all().stream().filter(wiped::contains).map(Reform.Remove::new);
+        Stream<Reform> gains = simulation.machines().stream()
+                .map(Machine::id)
+                .filter(node -> members.voters().size() < 3
+                        && !node.isFront()
+                        && !members.voters().contains(node))
+                .map(node -> members.learners().contains(node) ? new Reform.Promote(node) : new Reform.Add(node));
+        Stream.concat(removals, gains).findFirst().ifPresent(reform -> begin(leader, reform));
+    }
+
+    private void begin(Node node, Reform reform) {
         boolean changesMembers = !(reform instanceof Reform.HandOver);
         isWaiting = true;
         var _ = node.reform(reform).thenAccept(outcome -> {

@@ -1,5 +1,6 @@
 package dev.longboat.raft;
 
+import dev.longboat.disk.Disk;
 import dev.longboat.disk.NodeLayout;
 import dev.longboat.disk.Subtree;
 import dev.longboat.engine.internal.repair.StoppedStore;
@@ -10,6 +11,7 @@ import dev.longboat.testkit.Samples;
 import dev.longboat.testkit.SimDisk;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -32,6 +34,9 @@ final class Rot {
     /// The machines that took their last snapshot while no other voter was sound.
     private final Set<Machine> withoutChoice = new HashSet<>();
 
+    /// The machines whose files have ever been struck.
+    private final Set<Machine> struck = new HashSet<>();
+
     private Optional<Machine> victim = Optional.empty();
     private boolean hasStruck;
 
@@ -46,6 +51,35 @@ final class Rot {
         return hasStruck;
     }
 
+    /// Whether damage is about, and any that this machine has must have come from another one.
+    boolean hasStruckOnlyOthers(Machine machine) {
+        return hasStruck && !struck.contains(machine);
+    }
+
+    /// The machine that has not healed yet.
+    Optional<Machine> victim() {
+        return victim;
+    }
+
+    /// Damages the last blocks in the journal of a leader, where its open entry lies. All earlier
+    /// damage must have healed.
+    void strikeEnd(Machine leader, int blocks) {
+        AtRest disk = leader.disk().atRest();
+        String file = disk.files().stream()
+                .filter(name -> name.startsWith("store-") && name.endsWith(".seg"))
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+        begin(leader);
+        world.note("open entries damaged", leader + " " + file);
+        flipContent(disk, file, Math.max(0, disk.bytes(file).length - blocks * Disk.BLOCK_BYTES));
+    }
+
+    private void begin(Machine machine) {
+        victim = Optional.of(machine);
+        hasStruck = true;
+        struck.add(machine);
+    }
+
     /// Damages every segment of all members but one, which then has the last copy of many values.
     void strikeAllButOne() {
         Machine keeper = world.anyOf(simulation.members().toList());
@@ -53,12 +87,13 @@ final class Rot {
         world.note("last copies", keeper);
         for (Machine machine :
                 simulation.members().filter(other -> !other.equals(keeper)).toList()) {
+            struck.add(machine);
             machine.stop(); // This empties its caches.
             machine.start();
             AtRest disk = machine.disk().atRest();
             for (String file : disk.files()) {
                 for (int i = 0; i < 20 && file.endsWith(".seg"); i++) {
-                    flipContent(disk, file);
+                    flipContent(disk, file, 0);
                 }
             }
             var _ = machine.scrub();
@@ -105,15 +140,14 @@ final class Rot {
             return;
         }
         String file = world.anyOf(files);
-        victim = Optional.of(machine);
-        hasStruck = true;
+        begin(machine);
         if (samples.oneIn(5) && !kind.equals("DAMAGE")) { // Nobody could miss that one.
 
             world.note("files removed", machine + " " + file);
             disk.remove(file);
         } else {
             world.note("files damaged", machine + " " + file);
-            flipContent(disk, file);
+            flipContent(disk, file, 0);
         }
         if (samples.oneIn(3)) {
             machine.kill();
@@ -124,10 +158,10 @@ final class Rot {
     }
 
     /// Flips a bit that is no padding.
-    private void flipContent(AtRest disk, String file) {
+    private void flipContent(AtRest disk, String file, int from) {
         byte[] bytes = disk.bytes(file);
         int[] places =
-                IntStream.range(0, bytes.length).filter(at -> bytes[at] != 0).toArray();
+                IntStream.range(from, bytes.length).filter(at -> bytes[at] != 0).toArray();
         if (places.length > 0) {
             disk.flipBit(file, (long) Byte.SIZE * places[samples.below(places.length)] + samples.below(Byte.SIZE));
         }

@@ -2,6 +2,7 @@ package dev.longboat.raft;
 
 import dev.longboat.testkit.Samples;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -58,6 +59,12 @@ final class SimulatedNetwork {
 
     void mend() {
         cut.clear();
+        odds = 0;
+    }
+
+    /// Mends all but the links of these machines.
+    void mendBut(List<Machine> machines) {
+        cut.removeIf(link -> Collections.disjoint(link, machines));
         odds = 0;
     }
 

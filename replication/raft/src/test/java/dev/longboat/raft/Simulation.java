@@ -13,9 +13,9 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// A whole cluster in one thread, drawn from a seed: real nodes and stores on simulated machines.
-/// In each episode the [Nemesis] strikes while many calls are under way. At the end the faults
-/// cease, and the cluster must work again (RA9), first without one of its machines. Confined to the
-/// test's thread.
+/// In each episode the [Nemesis] strikes while many calls are under way. Some seeds then demand
+/// [Liveness] beside lasting faults. At the end all faults cease, and the cluster must work again
+/// (RA9), first without one of its machines. Confined to the test's thread.
 final class Simulation {
     private static final int EPISODES = 8;
 
@@ -65,6 +65,9 @@ final class Simulation {
     /// One call in so many is a reform.
     private final int reformOdds;
 
+    private final boolean takesBackups;
+    private final boolean keepsMinorityFaults;
+    private final boolean dependsOnLaggard;
     private final boolean mutesLeaders;
     private final boolean outvotesNodes;
     private final boolean restoresMember;
@@ -77,7 +80,7 @@ final class Simulation {
     /// Whether a new leader is met with calls at any node.
     private boolean hasRushes = true;
 
-    private Simulation(long seed) {
+    Simulation(long seed) {
         world = new World(seed);
         samples = world.samples();
         int founders = samples.oneOf(1, 2, 3, 3, 3, 3, 3, 4, 5);
@@ -94,6 +97,9 @@ final class Simulation {
                 .build();
         options = new NodeOptions(
                 store, samples.oneOf(0, 8 << 10, 64 << 10, AMPLE_BACKLOG_BYTES), samples.oneOf(32 << 10, 1 << 20));
+        takesBackups = seed % 19 >= 15;
+        keepsMinorityFaults = seed % 11 >= 6;
+        dependsOnLaggard = seed % 17 >= 10;
         mutesLeaders = seed % MUTED_EVERY == 7;
         outvotesNodes = seed % OUTVOTED_EVERY == 6 || seed % OUTVOTED_EVERY == 11;
         restoresMember = seed % COPIED_EVERY == 1;
@@ -102,10 +108,10 @@ final class Simulation {
         reformOdds = samples.oneOf(6, 15, 100);
         damagesFiles = Math.floorMod(seed, DAMAGED_EVERY) == 0;
         rot = new Rot(this, world);
-        auditor = new Auditor(world);
+        auditor = new Auditor(this, world);
         stateAudit = new StateAudit(world);
         network = new SimulatedNetwork(world, auditor, stateAudit);
-        ledger = new Ledger(world, cluster);
+        ledger = new Ledger(world, cluster, takesBackups ? 1 : 4);
         ages = new Ages(world, machines);
         clients = new Clients(world, ledger, rot, machines);
         program = new Program(world, ledger, clients);
@@ -119,6 +125,7 @@ final class Simulation {
     ///
     /// @throws AssertionError when a promise is broken
     static World.Story run(long seed) {
+        WarningProbe.reportIfAsked();
         Simulation simulation = new Simulation(seed);
         try {
             simulation.live();
@@ -204,9 +211,7 @@ final class Simulation {
                 restartMutedLeader();
             }
         }
-        nemesis.retire();
-        stateAudit.outvote(Optional.empty());
-        if (!tryHeal()) {
+        if (!tryEndFaults()) {
             world.note("seeds that rightly wait for an operator", cluster);
             return;
         }
@@ -221,11 +226,41 @@ final class Simulation {
         converge();
     }
 
-    /// Waits until all damage has healed, also that of sectors which a power cut has garbled.
+    private boolean tryEndFaults() {
+        Liveness liveness = new Liveness(this, world, nemesis);
+        if (keepsMinorityFaults && operator.canSpareOne()) {
+            hasReforms = false;
+            liveness.outlastMinority(Stream.of(rot.victim(), stateAudit.outvoted(), Optional.of(mostlyLeader()))
+                    .flatMap(Optional::stream));
+        }
+        if (!tryHeal()) {
+            return false;
+        }
+        if (!dependsOnLaggard) {
+            return true;
+        }
+        hasReforms = false;
+        world.pass(2 * MessageSender.PATIENCE_MILLIS); // Late letters and restarts may still come.
+        for (int left = 8; left > 0 && !operator.canSpareOne(); left--) {
+            succeed("the cluster takes a write", store -> store.put("last", "before a reform"));
+            leader().node().ifPresent(operator::mendMembers);
+            world.pass(2000);
+        }
+        succeed("the cluster takes a write", store -> store.delete("none"));
+        awaitMembers();
+        if (operator.canSpareOne()) {
+            liveness.dependOnLaggard(leader());
+        }
+        return tryHeal();
+    }
+
+    /// Ends all faults, and waits until the damage has healed, also that of a power cut.
     ///
     /// @return false if too few voters know what they have confirmed, and one cannot be asked;
     ///     or if a damaged table was the last resort
     private boolean tryHeal() {
+        nemesis.retire();
+        stateAudit.outvote(Optional.empty());
         long end = world.millis() + 100_000;
         while (!rot.tryEnd() || members().anyMatch(Machine::isMarked)) {
             if (world.millis() > end) {
@@ -276,6 +311,10 @@ final class Simulation {
         }
         world.after(
                 samples.below(rushMillis), () -> nemesis.strike(samples.oneIn(2) ? leader() : world.anyOf(machines)));
+        if (takesBackups) {
+            Backups backups = new Backups(this, world);
+            mostlyLeader().node().ifPresent(node -> program.attempt(() -> backups.takeAndRestore(node.store())));
+        }
         while (world.millis() < end) {
             mostlyLeader().node().ifPresent(node -> program.attempt(() -> program.use(node.store())));
             prefixRules.use(program, machines);

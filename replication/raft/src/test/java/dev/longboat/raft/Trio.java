@@ -48,6 +48,10 @@ final class Trio implements NodeRunner, AutoCloseable {
     private boolean isInStep;
     private long clockReadings;
 
+    static {
+        WarningProbe.reportIfAsked();
+    }
+
     /// Founds a cluster, and waits for its leader.
     Trio(NodeOptions options) throws IOException {
         this.options = options;
