@@ -39,15 +39,9 @@ import dev.longboat.api.Value;
 import dev.longboat.api.View;
 import dev.longboat.api.WatchQuery;
 import dev.longboat.backup.BackupCatalogue;
-import dev.longboat.backup.BackupDirectory;
-import dev.longboat.backup.BackupSource;
 import dev.longboat.backup.Checkpoint;
-import dev.longboat.backup.CheckpointWriter;
 import dev.longboat.backup.Image;
-import dev.longboat.backup.internal.BackupMark;
-import dev.longboat.backup.internal.MarkedImage;
 import dev.longboat.backup.internal.ScheduleSlot;
-import dev.longboat.backup.internal.UrlPaths;
 import dev.longboat.engine.internal.base.Failures;
 import dev.longboat.engine.internal.base.MemoryBudget;
 import dev.longboat.engine.internal.base.Threads;
@@ -180,7 +174,6 @@ public final class Store implements AtomicOperations, AutoCloseable {
     /// @throws ResourceExhaustedException when the disk is full
     /// @throws StoreFailedException when the directory cannot be read or written
     public static Store open(Path directory, StoreOptions options) {
-        UrlPaths.warnOf(directory);
         return EmbeddedLeases.revokeAll(StoreOpening.open(directory, options));
     }
 
@@ -855,10 +848,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
     ///     file system
     /// @throws ResourceExhaustedException when the disk is full
     public Checkpoint checkpoint(Path directory) {
-        UrlPaths.warnOf(directory);
-        try (Image image = image()) {
-            return CheckpointWriter.write(image, ports.renewed(parts.directory().identity()), ports.disk(), directory);
-        }
+        return new StoreImages(this).checkpoint(directory);
     }
 
     /// Makes or updates a backup of the store as it is now, in a directory on any file system.
@@ -872,13 +862,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
     ///     the backup is damaged; the earlier backup is still whole
     /// @throws ResourceExhaustedException when the disk is full; another call continues from there
     public BackupCatalogue backup(Path directory) {
-        checkOpen();
-        UrlPaths.warnOf(directory);
-        try (BackupDirectory target = BackupDirectory.open(directory);
-                BackupSource source =
-                        new BackupSource(MarkedImage.superseding(image(), BackupMark.heldBy(target)), target.held())) {
-            return target.acceptAll(source);
-        }
+        return new StoreImages(this).backup(directory);
     }
 
     /// The scrub, which searches for damaged files.

@@ -1,9 +1,15 @@
 package dev.longboat.engine;
 
 import dev.longboat.backup.BackupCatalogue;
+import dev.longboat.backup.BackupDirectory;
+import dev.longboat.backup.BackupSource;
+import dev.longboat.backup.Checkpoint;
+import dev.longboat.backup.CheckpointWriter;
 import dev.longboat.backup.Image;
 import dev.longboat.backup.internal.BackupMark;
+import dev.longboat.backup.internal.MarkedImage;
 import dev.longboat.backup.internal.ScheduleSlot;
+import dev.longboat.backup.internal.UrlPaths;
 import dev.longboat.engine.internal.check.RevisionScan;
 import dev.longboat.engine.internal.commit.LessorDriver;
 import dev.longboat.engine.internal.repair.FileRepair;
@@ -11,6 +17,7 @@ import dev.longboat.journal.JournalFiles;
 import dev.longboat.manifest.ManifestState;
 import dev.longboat.table.Table;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -38,6 +45,26 @@ public final class StoreImages {
         StoreImage image = isStopping ? StoreImage.ofApplied(store, earlier) : StoreImage.forBackup(store, earlier);
         last = Optional.of(image.reached());
         return image;
+    }
+
+    /// Does what [Store#checkpoint] says.
+    Checkpoint checkpoint(Path directory) {
+        UrlPaths.warnOf(directory);
+        try (Image image = store.image()) {
+            return CheckpointWriter.write(
+                    image, store.ports.renewed(store.parts.directory().identity()), store.ports.disk(), directory);
+        }
+    }
+
+    /// Does what [Store#backup] says.
+    BackupCatalogue backup(Path directory) {
+        store.checkOpen();
+        UrlPaths.warnOf(directory);
+        try (BackupDirectory target = BackupDirectory.open(directory);
+                BackupSource source = new BackupSource(
+                        MarkedImage.superseding(store.image(), BackupMark.heldBy(target)), target.held())) {
+            return target.acceptAll(source);
+        }
     }
 
     /// Says that the server takes no more calls. From now on an image of a replica has what that

@@ -1,6 +1,7 @@
 package dev.longboat.engine;
 
 import dev.longboat.api.StoreSettings;
+import dev.longboat.backup.internal.UrlPaths;
 import dev.longboat.disk.Ballast;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.DamagedFileException;
@@ -193,6 +194,7 @@ final class StoreOpening implements FrameVisitor {
     }
 
     static Store open(Path root, StoreOptions options) {
+        UrlPaths.warnOf(root);
         return open(
                 root.toString(),
                 () -> DataDirectory.open(root),

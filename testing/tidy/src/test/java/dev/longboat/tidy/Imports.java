@@ -58,6 +58,9 @@ record Imports(List<String> order) {
         if (name.equals(OURS + "concurrent")) {
             return "optimistic";
         }
+        if (name.equals(OURS + "schedule")) {
+            return "s3";
+        }
         String rest = name.substring(OURS.length());
         int dot = rest.indexOf('.');
         return dot < 0 ? rest : rest.substring(0, dot);

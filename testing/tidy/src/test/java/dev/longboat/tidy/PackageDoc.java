@@ -41,7 +41,7 @@ record PackageDoc(Source source) {
     /// Whether it describes a whole module, and not a package inside one.
     boolean isOfModule() {
         return !source.isReleasedInCalls()
-                && !source.isSharedApi()
+                && !source.isApiPackage()
                 && !source.text().matches("(?s).*\npackage dev\\.longboat\\.\\w+\\..*");
     }
 

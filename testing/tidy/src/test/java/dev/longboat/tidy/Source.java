@@ -43,10 +43,11 @@ record Source(String path, String text) {
                 && (isPackageDoc() || Repository.RELEASED_IN_CALLS.contains("dev.longboat.grpc." + className()));
     }
 
-    /// Whether it belongs to the API that the engine and the client share. That lies in a jar which
-    /// both need anyway, under a name that means something to users.
-    boolean isSharedApi() {
-        return path.matches("store/optimistic/src/\\w+/java/dev/longboat/concurrent/[^/]+");
+    /// Whether it belongs to the API of a module whose own package is internal. That API has a name
+    /// that means something to users.
+    boolean isApiPackage() {
+        return path.matches("store/optimistic/src/\\w+/java/dev/longboat/concurrent/[^/]+")
+                || path.matches("service/s3/src/\\w+/java/dev/longboat/schedule/[^/]+");
     }
 
     boolean isModuleInfo() {

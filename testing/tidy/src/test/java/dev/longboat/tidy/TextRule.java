@@ -17,7 +17,7 @@ enum TextRule {
                             || source.isModuleInfo()
                             || GUESTS.contains(source.module())
                             || source.isReleasedInCalls()
-                            || source.isSharedApi()
+                            || source.isApiPackage()
                             || source.path().contains("/java/dev/longboat/" + source.module() + "/")
                     ? Stream.empty()
                     : Stream.of(source.path());

@@ -1,4 +1,4 @@
-/// The backups that a store takes by itself. A [BackupDriver] runs them on its threads.
+/// The backups that a store takes by itself: a [BackupDriver] runs them on its threads.
 ///
 /// A [BackupSchedule] uploads what has changed in the store of a [BackupOrigin]. [Lineage] chooses
 /// the line, and [SenderChoice] the node that uploads. [BackupUpkeep] prunes old backups, and

@@ -1,4 +1,4 @@
-/// The verb `queue`. [QueueVerb] uses the calls of `JobQueue`, and so knows nothing of its keys.
+/// The verb `queue`: [QueueVerb] uses the calls of `JobQueue`, and so knows nothing of its keys.
 @NullMarked
 package dev.longboat.cli.verbs.queues;
 
