@@ -76,7 +76,7 @@ public record Notice(Reason reason, List<String> arguments) {
         GAP_VOLUME(
                 "it vanished in a gap of the history, probably with its storage; --rerun-finished restores it anyway"),
         STAND_IN(
-                "a salvage or a restore of the copy may have lost what it was then; the version before that has revision %s"),
+                "a salvage or a restore may have lost what it was then; the version before that has revision %s"),
         EXCLUDED("it is excluded, or needs an object that is"),
         FOREIGN_KEY(
                 "another cluster has encrypted it (%s); give the API server that very key first, and then add --allow-unreadable"),

@@ -8,14 +8,15 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// Tells a live copy of etcd which of its keys have lost versions in a salvage. Its history alone
-/// cannot tell those from erased ones, and has no trace of a lost newest one. Confined to one
-/// thread.
+/// Tells a live copy of etcd, and the undo for Kubernetes, which keys have lost versions in a
+/// salvage. The history alone cannot tell those from erased ones, and has no trace of a lost newest
+/// one. Confined to one thread.
 ///
 /// The record is the key `.longboat/import/lost/REVISION`, with lines of `KIND:FROM:TO`. The kind
 /// is `newest` or `some`. The bounds are hexadecimal, and empty where there is none.
 final class CopyLosses implements Consumer<SalvageLoss> {
     private static final String STATE = ".longboat/import/";
+    private static final String KUBERNETES = "/registry/namespaces/";
 
     /// Beyond this size, the record names all keys.
     private static final int BYTES_MAX = 512 << 10;
@@ -41,14 +42,21 @@ final class CopyLosses implements Consumer<SalvageLoss> {
         lines.add(bytes <= BYTES_MAX ? line : kind + "::");
     }
 
-    /// Writes the record if the store is an unfinished copy, which it knows by an import's lock.
+    /// Writes the record if the store is an unfinished copy, which it knows by an import's lock, or
+    /// that of a Kubernetes. There, what the salvage has left as the newest version is the truth
+    /// from now on.
     void recordIn(Store store) {
-        try (var now = store.snapshot();
-                KeyCursor locks = now.keys(KeyRange.prefix(STATE + "lock"), Order.ASCENDING)) {
-            if (lines.isEmpty() || !locks.next()) {
-                return;
-            }
+        boolean isCopy = hasKeys(store, STATE + "lock");
+        if (!lines.isEmpty() && (isCopy || hasKeys(store, KUBERNETES))) {
+            String all = String.join("\n", lines);
+            store.put(STATE + "lost/" + store.revision(), isCopy ? all : all.replace("newest:", "some:"));
         }
-        store.put(STATE + "lost/" + store.revision(), String.join("\n", lines));
+    }
+
+    private static boolean hasKeys(Store store, String prefix) {
+        try (var now = store.snapshot();
+                KeyCursor keys = now.keys(KeyRange.prefix(prefix), Order.ASCENDING)) {
+            return keys.next();
+        }
     }
 }

@@ -93,8 +93,8 @@ record StoreSalvage(
         }
         DataDirectory.settle(target, ports.renewed(new Identity(job.store(), 1, Identity.FORMAT_VERSION, now)));
         try (Store opened = StoreRestore.openFrozen(target, ports, options)) {
-            ofCopy.recordIn(opened);
             Quarantine.impose(opened, losses.touchUsers(), losses.touchSite());
+            ofCopy.recordIn(opened); // At a site, this write belongs to the new epoch.
             revision = opened.revision();
         }
         target.syncDirectory(TableFiles.DIRECTORY); // No temporary table may come back.

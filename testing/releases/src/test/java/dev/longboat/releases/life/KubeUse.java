@@ -63,8 +63,8 @@ record KubeUse() implements Use {
         };
     }
 
-    /// Restores a Secret whose last version a salvage may have lost. Beside etcd, the one before
-    /// must not take its place. A store that is itself the original has only that, as it has said.
+    /// Restores a Secret whose last version a salvage may have lost. The one before must not take
+    /// its place.
     private static void restoreFragile(Deployment store, Cell cell, String space, String name) throws IOException {
         String key = key("Secret", space + "/" + name);
         Output restore = store.attempt("kube restore secret " + name + " -n " + space + " --yes");
@@ -74,7 +74,7 @@ record KubeUse() implements Use {
             assertThat(store.fate().hasLostHistory(key))
                     .as("%s has %s", key, password)
                     .isTrue();
-            assertThat(password).isIn("nothing", store.follows(key) ? "nothing" : "old");
+            assertThat(password).isEqualTo("nothing");
             cell.refused(Reason.NAMED_LOSS);
         }
     }

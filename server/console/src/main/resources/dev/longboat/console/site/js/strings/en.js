@@ -162,7 +162,7 @@ export default {
       GAP_VANISHED: 'It vanished in a gap of the history, and may have had newer versions.',
       GAP_OUTCOME: 'It vanished in a gap of the history, and may have run then; --rerun-finished restores it anyway.',
       GAP_VOLUME: 'It vanished in a gap of the history, probably with its storage; --rerun-finished restores it anyway.',
-      STAND_IN: 'A salvage or a restore of the copy may have lost what it was then; the version before that has revision %s.',
+      STAND_IN: 'A salvage or a restore may have lost what it was then; the version before that has revision %s.',
       EXCLUDED: 'It is excluded, or needs an object that is.',
       FOREIGN_KEY: 'Another cluster has encrypted it (%s); give the API server that very key first, and then add --allow-unreadable.',
       STUCK_PODS: 'Some Pods of %s keep the wrong template until they are deleted; afterwards, run: %s',

@@ -166,7 +166,7 @@ export default {
       GAP_VANISHED: 'Desapareció en una laguna del historial, y pudo tener versiones más recientes.',
       GAP_OUTCOME: 'Desapareció en una laguna del historial, y pudo ejecutarse entonces; --rerun-finished lo restaura de todos modos.',
       GAP_VOLUME: 'Desapareció en una laguna del historial, probablemente con su almacenamiento; --rerun-finished lo restaura de todos modos.',
-      STAND_IN: 'Un rescate o una restauración de la copia puede haber perdido lo que era entonces; la versión anterior tiene la revisión %s.',
+      STAND_IN: 'Un rescate o una restauración puede haber perdido lo que era entonces; la versión anterior tiene la revisión %s.',
       EXCLUDED: 'Está excluido, o necesita un objeto que lo está.',
       FOREIGN_KEY: 'Lo cifró otro clúster (%s); dé primero esa misma clave al servidor de API, y luego añada --allow-unreadable.',
       STUCK_PODS: 'Algunos Pods de %s conservan la plantilla errónea hasta que se borren; después, ejecute: %s',

@@ -166,7 +166,7 @@ export default {
       GAP_VANISHED: 'Desapareceu numa lacuna do histórico, e pode ter tido versões mais recentes.',
       GAP_OUTCOME: 'Desapareceu numa lacuna do histórico, e pode ter sido executado então; --rerun-finished restaura mesmo assim.',
       GAP_VOLUME: 'Desapareceu numa lacuna do histórico, provavelmente com o seu armazenamento; --rerun-finished restaura mesmo assim.',
-      STAND_IN: 'Um resgate ou uma restauração da cópia pode ter perdido o que era então; a versão anterior tem a revisão %s.',
+      STAND_IN: 'Um resgate ou uma restauração pode ter perdido o que era então; a versão anterior tem a revisão %s.',
       EXCLUDED: 'Foi deixado de fora, ou precisa de um objeto que o foi.',
       FOREIGN_KEY: 'Foi cifrado por outro cluster (%s); dê primeiro essa mesma chave ao servidor de API, e depois acrescente --allow-unreadable.',
       STUCK_PODS: 'Alguns Pods de %s mantêm o modelo errado até serem apagados; depois, execute: %s',
