@@ -8,6 +8,7 @@ import com.google.protobuf.ByteString;
 import dev.longboat.api.Key;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
+import dev.longboat.api.RetentionRule;
 import dev.longboat.api.Transaction;
 import dev.longboat.backup.FinishedBackup;
 import dev.longboat.cli.source.ServerSource;
@@ -32,6 +33,7 @@ import dev.longboat.etcdproto.internal.copy.EtcdSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,6 +55,8 @@ final class JumpedCopyTest {
     private static final String CHECKPOINT = ".longboat/import/checkpoint:/registry/";
     private static final String A = "/registry/configmaps/kube-system/a";
     private static final String B = "/registry/configmaps/kube-system/b";
+    private static final String LEASES = "/registry/leases/";
+    private static final String LEASE = LEASES + "kube-system/leader";
     private static final String FRAGILE = "fragile".repeat(300);
 
     private final Path directory;
@@ -485,5 +489,68 @@ final class JumpedCopyTest {
         assertThat(undo(5, "--since 1h")).contains("lags");
         assertStops("not the one that was copied");
         assertThat(value(copy.store(), A)).isEqualTo(object("old"));
+    }
+
+    /// Lets a Lease change, and has the copy forget its whole past.
+    private void forgetLeases() {
+        etcd.put(LEASE, object("renewed at " + etcd.revision()));
+        catchUp();
+        copy.store().configureRetentionRules(List.of(RetentionRule.of(LEASES, Duration.ofMinutes(1))));
+        copy.store().put("elsewhere", "later");
+        copy.store().trimTo(Key.of(LEASES), copy.store().revision());
+    }
+
+    @Test
+    void forgottenPrefix_costsTheOtherKeysNoChangeAtARestart() {
+        forgetLeases();
+        etcd.put(A, object("between"));
+        etcd.put(A, object("new"));
+
+        assertThat(catchUp()).contains("has forgotten");
+
+        assertThat(lbclient(0, "history " + A)).contains("between", "new").doesNotContain("gap");
+    }
+
+    @Test
+    void forgottenPrefix_thatHidesAForeignDelete_isRepairedWithAGap() {
+        forgetLeases();
+        copy.store().delete(LEASE);
+        copy.store().trimTo(Key.of(LEASES), copy.store().revision());
+
+        catchUp();
+
+        assertThat(value(copy.store(), LEASE)).isEqualTo(value(etcd, LEASE));
+        assertThat(lbclient(0, "kube changes")).contains("has a gap");
+    }
+
+    @Test
+    void forgottenPrefix_doesNotStopTheRepairAfterARestoreAsOf() throws Exception {
+        Instant then = nextSecond();
+        etcd.put(A, object("new"));
+        forgetLeases();
+        StoreRestore.restoreKeptAsOf(
+                FinishedBackup.at(lastBackup()), data(++generation), then, OptionalLong.empty(), _ -> {}, _ -> {});
+        copy = new ServedStore(data(generation), OPTIONS);
+        assertThat(value(copy.store(), A)).isEqualTo(object("old"));
+
+        catchUp();
+
+        assertThat(value(copy.store(), A)).isEqualTo(object("new"));
+    }
+
+    @Test
+    void salvageOfKubernetesOwnStore_restoresAnEarlierVersionOnlyByItsRevision() throws Exception {
+        finish();
+        long old = copy.store().put(B, object("old")).revision();
+        copy.store().put(B, object(FRAGILE));
+        copy.store().delete(B);
+        salvage();
+
+        assertThat(lbclient(5, "kube restore cm b -n kube-system --yes")).contains("may have lost", "revision " + old);
+        lbclient(5, "kube undo --yes --after-rev " + old);
+        assertThat(value(copy.store(), B)).isEqualTo("absent");
+
+        lbclient(0, "kube restore cm b -n kube-system --yes --rev " + old);
+        assertThat(value(copy.store(), B)).isEqualTo(object("old"));
     }
 }

@@ -159,8 +159,10 @@ record EngineStore(Store store) implements CopyStore {
     }
 
     @Override
-    public Feed watch(long fromRevision) {
-        Watch watch = store.watch(WatchQuery.prefix("").from(fromRevision).withPrevious());
+    public Feed watch(ByteString prefix, long fromRevision) {
+        Watch watch = store.watch(WatchQuery.of(KeyRange.prefix(prefix.toByteArray()))
+                .from(fromRevision)
+                .withPrevious());
         return new Feed(() -> next(watch), watch::close);
     }
 

@@ -133,9 +133,11 @@ record ServerStore(LongboatClient client) implements CopyStore {
     }
 
     @Override
-    public Feed watch(long fromRevision) {
-        Watch watch = client.watch(
-                WatchQuery.prefix("").from(fromRevision).withPrevious().withoutValues());
+    public Feed watch(ByteString prefix, long fromRevision) {
+        Watch watch = client.watch(WatchQuery.of(new KeyRange.Prefix(key(prefix)))
+                .from(fromRevision)
+                .withPrevious()
+                .withoutValues());
         return new Feed(() -> changes(watch.next()), watch::close);
     }
 

@@ -21,7 +21,7 @@ public final class CopyGuard implements AutoCloseable {
     private CopyGuard(Sides sides, long checked) {
         this.sides = sides;
         this.checked = checked;
-        this.watch = sides.server().watch(checked + 1);
+        this.watch = sides.server().watch(ByteString.EMPTY, checked + 1);
     }
 
     /// Begins to check the server's revisions after this one.

@@ -42,7 +42,7 @@ public interface CopyStore {
     /// All further changes up to a revision. Immutable.
     record Changes(List<Change> changes, long revision) {}
 
-    /// A watch of all keys. Safe for concurrent use by one reader and whoever closes it.
+    /// A watch of a prefix. Safe for concurrent use by one reader and whoever closes it.
     ///
     /// @param next waits for changes, and throws once the watch is closed
     record Feed(Supplier<Changes> next, Runnable close) {}
@@ -65,7 +65,7 @@ public interface CopyStore {
 
     Writer writer();
 
-    Feed watch(long fromRevision);
+    Feed watch(ByteString prefix, long fromRevision);
 
     /// Returns a recent revision.
     long revision();

@@ -57,18 +57,14 @@ final class JumpAudit {
             throw CopyGuard.changed(checkpointKey);
         }
         last.requireSource(sides);
-        try {
-            scan(last.checked(), changes -> {
-                CopyGuard.foreign(sides, changes).forEach(it -> suspects.put(it.key(), it.revision()));
-                return true;
-            });
-            if (isRewound) {
-                excuseRewind(stored.get());
-            }
-        } catch (RuntimeException e) {
-            if (!sides.server().lacksHistory(e)) {
-                throw e;
-            }
+        boolean isScanned = hasHistoryFor(() -> scan(ByteString.EMPTY, last.checked(), newest, changes -> {
+            CopyGuard.foreign(sides, changes).forEach(it -> suspects.put(it.key(), it.revision()));
+            return true;
+        }));
+        if (!isScanned) {
+            suspectKeysAfter(stored.get().revision());
+        }
+        if (isRewound && !hasHistoryFor(() -> excuseRewind(stored.get()))) {
             suspectKeysAfter(stored.get().revision());
         }
         requireWrittenByEtcd(Math.max(1, last.revision()));
@@ -81,13 +77,26 @@ final class JumpAudit {
                 stored.get().version()));
     }
 
-    /// Shows a visitor the server's changes after a revision, for as long as it returns true.
-    private void scan(long after, Predicate<List<CopyStore.Change>> visitor) {
-        CopyStore.Feed feed = sides.server().watch(after + 1);
+    /// Runs a read of the past, and returns false if the server has forgotten what it needs.
+    private boolean hasHistoryFor(Runnable read) {
         try {
-            for (long reached = after; reached < newest; ) {
+            read.run();
+            return true;
+        } catch (RuntimeException e) {
+            if (!sides.server().lacksHistory(e)) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    /// Shows a visitor the changes of a prefix after a revision, for as long as it returns true.
+    private void scan(ByteString prefix, long after, long until, Predicate<List<CopyStore.Change>> visitor) {
+        CopyStore.Feed feed = sides.server().watch(prefix, after + 1);
+        try {
+            for (long reached = after; reached < until; ) {
                 CopyStore.Changes batch = feed.next().get();
-                reached = visitor.test(batch.changes()) ? batch.revision() : newest;
+                reached = visitor.test(batch.changes()) ? batch.revision() : until;
             }
         } finally {
             feed.close().run();
@@ -100,10 +109,11 @@ final class JumpAudit {
         }
     }
 
-    /// Excuses the keys that are as they were when this checkpoint was first put.
+    /// Excuses the keys that are as they were when this checkpoint was first put. Those whose prefix
+    /// has forgotten that moment since are left to the repair.
     private void excuseRewind(StoredKey putBack) {
         Checkpoint then = Checkpoint.parse(putBack.text()).orElseThrow(() -> CopyGuard.changed(checkpointKey));
-        scan(then.checked(), changes -> {
+        scan(checkpointKey, then.checked(), putBack.revision(), changes -> {
             Optional<Long> moment = changes.stream()
                     .filter(it -> it.key().equals(checkpointKey))
                     .map(CopyStore.Change::revision)
@@ -112,8 +122,11 @@ final class JumpAudit {
                             .flatMap(Checkpoint::decode)
                             .equals(Optional.of(then)))
                     .findFirst();
-            moment.ifPresent(at ->
-                    suspects.keySet().removeIf(key -> value(key, at).equals(value(key, newest))));
+            moment.ifPresent(at -> List.copyOf(suspects.keySet()).forEach(key -> {
+                if (!hasHistoryFor(() -> excuse(key, value(key, at)))) {
+                    suspects.remove(key);
+                }
+            }));
             return moment.isEmpty();
         });
     }
@@ -156,8 +169,8 @@ final class JumpAudit {
         }
     }
 
-    private void excuse(ByteString key, Optional<ByteString> inEtcd) {
-        if (suspects.containsKey(key) && value(key, newest).equals(inEtcd)) {
+    private void excuse(ByteString key, Optional<ByteString> expected) {
+        if (suspects.containsKey(key) && value(key, newest).equals(expected)) {
             suspects.remove(key);
         }
     }

@@ -102,7 +102,23 @@ public final class LiveCopy implements AutoCloseable {
                 throw CopyGuard.changed(key);
             });
             sides.log().say("the server has forgotten what happened since the last import; comparing all keys");
-            return openAt(sides, lock, anew.at(Stage.COPYING, start.revision(), 0), locked, status, hasJumped);
+            Stage stage = start.stage() == Stage.FOLLOWING && (hasJumped || isIntact(sides, start))
+                    ? Stage.FOLLOWING
+                    : Stage.COPYING;
+            return openAt(sides, lock, anew.at(stage, start.revision(), 0), locked, status, hasJumped);
+        }
+    }
+
+    /// Whether the keys are those of etcd at a checkpoint. Its later changes can then be copied one
+    /// by one, so a prefix with a short history costs the others none of theirs.
+    private static boolean isIntact(Sides sides, Checkpoint checkpoint) {
+        try {
+            return Comparison.of(sides, checkpoint.revision(), 0)
+                    .differing()
+                    .findAny()
+                    .isEmpty();
+        } catch (EtcdException.Compacted _) {
+            return false;
         }
     }
 
@@ -115,7 +131,8 @@ public final class LiveCopy implements AutoCloseable {
             boolean wasComplete = before.checkpoint()
                     .map(it -> it.revision() != 0)
                     .orElse(before.stored().isPresent() || hasJumped);
-            if (start.revision() == 0 && wasComplete) {
+            boolean hasFallenBack = start.stage() == Stage.COPYING && before.isAt(Stage.FOLLOWING);
+            if ((start.revision() == 0 && wasComplete) || hasFallenBack) {
                 copy.openGap();
             } else if (start.stage() == Stage.FOLLOWING) {
                 copy.closeGap(); // An import of an earlier release may have filled it.
