@@ -35,6 +35,7 @@ import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.shell.Shell;
 import dev.longboat.cli.shell.ShellVerb;
 import dev.longboat.cli.verbs.imports.ExportVerb;
+import dev.longboat.cli.verbs.options.SkipOption;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
 import io.netty.util.internal.logging.InternalLoggerFactory;
@@ -272,7 +273,13 @@ public final class LbClient {
         } catch (UsageException e) {
             return usage(new ParameterException(line, String.valueOf(e.getMessage()), e), List.of());
         } catch (IOException | LongboatException | SweepStoppedException | StoreException | ContextException e) {
-            return failed(e).number();
+            ExitCode code = failed(e);
+            if (SkipOption.avoids(e)
+                    && last.commandSpec().findOption(SkipOption.NAME) != null
+                    && !last.hasMatchedOption(SkipOption.NAME)) {
+                here.say("--skip-forgotten leaves out the prefixes whose history does not reach back that far");
+            }
+            return code.number();
         }
     }
 
@@ -327,8 +334,8 @@ public final class LbClient {
         target = verb.target(options);
         LongboatClient client = connections.to(target.servers(), options.clientOptions(target));
         Report report = report(stdout, format, words);
-        ExitStatus code =
-                verb.run(new Call(client, target, stdout, report, format, inShell, options, here, Optional.empty()));
+        ExitStatus code = verb.run(
+                new Call(client, target, stdout, report, format, inShell, options, here, Optional.empty(), List.of()));
         stdout.flush();
         if (Verbs.WRITING.contains(verb.getClass()) && connections.hasEndedRecording()) {
             here.say(

@@ -1,6 +1,8 @@
 package dev.longboat.client;
 
 import com.google.protobuf.ByteString;
+import java.util.ArrayList;
+import java.util.List;
 
 /// Computes the first key of a selection and the end of it. Immutable.
 final class KeyBounds {
@@ -24,6 +26,33 @@ final class KeyBounds {
             case KeyRange.Prefix(Key prefix) -> prefixEnd(prefix);
             case KeyRange.Between(Key unused, Key to) -> to;
         };
+    }
+
+    /// Whether some key of a selection can have a prefix.
+    static boolean touches(KeyRange selector, Key prefix) {
+        return isBefore(from(selector), to(selector))
+                && isBefore(prefix, to(selector))
+                && isBefore(from(selector), prefixEnd(prefix));
+    }
+
+    /// Returns the parts of a selection before and after a prefix.
+    static List<KeyRange> without(KeyRange selector, Key prefix) {
+        if (!touches(selector, prefix)) {
+            return List.of(selector);
+        }
+        List<KeyRange> parts = new ArrayList<>();
+        if (from(selector).compareTo(prefix) < 0) {
+            parts.add(new KeyRange.Between(from(selector), prefix));
+        }
+        Key end = prefixEnd(prefix);
+        if (end.size() > 0 && isBefore(end, to(selector))) {
+            parts.add(new KeyRange.Between(end, to(selector)));
+        }
+        return parts;
+    }
+
+    private static boolean isBefore(Key key, Key end) {
+        return end.size() == 0 || key.compareTo(end) < 0;
     }
 
     /// Returns the smallest key that is greater than `key`.

@@ -1,5 +1,6 @@
 package dev.longboat.client;
 
+import java.util.List;
 import java.util.Optional;
 
 /// Selects keys, either by a prefix or between two keys. Immutable.
@@ -14,6 +15,18 @@ public sealed interface KeyRange {
         public Optional<Key> single() {
             return from.size() > 0 && to.equals(KeyBounds.successor(from)) ? Optional.of(from) : Optional.empty();
         }
+    }
+
+    /// Returns the parts of this selection that lie outside some prefixes, in order. If it touches
+    /// none of them, it is itself the only part.
+    default List<KeyRange> without(List<Key> prefixes) {
+        List<KeyRange> parts = List.of(this);
+        for (Key prefix : prefixes) {
+            parts = parts.stream()
+                    .flatMap(part -> KeyBounds.without(part, prefix).stream())
+                    .toList();
+        }
+        return parts;
     }
 
     /// Selects a single key.

@@ -446,14 +446,14 @@ public final class LongboatClient implements AtomicOperations, AutoCloseable {
     /// @throws LongboatException.Conflict if one of the keys has changed after
     ///     [Revert#unchangedSince]
     public Reverted revert(Revert revert) {
-        return calls.runLong(RevertCalls.revert(revert));
+        return calls.runLong(RevertCalls.revert(revert, List.of()));
     }
 
     /// Returns what a revert would do now, without doing it.
     ///
     /// @param itemsMax the most changes to list, up to 1,000; with 0, they are only counted
     public RevertPreview foreseeRevert(Revert revert, int itemsMax) {
-        return calls.runLong(RevertCalls.foresee(revert, itemsMax));
+        return calls.runLong(RevertCalls.foresee(revert, List.of(), itemsMax));
     }
 
     /// Takes back what one revision did, in one new revision. Keys that somebody has changed since
@@ -465,23 +465,17 @@ public final class LongboatClient implements AtomicOperations, AutoCloseable {
     /// Takes back what several revisions did, in one new revision if the keys fit, and otherwise
     /// batch by batch. If a batch fails, those before it have taken effect.
     public Undone undo(Undo undo) {
-        UndoBatch batch = undoBatch(undo);
-        Undone sum = batch.undone();
-        while (batch.next().isPresent()) {
-            batch = undoBatch(undo.from(batch.next().get()));
-            sum = sum.plus(batch.undone());
-        }
-        return sum;
+        return survey().without(List.of()).undo(undo);
     }
 
     /// Runs an undo for as many of the first keys as fit into one new revision.
     public UndoBatch undoBatch(Undo undo) {
-        return calls.runLong(RevertCalls.undoBatch(undo));
+        return calls.runLong(RevertCalls.undoBatch(undo, List.of()));
     }
 
     /// Returns what an undo would do now, with up to `itemsMax` of its changes, at most 1,000.
     public UndoPreview foreseeUndo(Undo undo, int itemsMax) {
-        return calls.runLong(RevertCalls.foreseeUndo(undo, itemsMax));
+        return calls.runLong(RevertCalls.foreseeUndo(undo, List.of(), itemsMax));
     }
 
     /// Grants a lease. It ends if it is not renewed for `ttl`. [Lease] has an example.

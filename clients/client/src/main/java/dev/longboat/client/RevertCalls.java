@@ -1,5 +1,6 @@
 package dev.longboat.client;
 
+import com.google.protobuf.ByteString;
 import dev.longboat.proto.v1.LongboatGrpc;
 import dev.longboat.proto.v1.RevertItem;
 import dev.longboat.proto.v1.RevertRequest;
@@ -7,22 +8,30 @@ import dev.longboat.proto.v1.RevertResponse;
 import dev.longboat.proto.v1.UndoBatchRequest;
 import dev.longboat.proto.v1.UndoRequest;
 import dev.longboat.proto.v1.UndoResponse;
+import java.util.List;
 import java.util.Optional;
 
 /// Builds the calls that bring keys back to what they were. Immutable.
 final class RevertCalls {
     private RevertCalls() {}
 
-    static UnaryCall<?, ?, Reverted> revert(Revert revert) {
+    static UnaryCall<?, ?, Reverted> revert(Revert revert, List<ByteString> skipped) {
         return new UnaryCall<>(
-                LongboatGrpc.getRevertMethod(), Effect.WRITE, request(revert).build(), RevertCalls::reverted);
+                LongboatGrpc.getRevertMethod(),
+                Effect.WRITE,
+                request(revert).addAllSkipPrefixes(skipped).build(),
+                RevertCalls::reverted);
     }
 
-    static UnaryCall<?, ?, RevertPreview> foresee(Revert revert, int itemsMax) {
+    static UnaryCall<?, ?, RevertPreview> foresee(Revert revert, List<ByteString> skipped, int itemsMax) {
         return new UnaryCall<>(
                 LongboatGrpc.getRevertMethod(),
                 Effect.READ,
-                request(revert).setDryRun(true).setItemsLimit(itemsMax).build(),
+                request(revert)
+                        .addAllSkipPrefixes(skipped)
+                        .setDryRun(true)
+                        .setItemsLimit(itemsMax)
+                        .build(),
                 wire -> new RevertPreview(
                         reverted(wire),
                         wire.getItemsList().stream().map(RevertCalls::item).toList()));
@@ -64,21 +73,25 @@ final class RevertCalls {
                 RevertCalls::undone);
     }
 
-    static UnaryCall<?, ?, UndoBatch> undoBatch(Undo undo) {
+    static UnaryCall<?, ?, UndoBatch> undoBatch(Undo undo, List<ByteString> skipped) {
         return new UnaryCall<>(
                 LongboatGrpc.getUndoBatchMethod(),
                 Effect.WRITE,
-                undoRequest(undo).build(),
+                undoRequest(undo).addAllSkipPrefixes(skipped).build(),
                 wire -> new UndoBatch(
                         undone(wire.getUndone()),
                         Optional.of(Key.of(wire.getNext())).filter(next -> next.size() > 0)));
     }
 
-    static UnaryCall<?, ?, UndoPreview> foreseeUndo(Undo undo, int itemsMax) {
+    static UnaryCall<?, ?, UndoPreview> foreseeUndo(Undo undo, List<ByteString> skipped, int itemsMax) {
         return new UnaryCall<>(
                 LongboatGrpc.getUndoBatchMethod(),
                 Effect.READ,
-                undoRequest(undo).setDryRun(true).setItemsLimit(itemsMax).build(),
+                undoRequest(undo)
+                        .addAllSkipPrefixes(skipped)
+                        .setDryRun(true)
+                        .setItemsLimit(itemsMax)
+                        .build(),
                 wire -> new UndoPreview(
                         undone(wire.getUndone()),
                         wire.getItemsList().stream().map(RevertCalls::item).toList()));

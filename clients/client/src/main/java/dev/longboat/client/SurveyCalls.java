@@ -1,9 +1,10 @@
 package dev.longboat.client;
 
-import dev.longboat.proto.v1.FoldersRequest;
 import dev.longboat.proto.v1.LargeChangesRequest;
+import dev.longboat.proto.v1.ListHorizonsRequest;
 import dev.longboat.proto.v1.LongboatGrpc;
 import dev.longboat.proto.v1.TimelineRequest;
+import io.grpc.Status;
 import java.time.Instant;
 import java.util.List;
 
@@ -53,16 +54,39 @@ public final class SurveyCalls {
 
     /// Returns one page of what is directly in a folder. [FolderQuery] shows how to read all pages.
     public FolderPage folder(FolderQuery query) {
-        return calls.run(new UnaryCall<>(
-                LongboatGrpc.getFoldersMethod(),
-                Effect.READ,
-                FoldersRequest.newBuilder()
-                        .setPrefix(query.prefix().wire())
-                        .setRevision(query.revision())
-                        .setFrom(query.from().wire())
-                        .setLimit(query.limit())
-                        .setDeleted(query.withDeleted())
-                        .build(),
-                SurveyWire::page));
+        return without(List.of()).folder(query);
+    }
+
+    /// Returns the prefixes whose history is shorter than that of the store. A server of a release
+    /// before 1.4.0 has none.
+    public List<PrefixRetention> prefixRetentions() {
+        try {
+            return calls.run(new UnaryCall<>(
+                    LongboatGrpc.getListHorizonsMethod(),
+                    Effect.READ,
+                    ListHorizonsRequest.getDefaultInstance(),
+                    wire -> wire.getHorizonsList().stream()
+                            .map(PrefixRetention::of)
+                            .toList()));
+        } catch (LongboatException.ServerFault e) {
+            if (Status.fromThrowable(e).getCode() != Status.Code.UNIMPLEMENTED) {
+                throw e;
+            }
+            return List.of();
+        }
+    }
+
+    /// Returns the prefixes because of which a read of some keys at a revision is refused.
+    public List<PrefixRetention> forgottenAt(KeyRange keys, long revision) {
+        return prefixRetentions().stream()
+                .filter(it -> it.hasForgotten(keys, revision))
+                .toList();
+    }
+
+    /// Returns calls about the past that leave out some prefixes.
+    ///
+    /// @param skipped as this server has listed them
+    public SkippingCalls without(List<PrefixRetention> skipped) {
+        return new SkippingCalls(calls, skipped);
     }
 }

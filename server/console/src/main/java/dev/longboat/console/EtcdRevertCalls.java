@@ -56,7 +56,8 @@ record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
             Rows leftKeys,
             long leasesUnknown,
             boolean kubernetes,
-            Rows items) {}
+            Rows items,
+            Optional<List<PrefixName>> leftOut) {}
 
     private record Done(long keys, long left, Rows leftKeys) {}
 
@@ -115,6 +116,7 @@ record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
         private long left;
         private long bytes;
         private long moment;
+        private LeftOut out = new LeftOut(List.of());
 
         Planning(Question question, FollowedEtcd etcd) {
             this.question = question;
@@ -147,7 +149,8 @@ record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
             Revisions whole = Revisions.parse(
                     history.wholeTransactions(RevertCalls.revisions(question).toString()));
             moment = whole.first() - 1;
-            Undone counts = store.undos().foresee(new Undo(whole, keys), this::add);
+            out = LeftOut.ifAsked(question, moment);
+            Undone counts = store.undos().without(out.prefixes()).foresee(new Undo(whole, keys), this::add);
             left += counts.left();
             leftKeys.addAll(counts.leftKeys());
         }
@@ -155,8 +158,11 @@ record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
         private void foreseeRevert(KeyRange keys) {
             Revert asked = RevertCalls.wish(question);
             moment = history.wholeMoment(asked.revision());
+            out = LeftOut.ifAsked(question, moment);
             Reverted counts = store.foreseeRevert(
-                    new Revert(keys, moment, asked.keepsNewer(), 0), key -> add(key, exists(key, moment) ? moment : 0));
+                    new Revert(keys, moment, asked.keepsNewer(), 0),
+                    out.prefixes(),
+                    key -> add(key, exists(key, moment) ? moment : 0));
             left += counts.unknown();
             leftKeys.addAll(counts.unknownKeys());
         }
@@ -193,7 +199,8 @@ record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
                     leftNames(),
                     revert.leasesUnknown(),
                     revert.touches(Storage.USUAL_PREFIX),
-                    items);
+                    items,
+                    out.shown());
         }
 
         private Preview.Item item(Candidate it) {

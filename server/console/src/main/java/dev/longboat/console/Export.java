@@ -7,7 +7,6 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
-import dev.longboat.api.Order;
 import dev.longboat.api.View;
 import dev.longboat.formats.Format;
 import dev.longboat.formats.PairWriter;
@@ -30,7 +29,8 @@ import java.util.function.BooleanSupplier;
 ///
 /// @param at the revision; 0 for the newest
 /// @param stripped how many bytes of each key are left out
-record Export(Question question, KeyRange range, long at, Format format, int stripped, boolean asText) {
+record Export(
+        Question question, KeyRange range, long at, LeftOut leftOut, Format format, int stripped, boolean asText) {
     private static final int PART_BYTES = 64 << 10;
 
     private static Export of(Question question) {
@@ -42,11 +42,20 @@ record Export(Question question, KeyRange range, long at, Format format, int str
             throw Json.malformed("typed needs the format yaml or json-tree");
         }
         question.store().requireReading(question.keys());
-        return new Export(question, question.keys(), question.at(), format, stripped, question.flag("as_text"));
+        long at = question.at();
+        return new Export(
+                question,
+                question.keys(),
+                at,
+                LeftOut.ifAsked(question, at),
+                format,
+                stripped,
+                question.flag("as_text"));
     }
 
     /// @param quotedLiterals how many values would be strings only because `typed` is not given
-    private record Preview(@JsonUnwrapped ExportSize size, Optional<Long> quotedLiterals) {}
+    private record Preview(
+            @JsonUnwrapped ExportSize size, Optional<Long> quotedLiterals, Optional<List<PrefixName>> leftOut) {}
 
     /// Tells what an export would have, or why there can be none.
     static Object preview(Question question) {
@@ -58,18 +67,23 @@ record Export(Question question, KeyRange range, long at, Format format, int str
                 try (HeldExport held = export.held(OutputStream.nullOutputStream())) {
                     return new Preview(
                             size,
-                            Json.ifNotZero(held.read(snapshot, export.range, export.stripped)
-                                    .quotedLiterals()));
+                            Json.ifNotZero(held.read(snapshot, export.parts(), export.stripped)
+                                    .quotedLiterals()),
+                            export.leftOut.shown());
                 } catch (IOException e) {
                     throw new UncheckedIOException(e);
                 }
             }
-            return new Preview(size, Optional.empty());
+            return new Preview(size, Optional.empty(), export.leftOut.shown());
         }
     }
 
     static Answer download(Question question) {
         return new Answer.Download(of(question)::send);
+    }
+
+    private List<KeyRange> parts() {
+        return range.without(leftOut.prefixes());
     }
 
     private ExportSize size(GuardedSnapshot snapshot) {
@@ -79,7 +93,7 @@ record Export(Question question, KeyRange range, long at, Format format, int str
                 && snapshot.get(Key.of(prefix)).isPresent()) {
             throw Json.malformed("a key is equal to the prefix, and has no name without it; keep the prefix");
         }
-        return ExportSize.of(snapshot, range);
+        return ExportSize.of(snapshot, parts());
     }
 
     private HeldExport held(OutputStream out) throws IOException {
@@ -98,12 +112,12 @@ record Export(Question question, KeyRange range, long at, Format format, int str
             try {
                 if (format.isConfiguration()) {
                     try (HeldExport held = held(new BufferedOutputStream(new Body(output, mustEnd), PART_BYTES))) {
-                        PairWriter writer = visitor.longWork().take(() -> held.read(snapshot, range, stripped));
+                        PairWriter writer = visitor.longWork().take(() -> held.read(snapshot, parts(), stripped));
                         output.begin(type(), headers(size));
                         writer.finish();
                     }
                 } else {
-                    try (KeyCursor cursor = snapshot.range(range, Order.ASCENDING)) {
+                    try (KeyCursor cursor = new PartsCursor(parts(), snapshot::range)) {
                         output.begin(type(), headers(size));
                         sendParts(cursor, output, mustEnd);
                     }

@@ -4,13 +4,13 @@ import dev.longboat.access.GuardedSnapshot;
 import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyVersion;
-import dev.longboat.api.Order;
 import dev.longboat.calls.ConnectionBudget;
 import dev.longboat.formats.Pair;
 import dev.longboat.grpc.Failure;
 import dev.longboat.grpc.RefusedException;
 import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.web.MemoryLimit;
+import java.util.List;
 import java.util.concurrent.CancellationException;
 
 /// What an export would have. It is known before the first byte is sent, because after that a
@@ -28,12 +28,12 @@ record ExportSize(long revision, long keys, long valueBytes, long leased, long l
     /// Looks at every key, and at no value. May block on disk.
     ///
     /// @throws RefusedException when a value is too long for an export
-    static ExportSize of(GuardedSnapshot snapshot, KeyRange range) {
+    static ExportSize of(GuardedSnapshot snapshot, List<KeyRange> parts) {
         long keys = 0;
         long valueBytes = 0;
         long leased = 0;
         long longestBytes = 0;
-        try (KeyCursor cursor = snapshot.keys(range, Order.ASCENDING)) {
+        try (KeyCursor cursor = new PartsCursor(parts, snapshot::keys)) {
             while (cursor.next()) {
                 if (Thread.currentThread().isInterrupted()) {
                     throw new CancellationException("nobody waits for the export any more");

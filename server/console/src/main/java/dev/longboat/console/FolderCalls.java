@@ -15,6 +15,7 @@ import dev.longboat.survey.Since;
 import dev.longboat.survey.Survey;
 import java.net.URLDecoder;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -33,7 +34,10 @@ final class FolderCalls {
         try (Survey survey = question.survey()) {
             Tree tree = new Tree(survey, open(question), question.flag("deleted"), Seen.of(question), Rows.main());
             boolean _ = tree.add(Optional.empty(), 0);
-            return new TreeAnswer(survey.revision(), tree.rows());
+            return new TreeAnswer(
+                    survey.revision(),
+                    tree.rows(),
+                    LeftOut.of(survey, new byte[0]).shown());
         }
     }
 
@@ -111,7 +115,13 @@ final class FolderCalls {
     /// @param valueBytes the length of their values
     /// @param next where the next part begins
     private record Entries(
-            long revision, long keys, long valueBytes, Optional<Boolean> estimated, Rows rows, Optional<String> next) {}
+            long revision,
+            long keys,
+            long valueBytes,
+            Optional<Boolean> estimated,
+            Rows rows,
+            Optional<String> next,
+            Optional<List<PrefixName>> leftOut) {}
 
     /// A key in a folder.
     ///
@@ -140,7 +150,8 @@ final class FolderCalls {
                     holds.valueBytes(),
                     Json.ifTrue(!holds.isExact()),
                     rows,
-                    next.map(Question::token));
+                    next.map(Question::token),
+                    LeftOut.of(survey, prefix).shown());
         }
     }
 

@@ -4,12 +4,12 @@ import dev.longboat.access.GuardedSnapshot;
 import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
-import dev.longboat.api.Order;
 import dev.longboat.calls.ConnectionBudget;
 import dev.longboat.calls.Limits;
 import dev.longboat.formats.PairWriter;
 import dev.longboat.grpc.RefusedException;
 import java.io.IOException;
+import java.util.List;
 
 /// An export in the format of a configuration. All of it is read and checked before a byte is sent,
 /// and its connection's budget counts it until it is closed. Confined to one thread at a time.
@@ -25,14 +25,14 @@ final class HeldExport implements AutoCloseable {
         this.writer = writer;
     }
 
-    /// Reads a range, and returns the writer that is ready to finish. May block on disk.
+    /// Reads some ranges, and returns the writer that is ready to finish. May block on disk.
     ///
     /// @param stripped how many bytes of each key are left out
     /// @throws RefusedException when the format cannot hold the keys, or they are too many
-    PairWriter read(GuardedSnapshot snapshot, KeyRange range, int stripped) {
+    PairWriter read(GuardedSnapshot snapshot, List<KeyRange> parts, int stripped) {
         long keys = 0;
         long bytesTotal = 0;
-        try (KeyCursor cursor = snapshot.range(range, Order.ASCENDING)) {
+        try (KeyCursor cursor = new PartsCursor(parts, snapshot::range)) {
             while (cursor.next()) {
                 KeyValue pair = cursor.current();
                 byte[] name = PairWriter.stripped(pair.key().bytes(), stripped);

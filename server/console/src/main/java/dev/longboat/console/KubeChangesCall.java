@@ -3,6 +3,7 @@ package dev.longboat.console;
 import dev.longboat.kube.Burst;
 import dev.longboat.kube.Change;
 import dev.longboat.kube.CopyState;
+import dev.longboat.kube.ForgottenFolders;
 import dev.longboat.kube.Gaps;
 import dev.longboat.kube.Observer;
 import dev.longboat.kube.Reach;
@@ -65,7 +66,12 @@ record KubeChangesCall(KubeCalls kube) {
                 bursts.size() - rows.size(),
                 rows,
                 KubeCalls.Note.list(Stream.concat(
-                        Stream.concat(reach.limit().stream(), CopyState.staleness(storage, now).stream()),
+                        Stream.of(
+                                        reach.limit(),
+                                        CopyState.staleness(storage, now),
+                                        ForgottenFolders.at(storage, reach.after())
+                                                .notice())
+                                .flatMap(Optional::stream),
                         Gaps.of(storage).between(reach.after(), Long.MAX_VALUE).stream())));
     }
 

@@ -14,7 +14,6 @@ import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
-import dev.longboat.api.Order;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
@@ -67,7 +66,16 @@ record KubeStorage(Question question, String prefix) implements Storage, Target 
 
     @Override
     public long oldestRevision() {
-        return question.store().oldestRevision();
+        return Math.max(
+                question.store().oldestRevision(),
+                question.store().prefixHorizons().oldestRevision(KeyRange.between(prefix, prefix + '\0')));
+    }
+
+    @Override
+    public List<String> forgottenAt(long revision) {
+        return question.store().prefixHorizons().forgottenAt(KeyRange.prefix(prefix), revision).stream()
+                .map(it -> new String(it.bytes(), UTF_8))
+                .toList();
     }
 
     @Override
@@ -107,13 +115,15 @@ record KubeStorage(Question question, String prefix) implements Storage, Target 
     }
 
     private Stream<KeyValue> pairs(String folder, long revision) {
-        try (GuardedSnapshot snapshot = question.store().snapshot(View.at(revision))) {
-            KeyCursor cursor = snapshot.keys(KeyRange.prefix(prefix + folder), Order.ASCENDING);
-            return Stream.generate(cursor::next)
-                    .takeWhile(isThere -> isThere)
-                    .map(_ -> cursor.current())
-                    .onClose(cursor::close);
-        }
+        KeyRange keys = KeyRange.prefix(prefix + folder);
+        question.store().requireReading(keys);
+        GuardedSnapshot snapshot = question.store().snapshot(View.at(revision));
+        KeyCursor cursor = new PartsCursor(snapshot.prefixHorizons().keptAt(keys, revision), snapshot::keys);
+        return Stream.generate(cursor::next)
+                .takeWhile(isThere -> isThere)
+                .map(_ -> cursor.current())
+                .onClose(cursor::close)
+                .onClose(snapshot::close);
     }
 
     @Override
@@ -142,8 +152,16 @@ record KubeStorage(Question question, String prefix) implements Storage, Target 
     @Override
     public void forEachWrite(
             String from, String to, long after, long until, BiConsumer<Optional<Version>, Version> visitor) {
-        try (GuardedSnapshot end = question.store().snapshot(View.at(until));
-                EventCursor events = end.events(KeyRange.between(prefix + from, prefix + to), after)) {
+        try (GuardedSnapshot end = question.store().snapshot(View.at(until))) {
+            end.prefixHorizons()
+                    .keptAt(KeyRange.between(prefix + from, prefix + to), after)
+                    .forEach(part -> forEachWrite(end, part, after, visitor));
+        }
+    }
+
+    private void forEachWrite(
+            GuardedSnapshot end, KeyRange keys, long after, BiConsumer<Optional<Version>, Version> visitor) {
+        try (EventCursor events = end.events(keys, after)) {
             for (boolean hasMore = events.next(); hasMore; ) {
                 Key key = events.current().key();
                 Deque<KeyEvent> writes = new ArrayDeque<>();

@@ -1,10 +1,12 @@
 package dev.longboat.console;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.longboat.access.GuardedSnapshot;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.api.Activity;
 import dev.longboat.api.View;
 import dev.longboat.survey.Timeline;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,7 +26,21 @@ record MomentCalls(CommitTimes times, GuardedStore whole, LiveCopies copies) {
             long newest,
             long oldest,
             Optional<List<ShownGap>> gaps,
-            Optional<List<LiveCopies.Shown>> copies) {}
+            Optional<List<LiveCopies.Shown>> copies,
+            Optional<List<Horizon>> horizons) {}
+
+    /// A prefix whose history is shorter than the store's.
+    ///
+    /// @param ageMs empty if its rule has been removed
+    private record Horizon(@JsonUnwrapped PrefixName name, Optional<Long> ageMs, long oldest) {}
+
+    private static Optional<List<Horizon>> horizons(GuardedStore store) {
+        List<Horizon> all = store.prefixHorizons().all().stream()
+                .map(it -> new Horizon(
+                        PrefixName.of(it.prefix().bytes()), it.age().map(Duration::toMillis), it.oldestRevision()))
+                .toList();
+        return all.isEmpty() ? Optional.empty() : Optional.of(all);
+    }
 
     Object moment(Question question) {
         GuardedStore store = question.store();
@@ -47,7 +63,8 @@ record MomentCalls(CommitTimes times, GuardedStore whole, LiveCopies copies) {
                 newest,
                 store.oldestRevision(),
                 ShownGap.all(whole),
-                copies.shown());
+                copies.shown(),
+                horizons(store));
     }
 
     private static boolean isForward(String step) {

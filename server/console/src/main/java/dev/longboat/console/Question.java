@@ -45,7 +45,7 @@ record Question(Request request, Map<String, String> parameters) {
             "allow_partial",
             "replace");
     private static final List<String> EXPORT =
-            List.of("prefix", "prefix_base64", "at", "format", "strip_prefix", "as_text", "typed");
+            List.of("prefix", "prefix_base64", "at", "format", "strip_prefix", "as_text", "typed", "skip_forgotten");
 
     /// The fields of each call that has a JSON body.
     static final Map<String, List<String>> FIELDS = Map.ofEntries(
@@ -54,11 +54,28 @@ record Question(Request request, Map<String, String> parameters) {
             Map.entry("DELETE /value", List.of("key", "key_base64", "if_revision")),
             Map.entry(
                     "POST /revert",
-                    List.of("key", "key_base64", "prefix", "prefix_base64", "at", "keep_newer", "unchanged_since")),
-            Map.entry("POST /undo", List.of("revision", "revisions", "prefix", "prefix_base64")),
+                    List.of(
+                            "key",
+                            "key_base64",
+                            "prefix",
+                            "prefix_base64",
+                            "at",
+                            "keep_newer",
+                            "skip_forgotten",
+                            "unchanged_since")),
+            Map.entry("POST /undo", List.of("revision", "revisions", "skip_forgotten", "prefix", "prefix_base64")),
             Map.entry(
                     "POST /etcd/revert",
-                    List.of("plan", "revisions", "at", "key", "key_base64", "prefix", "prefix_base64", "keep_newer")),
+                    List.of(
+                            "plan",
+                            "revisions",
+                            "at",
+                            "key",
+                            "key_base64",
+                            "prefix",
+                            "prefix_base64",
+                            "keep_newer",
+                            "skip_forgotten")),
             Map.entry("POST /kube/restore", List.of("key", "at", "replace", "exclude", "plan")),
             Map.entry(
                     "POST /kube/undo",
@@ -105,11 +122,21 @@ record Question(Request request, Map<String, String> parameters) {
             Map.entry("GET /export", EXPORT),
             Map.entry("GET /export/preview", EXPORT),
             Map.entry("GET /history", List.of("key", "key_base64", "at", "before", "limit")),
-            Map.entry("GET /revert", List.of("key", "key_base64", "prefix", "prefix_base64", "at", "keep_newer")),
-            Map.entry("GET /undo", List.of("revisions", "prefix", "prefix_base64")),
+            Map.entry(
+                    "GET /revert",
+                    List.of("key", "key_base64", "prefix", "prefix_base64", "at", "keep_newer", "skip_forgotten")),
+            Map.entry("GET /undo", List.of("revisions", "skip_forgotten", "prefix", "prefix_base64")),
             Map.entry(
                     "GET /etcd/revert",
-                    List.of("revisions", "at", "key", "key_base64", "prefix", "prefix_base64", "keep_newer")),
+                    List.of(
+                            "revisions",
+                            "at",
+                            "key",
+                            "key_base64",
+                            "prefix",
+                            "prefix_base64",
+                            "keep_newer",
+                            "skip_forgotten")),
             Map.entry("GET /kube/object", List.of("key", "revision", "against", "secrets")),
             Map.entry("GET /kube/restore", List.of("key", "at", "replace", "exclude")),
             Map.entry("GET /kube/changes", List.of("since", "namespace", "etcd_prefix", "limit")),

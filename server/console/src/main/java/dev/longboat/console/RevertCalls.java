@@ -8,6 +8,7 @@ import dev.longboat.api.Undo;
 import dev.longboat.api.Undone;
 import dev.longboat.survey.Preview;
 import dev.longboat.survey.UndoPreview;
+import java.util.List;
 import java.util.Optional;
 
 /// Brings keys back to what they were, and first tells what that would do. Safe for concurrent use.
@@ -34,7 +35,8 @@ record RevertCalls(CommitTimes times) {
             long deleted,
             long unknown,
             Rows unknownKeys,
-            Rows items) {}
+            Rows items,
+            Optional<List<PrefixName>> leftOut) {}
 
     /// A key that would change.
     ///
@@ -43,7 +45,8 @@ record RevertCalls(CommitTimes times) {
 
     Object plan(Question question) {
         Revert revert = wish(question);
-        Preview preview = Preview.of(question.store(), revert, ITEMS_MAX);
+        LeftOut out = LeftOut.ifAsked(question, revert.revision());
+        Preview preview = Preview.of(question.store(), revert, out.prefixes(), ITEMS_MAX);
         Reverted counts = preview.counts();
         ValueReading values = ValueReading.whole();
         Rows items = Rows.main();
@@ -57,7 +60,8 @@ record RevertCalls(CommitTimes times) {
                 counts.deleted(),
                 counts.unknown(),
                 Rows.names(counts.unknownKeys()),
-                items);
+                items,
+                out.shown());
     }
 
     static Item item(Preview.Item item, ValueReading values) {
@@ -89,13 +93,16 @@ record RevertCalls(CommitTimes times) {
             long changed,
             long deleted,
             long unknown,
-            Rows unknownKeys) {}
+            Rows unknownKeys,
+            Optional<List<PrefixName>> leftOut) {}
 
     static Object revert(Question question) {
         if (question.bytes("key").isEmpty() && question.bytes("prefix").isEmpty()) {
             throw Json.malformed("name the key or the prefix that is to go back; the prefix of all keys is empty");
         }
-        Reverted reverted = question.store().revert(wish(question));
+        Revert revert = wish(question);
+        LeftOut out = LeftOut.ifAsked(question, revert.revision());
+        Reverted reverted = question.store().revert(revert, out.prefixes());
         return new Done(
                 made(reverted.revision()),
                 reverted.keys(),
@@ -103,7 +110,8 @@ record RevertCalls(CommitTimes times) {
                 reverted.changed(),
                 reverted.deleted(),
                 reverted.unknown(),
-                Rows.names(reverted.unknownKeys()));
+                Rows.names(reverted.unknownKeys()),
+                out.shown());
     }
 
     /// Returns the revision of a change; empty if nothing has changed.
@@ -117,28 +125,33 @@ record RevertCalls(CommitTimes times) {
     /// @param keys how many keys are again what they were
     /// @param left how many keys were left alone
     /// @param leftKeys the first of these keys
-    private record Back(Optional<Long> revision, long keys, long left, Rows leftKeys) {}
+    private record Back(
+            Optional<Long> revision, long keys, long left, Rows leftKeys, Optional<List<PrefixName>> leftOut) {}
 
     static Object undo(Question question) {
-        boolean isOneWhole =
-                !question.has("revisions") && question.bytes("prefix").isEmpty();
+        LeftOut out = LeftOut.ifAsked(question, revisions(question).first() - 1);
+        boolean isOneWhole = out.prefixes().isEmpty()
+                && !question.has("revisions")
+                && question.bytes("prefix").isEmpty();
         Undone undone = isOneWhole
                 ? question.store().undo(revisions(question).first())
-                : question.store().undos().run(new Undo(revisions(question), question.keys()));
-        return new Back(made(undone.revision()), undone.keys(), undone.left(), Rows.names(undone.leftKeys()));
+                : question.store().undos().without(out.prefixes()).run(new Undo(revisions(question), question.keys()));
+        return new Back(
+                made(undone.revision()), undone.keys(), undone.left(), Rows.names(undone.leftKeys()), out.shown());
     }
 
     /// What an undo would do, as in [Back], with the first of the keys that would change.
-    private record UndoPlan(long keys, long left, Rows leftKeys, Rows items) {}
+    private record UndoPlan(long keys, long left, Rows leftKeys, Rows items, Optional<List<PrefixName>> leftOut) {}
 
     static Object undoPlan(Question question) {
-        UndoPreview preview =
-                UndoPreview.of(question.store(), new Undo(revisions(question), question.keys()), ITEMS_MAX);
+        LeftOut out = LeftOut.ifAsked(question, revisions(question).first() - 1);
+        UndoPreview preview = UndoPreview.of(
+                question.store(), new Undo(revisions(question), question.keys()), out.prefixes(), ITEMS_MAX);
         ValueReading values = ValueReading.whole();
         Rows items = Rows.main();
         boolean _ = preview.items().stream().map(item -> item(item, values)).allMatch(items::add);
         Undone counts = preview.counts();
-        return new UndoPlan(counts.keys(), counts.left(), Rows.names(counts.leftKeys()), items);
+        return new UndoPlan(counts.keys(), counts.left(), Rows.names(counts.leftKeys()), items, out.shown());
     }
 
     static Revisions revisions(Question question) {

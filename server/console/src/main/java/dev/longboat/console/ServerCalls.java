@@ -51,7 +51,8 @@ record ServerCalls(
             Optional<Boolean> estimated,
             Optional<Long> changes,
             Optional<Disk> disk,
-            Optional<Backup> backup) {}
+            Optional<Backup> backup,
+            Optional<List<PrefixName>> leftOut) {}
 
     /// The backups that the server or its cluster takes by itself.
     ///
@@ -92,7 +93,8 @@ record ServerCalls(
                     Json.ifTrue(!holds.isExact()),
                     seesAll ? Optional.of(changes(store, survey.revision(), isNow)) : Optional.empty(),
                     seesAll ? Optional.of(disk(figures.space())) : Optional.empty(),
-                    resources.statistics().backups().filter(_ -> seesAll).map(Backup::of));
+                    resources.statistics().backups().filter(_ -> seesAll).map(Backup::of),
+                    LeftOut.of(survey, new byte[0]).shown());
         }
     }
 

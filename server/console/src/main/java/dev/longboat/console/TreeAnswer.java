@@ -5,13 +5,14 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyEvent;
 import dev.longboat.survey.Child;
 import dev.longboat.survey.LazyChild;
+import java.util.List;
 import java.util.Optional;
 
 /// Folders and keys in the order in which a tree shows them. Immutable.
 ///
 /// @param revision the revision that was read
 /// @param rows each is a [Row]
-record TreeAnswer(long revision, Rows rows) {
+record TreeAnswer(long revision, Rows rows, Optional<List<PrefixName>> leftOut) {
     /// A line of the tree.
     sealed interface Row {}
 

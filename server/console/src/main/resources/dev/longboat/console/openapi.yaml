@@ -396,6 +396,7 @@ paths:
         - $ref: '#/components/parameters/strip_prefix'
         - $ref: '#/components/parameters/as_text'
         - $ref: '#/components/parameters/typed'
+        - $ref: '#/components/parameters/skip_forgotten'
       responses:
         '200':
           description: the file
@@ -416,6 +417,7 @@ paths:
         - $ref: '#/components/parameters/strip_prefix'
         - $ref: '#/components/parameters/as_text'
         - $ref: '#/components/parameters/typed'
+        - $ref: '#/components/parameters/skip_forgotten'
       responses:
         '200':
           description: the counts
@@ -447,6 +449,7 @@ paths:
         - $ref: '#/components/parameters/prefix_base64'
         - {name: at, in: query, required: true, description: The moment to go back to., schema: {type: string}}
         - $ref: '#/components/parameters/keep_newer'
+        - $ref: '#/components/parameters/skip_forgotten'
       responses:
         '200':
           description: how many keys would change, and the first 1,000 of them, or fewer if they are very long
@@ -470,6 +473,7 @@ paths:
                 prefix_base64: {type: string}
                 at: {type: string}
                 keep_newer: {type: boolean, description: Keeps keys that did not exist then.}
+                skip_forgotten: {type: boolean}
                 unchanged_since:
                   type: integer
                   description: |
@@ -486,6 +490,7 @@ paths:
       summary: Tells what it would do to take revisions back. Nothing is changed.
       parameters:
         - {name: revisions, in: query, required: true, description: 'Such as 7 or 7-9,12.', schema: {type: string}}
+        - $ref: '#/components/parameters/skip_forgotten'
         - $ref: '#/components/parameters/prefix'
         - $ref: '#/components/parameters/prefix_base64'
       responses:
@@ -509,6 +514,7 @@ paths:
               properties:
                 revision: {type: integer}
                 revisions: {type: string, description: 'In place of `revision`, such as 7-9,12.'}
+                skip_forgotten: {type: boolean}
                 prefix: {type: string}
                 prefix_base64: {type: string}
       responses:
@@ -529,6 +535,7 @@ paths:
         - $ref: '#/components/parameters/prefix'
         - $ref: '#/components/parameters/prefix_base64'
         - $ref: '#/components/parameters/keep_newer'
+        - $ref: '#/components/parameters/skip_forgotten'
       responses:
         '200':
           description: how many keys would change, and the first 1,000 of them
@@ -554,6 +561,7 @@ paths:
                 prefix: {type: string}
                 prefix_base64: {type: string}
                 keep_newer: {type: boolean}
+                skip_forgotten: {type: boolean}
       responses:
         '200':
           description: what was done, without a revision
@@ -937,6 +945,11 @@ components:
         Counts all keys, and estimates nothing. For a million keys this takes a few seconds.
       schema: {type: boolean}
     keep_newer: {name: keep_newer, in: query, description: Keeps keys that did not exist then., schema: {type: boolean}}
+    skip_forgotten:
+      name: skip_forgotten
+      in: query
+      description: Leaves out the prefixes whose history begins later. A transaction may then be taken back only in part.
+      schema: {type: boolean}
     if_revision: {name: if_revision, in: query, schema: {$ref: '#/components/schemas/IfRevision'}}
     import_prefix: {name: prefix, in: query, description: Is put before each key of the file., schema: {type: string}}
     file_name: {name: name, in: query, description: Its extension tells the format., schema: {type: string}}
@@ -1105,6 +1118,26 @@ components:
               until: {type: integer, description: 'Its last revision, once it is complete.'}
               from_ms: {type: integer}
               to_ms: {type: integer}
+        horizons:
+          description: The prefixes whose history is shorter than the store's.
+          type: array
+          items:
+            type: object
+            required: [oldest]
+            properties:
+              prefix: {type: string}
+              prefix_base64: {type: string}
+              age_ms: {type: integer, description: Missing if its rule has been removed.}
+              oldest: {type: integer, description: The oldest revision at which its keys can be read.}
+
+    LeftOut:
+      description: The prefixes that are left out, because their history does not reach back to the moment.
+      type: array
+      items:
+        type: object
+        properties:
+          prefix: {type: string}
+          prefix_base64: {type: string}
 
     LargeChange:
       type: object
@@ -1149,6 +1182,7 @@ components:
               - $ref: '#/components/schemas/KeyRow'
               - $ref: '#/components/schemas/UnseenRow'
               - $ref: '#/components/schemas/MoreRow'
+        left_out: {$ref: '#/components/schemas/LeftOut'}
 
     FolderRow:
       type: object
@@ -1207,6 +1241,7 @@ components:
           description: |
             Stands for the next page; missing on the last one. A page may have no rows although there is a next one,
             because a search passes a limited number of keys at a time.
+        left_out: {$ref: '#/components/schemas/LeftOut'}
 
     Entry:
       allOf:
@@ -1319,6 +1354,7 @@ components:
         leased: {type: integer, description: How many keys have a lease. Leases are not exported.}
         longest_bytes: {type: integer, description: The length of the longest value.}
         quoted_literals: {type: integer, description: How many values are strings only because `typed` is not given.}
+        left_out: {$ref: '#/components/schemas/LeftOut'}
 
     History:
       type: object
@@ -1359,6 +1395,7 @@ components:
               kind: {type: string, enum: [created, changed, deleted]}
               now: {$ref: '#/components/schemas/Event'}
               after: {$ref: '#/components/schemas/Event'}
+        left_out: {$ref: '#/components/schemas/LeftOut'}
 
     Reverted:
       type: object
@@ -1374,6 +1411,7 @@ components:
           type: array
           description: The first of these keys.
           items: {$ref: '#/components/schemas/KeyName'}
+        left_out: {$ref: '#/components/schemas/LeftOut'}
 
     KubeNote:
       type: object
@@ -1479,6 +1517,7 @@ components:
               kind: {type: string, enum: [created, changed, deleted]}
               now: {$ref: '#/components/schemas/Event'}
               after: {$ref: '#/components/schemas/Event'}
+        left_out: {$ref: '#/components/schemas/LeftOut'}
 
     EtcdPlan:
       type: object
@@ -1492,6 +1531,7 @@ components:
         left: {type: integer, description: How many keys would be left alone.}
         left_keys: {type: array, items: {$ref: '#/components/schemas/KeyName'}}
         items: {$ref: '#/components/schemas/UndoPlan/properties/items'}
+        left_out: {$ref: '#/components/schemas/LeftOut'}
 
     Undone:
       type: object
@@ -1504,6 +1544,7 @@ components:
           type: array
           description: The first of these keys.
           items: {$ref: '#/components/schemas/KeyName'}
+        left_out: {$ref: '#/components/schemas/LeftOut'}
 
     Session:
       type: object
@@ -1545,6 +1586,7 @@ components:
             live: {type: integer, description: Newest versions of keys that exist.}
             history: {type: integer, description: Older versions and deletes that can be read.}
             garbage: {type: integer, description: What nobody can read any more.}
+        left_out: {$ref: '#/components/schemas/LeftOut'}
 
     Pulse:
       type: object

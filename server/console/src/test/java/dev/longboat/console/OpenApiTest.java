@@ -19,6 +19,7 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Rank;
+import dev.longboat.api.RetentionRule;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.Update;
 import dev.longboat.backup.internal.BackupStatus;
@@ -32,8 +33,10 @@ import dev.longboat.etcdproto.TxnResponse;
 import dev.longboat.etcdproto.internal.copy.EtcdEditor;
 import dev.longboat.proto.v1.ReportedCondition;
 import dev.longboat.proto.v1.SiteStatus;
+import dev.longboat.testkit.SimDisk;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -121,6 +124,10 @@ final class OpenApiTest {
         OptionalLong lastChange = lastChange();
         read(root, "r" + then);
         assertThat(lastChange()).isEqualTo(lastChange);
+        try (OpenConsole other =
+                new OpenConsole(new SimDisk(), StoreOptions.defaults().withMemoryBytes(32 << 20))) {
+            forgottenPrefixes(other);
+        }
         send(root, "DELETE", "/session");
         assertThat(schema.neverMet())
                 .filteredOn(place -> NOT_IN_A_SMALL_STORE.stream().noneMatch(place::endsWith))
@@ -247,6 +254,28 @@ final class OpenApiTest {
         assertThat(get(root, "/kube/undo", "burst", burst).number("/count")).isEqualTo(1);
         assertThat(send(root, "POST", "/kube/undo", "burst", burst).number("/restored"))
                 .isEqualTo(1);
+    }
+
+    /// @param other whose store is no site, because a site has no rules
+    private void forgottenPrefixes(OpenConsole other) {
+        Caller root = other.anybody();
+        other.store.put(
+                ".longboat/import/checkpoint:e/", "stage=following revision=7 events=0 cluster=1 checked=1 version=1");
+        other.site = other.site(Optional.of(new EmptyEtcd("e/")));
+        String then = "r" + other.store.revision();
+        long last = other.store.put("e/jobs/1", "new").revision();
+        List<Key> prefixes = List.of(Key.of("e/jobs/"), Key.of(new byte[] {(byte) 0xff}));
+        other.store.configureRetentionRules(prefixes.stream()
+                .map(it -> new RetentionRule(it, Duration.ofHours(1)))
+                .toList());
+        prefixes.forEach(it -> other.store.trimTo(it, last));
+
+        List.of("/moment", "/tree", "/entries", "/status").forEach(path -> get(root, path, "at", then));
+        List.of("/export/preview", "/revert", "/etcd/revert")
+                .forEach(path -> get(root, path, "at", then, "skip_forgotten", true));
+        get(root, "/undo", "revisions", last, "skip_forgotten", true);
+        send(root, "POST", "/undo", "revision", last, "skip_forgotten", true);
+        send(root, "POST", "/revert", "prefix", "", "at", then, "skip_forgotten", true);
     }
 
     /// An etcd without keys, which takes every write.

@@ -127,7 +127,17 @@ public final class Failures {
             case TRIMMED, FORGOTTEN -> "oldest";
             case LOST -> "resumed";
         };
-        return Failure.of(reason, message, "revision", revision.asked(), limit, revision.limit());
+        return revision.prefix()
+                .map(prefix -> Failure.of(
+                        reason,
+                        message,
+                        "revision",
+                        revision.asked(),
+                        limit,
+                        revision.limit(),
+                        "prefix",
+                        prefix.text()))
+                .orElseGet(() -> Failure.of(reason, message, "revision", revision.asked(), limit, revision.limit()));
     }
 
     private static Failure ofExhausted(ResourceExhaustedException exhausted, String message) {

@@ -4,6 +4,7 @@ import dev.longboat.kube.Notice.Reason;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -35,7 +36,12 @@ final class ChangeScan {
     private static final int CONTEXT_REVISIONS = 3000;
 
     private final Storage storage;
+    private final long start;
     private final long moment;
+
+    /// The folders that have forgotten the start, but not the moment.
+    private final List<String> withoutContext;
+
     private final long spanEnd;
     private final Map<ObjectKey, Change> lastChanges = new HashMap<>();
     private final Gaps gaps;
@@ -46,9 +52,11 @@ final class ChangeScan {
     private long keptBytes;
     private long writes;
 
-    private ChangeScan(Storage storage, long moment, long spanEnd, Selection selection) {
+    private ChangeScan(Storage storage, long start, long moment, long spanEnd, Selection selection) {
         this.storage = storage;
+        this.start = start;
         this.moment = moment;
+        this.withoutContext = ForgottenFolders.at(storage, start).keptIn(ForgottenFolders.at(storage, moment));
         this.spanEnd = spanEnd;
         this.selection = selection;
         this.kinds = new Kinds(storage);
@@ -59,8 +67,14 @@ final class ChangeScan {
     /// selection are among them, and marked. Later deletions follow, and later changes of the same
     /// objects.
     static List<Change> of(Storage storage, long after, long spanEnd, Selection selection, Observer observer) {
+        return of(storage, after, after, spanEnd, selection, observer);
+    }
+
+    /// @param start where the scan begins, but for folders that reach back only to `after`
+    private static List<Change> of(
+            Storage storage, long start, long after, long spanEnd, Selection selection, Observer observer) {
         long until = storage.revision();
-        ChangeScan scan = new ChangeScan(storage, after, spanEnd, selection);
+        ChangeScan scan = new ChangeScan(storage, start, after, spanEnd, selection);
         String from = "";
         for (String folder : HEARTBEATS) {
             scan.read(from, folder + "/", until, observer);
@@ -79,7 +93,7 @@ final class ChangeScan {
     static List<Change> inContext(Storage storage, long after, long spanEnd, Selection selection, Observer observer) {
         long start = CopyState.completeSince(
                 storage, Math.max(Math.max(1, storage.oldestRevision()), after - CONTEXT_REVISIONS));
-        List<Change> all = of(storage, Math.min(start, after), spanEnd, selection, observer);
+        List<Change> all = of(storage, Math.min(start, after), after, spanEnd, selection, observer);
         Set<Change> origins = all.stream()
                 .filter(it -> (it.goneRevision == Long.MAX_VALUE ? it.revision() : it.goneRevision) > after)
                 .map(Change::origin)
@@ -88,8 +102,20 @@ final class ChangeScan {
     }
 
     private void read(String from, String to, long until, Observer observer) {
-        if (until > moment) {
-            storage.forEachWrite(from, to, moment, until, (previous, version) -> {
+        read(from, to, start, until, observer);
+        for (String folder : withoutContext) {
+            read(
+                    Collections.max(List.of(from, folder)),
+                    Collections.min(List.of(to, folder + Character.MAX_VALUE)),
+                    moment,
+                    until,
+                    observer);
+        }
+    }
+
+    private void read(String from, String to, long after, long until, Observer observer) {
+        if (until > after && from.compareTo(to) < 0) {
+            storage.forEachWrite(from, to, after, until, (previous, version) -> {
                 observer.read(++writes);
                 ObjectKey.parse(version.key())
                         .filter(_ -> !gaps.isRepair(version.revision()))

@@ -80,6 +80,7 @@ record FinishedWork(Draft draft) {
     }
 
     /// Whether Pods of a Job had succeeded before its deletion, and its status does not say so yet.
+    /// If its Pods are forgotten, they may have.
     static boolean hasUncountedPods(Storage storage, Candidate last, long moment) {
         KubeObject job = KubeObject.of(last.version(storage, moment));
         if (!job.isReadable() || isFinished(job)) {
@@ -94,7 +95,11 @@ record FinishedWork(Draft draft) {
                 + job.tree().at("/status/uncountedTerminatedPods/succeeded").size();
         String name = last.key().name();
         String start = name.substring(0, Math.min(name.length(), 50)); // The names of Pods are cut.
-        try (Stream<Version> pods = storage.range("pods/" + last.key().namespace() + "/" + start, alive, true)) {
+        String folder = "pods/" + last.key().namespace() + "/" + start;
+        if (ForgottenFolders.at(storage, alive).touches(folder)) {
+            return true;
+        }
+        try (Stream<Version> pods = storage.range(folder, alive, true)) {
             return counted
                     < pods.map(KubeObject::of)
                             .filter(pod -> pod.text("/status/phase").equals("Succeeded")

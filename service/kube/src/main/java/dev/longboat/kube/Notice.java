@@ -46,6 +46,7 @@ public record Notice(Reason reason, List<String> arguments) {
         FUTURE("revision %s is in the future; the revisions here are those of Longboat"),
         TOO_MANY("more than %s changes were made since then, which are too many to look at"),
         HISTORY_BEGINS("history begins at %s, with revision %s; what happened before that is only in backups"),
+        PREFIXES_FORGOTTEN("these prefixes keep a shorter history, and their earlier changes are left out: %s"),
         HISTORY_ENDS("the live copy has had no change since %s; lbclient health says whether it keeps up"),
         LIVE_COPY("this is a live copy, which Kubernetes does not read; write to the etcd that it"
                 + " follows with lbclient's option --into etcd://HOST, or give the server --follow-write"),
@@ -75,8 +76,7 @@ public record Notice(Reason reason, List<String> arguments) {
         GAP_OUTCOME("it vanished in a gap of the history, and may have run then; --rerun-finished restores it anyway"),
         GAP_VOLUME(
                 "it vanished in a gap of the history, probably with its storage; --rerun-finished restores it anyway"),
-        STAND_IN(
-                "a salvage or a restore may have lost what it was then; the version before that has revision %s"),
+        STAND_IN("a salvage or a restore may have lost what it was then; the version before that has revision %s"),
         EXCLUDED("it is excluded, or needs an object that is"),
         FOREIGN_KEY(
                 "another cluster has encrypted it (%s); give the API server that very key first, and then add --allow-unreadable"),

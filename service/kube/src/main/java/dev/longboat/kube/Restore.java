@@ -49,11 +49,11 @@ public record Restore(Storage source, Target target, Options options, Observer o
     /// @param revision the moment to go back to; 0 for that before the last deletion began
     /// @throws KubeException if there is no such deletion, or it cannot be taken back now
     public RestorePlan plan(ObjectKey root, long revision, Instant now) {
-        if (revision != 0 && revision < source.oldestRevision()) {
+        if (revision != 0 && isForgotten(root, revision)) {
             throw new KubeException(Reason.FORGOTTEN.of(root));
         }
         Deletion deletion = revision == 0 ? Deletion.last(source, root) : Deletion.since(source, root, revision);
-        if (deletion.moment() < source.oldestRevision()) {
+        if (isForgotten(root, deletion.moment())) {
             throw new KubeException(Reason.FORGOTTEN.of(root));
         }
         return unlessBeingDeleted(
@@ -72,7 +72,13 @@ public record Restore(Storage source, Target target, Options options, Observer o
 
     private RestorePlan plan(Supplier<Losses> search) {
         Losses losses = search.get();
+        ForgottenFolders.at(source, losses.moment).notice().ifPresent(losses.elsewhere::add);
         return new RestorePlan(search, losses, RestorePlanner.plan(source, target, losses, options, observer));
+    }
+
+    private boolean isForgotten(ObjectKey key, long revision) {
+        return revision < source.oldestRevision()
+                || ForgottenFolders.at(source, revision).has(key.key());
     }
 
     private RestorePlan unlessBeingDeleted(RestorePlan plan, Instant now) {

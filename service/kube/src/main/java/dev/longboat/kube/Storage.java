@@ -49,6 +49,12 @@ public interface Storage {
     /// Returns the oldest revision that can be read.
     long oldestRevision();
 
+    /// Returns the prefixes among these keys whose history begins after a revision, with the common
+    /// prefix. [#range] and [#forEachWrite] leave them out, and [#get] refuses their keys.
+    default List<String> forgottenAt(long revision) {
+        return List.of();
+    }
+
     /// Returns the revision at the start of the second of a time; empty if it is forgotten.
     OptionalLong revisionAt(Instant time);
 

@@ -13,6 +13,7 @@ import dev.longboat.api.RevisionException;
 import dev.longboat.api.SearchBudget;
 import dev.longboat.api.View;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -37,6 +38,14 @@ record Comparison(GuardedSnapshot then, GuardedSnapshot now) implements AutoClos
             then.close();
             throw e;
         }
+    }
+
+    /// Returns the parts of a range that the principal may read, and whose history reaches back to
+    /// a snapshot.
+    static List<KeyRange> visible(GuardedSnapshot snapshot, KeyRange range) {
+        return snapshot.readable(range).stream()
+                .flatMap(part -> snapshot.prefixHorizons().keptAt(part, snapshot.revision()).stream())
+                .toList();
     }
 
     /// Whether the store has changed since the moment.

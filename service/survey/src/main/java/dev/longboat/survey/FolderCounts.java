@@ -54,7 +54,7 @@ final class FolderCounts {
     ///
     /// @param keys a walk over the living keys of the folder, which has not begun
     Child.Folder folder(Key prefix, KeyWalk keys) {
-        List<KeyRange> parts = comparison.then().readable(KeyRange.prefix(prefix.bytes()));
+        List<KeyRange> parts = Comparison.visible(comparison.then(), KeyRange.prefix(prefix.bytes()));
         Tally first = walked(keys);
         Tally holds = keys.place().isPresent() ? atLeast(first, tally(parts)) : first;
         return new Child.Folder(prefix, holds, comparison.isPast() ? differing(parts) : 0);

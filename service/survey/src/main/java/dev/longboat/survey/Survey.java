@@ -1,10 +1,12 @@
 package dev.longboat.survey;
 
+import dev.longboat.access.GuardedSnapshot;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
+import dev.longboat.api.Order;
 import dev.longboat.api.SearchBudget;
 import dev.longboat.api.Tally;
 import java.util.ArrayList;
@@ -17,6 +19,7 @@ import java.util.Optional;
 ///
 /// A folder is a prefix that ends with a slash. Counts of large folders are estimated, unless exact
 /// ones are wanted. If the store has forgotten what a key was at the moment, lists leave it out.
+/// They also leave out the prefixes whose history begins later, which [#leftOut] names.
 ///
 /// A survey is meant for one answer, which should be neither slow nor long. So all of its lists
 /// together skip a limited number of keys that do not belong to them, and name keys of a limited
@@ -72,6 +75,25 @@ public final class Survey implements AutoCloseable {
     /// The newest revision when this began.
     public long newest() {
         return comparison.now().revision();
+    }
+
+    /// Returns the prefixes in or around a folder whose history does not reach back to the moment.
+    public List<Key> leftOut(byte[] folder) {
+        GuardedSnapshot then = comparison.then();
+        return then.readable(KeyRange.prefix(folder)).stream()
+                .flatMap(part -> then.prefixHorizons().forgottenAt(part, revision()).stream())
+                .distinct()
+                .toList();
+    }
+
+    /// Refuses a folder as any read would, if it lacks other prefixes than those that are skipped.
+    public void requireKept(byte[] folder, List<Key> skipped) {
+        if (!skipped.containsAll(leftOut(folder))) {
+            KeyRange.prefix(folder).without(skipped).stream()
+                    .flatMap(part -> comparison.then().readable(part).stream())
+                    .forEach(part ->
+                            comparison.then().keys(part, Order.ASCENDING).close());
+        }
     }
 
     /// Returns what is directly in a folder, in the order of the keys. A page may have few rows or
@@ -211,9 +233,9 @@ public final class Survey implements AutoCloseable {
 
     private List<KeyRange> readable(byte[] prefix, Optional<Key> from) {
         KeyRange all = KeyRange.prefix(prefix);
-        return comparison
-                .then()
-                .readable(from.map(first -> all.startingAt(first.bytes())).orElse(all));
+        return Comparison.visible(
+                comparison.then(),
+                from.map(first -> all.startingAt(first.bytes())).orElse(all));
     }
 
     @Override

@@ -180,7 +180,7 @@ public record Timeline(GuardedStore store) {
     /// Returns the revision of the next change of a range after a revision, or of the last one
     /// before it; empty if there is none. In the whole store every revision counts as a change.
     ///
-    /// This may look at every row of the range.
+    /// This may look at every row of the range. It passes over prefixes whose history begins later.
     public OptionalLong step(KeyRange keys, long revision, boolean forward) {
         long oldest = store.oldestRevision();
         long newest = store.revision();
@@ -194,7 +194,8 @@ public record Timeline(GuardedStore store) {
             if (isBeyond && readable.equals(List.of(KeyRange.all()))) {
                 return OptionalLong.of(there.revision());
             }
-            return forward ? first(readable, neighbour, newest) : last(readable, there, oldest);
+            List<KeyRange> kept = Comparison.visible(there, keys);
+            return forward ? first(kept, neighbour, newest) : last(kept, there, oldest);
         }
     }
 

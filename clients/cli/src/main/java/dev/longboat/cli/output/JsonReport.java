@@ -4,6 +4,7 @@ import dev.longboat.client.Key;
 import dev.longboat.client.KeyEvent;
 import dev.longboat.client.KeyValue;
 import dev.longboat.client.KeyVersion;
+import dev.longboat.client.PrefixRetention;
 import dev.longboat.client.ServerStat;
 import dev.longboat.client.Value;
 import dev.longboat.client.WatchEvent;
@@ -96,8 +97,16 @@ public final class JsonReport implements Report {
     }
 
     @Override
-    public void stat(ServerStat stat) throws IOException {
-        document(json -> fields(json, StatFields.of(stat, zone)));
+    public void stat(ServerStat stat, List<PrefixRetention> rules) throws IOException {
+        Records rows = new Records("retention_for", "prefix", "age_ms", "oldest_revision");
+        rules.forEach(it ->
+                rows.row(it.prefix(), it.age().<Object>map(Duration::toMillis).orElse(""), it.oldestRevision()));
+        document(json -> {
+            fields(json, StatFields.of(stat, List.of(), zone));
+            if (!rules.isEmpty()) {
+                list(json, rows);
+            }
+        });
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.longboat.cli.output;
 
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.client.NodeState;
+import dev.longboat.client.PrefixRetention;
 import dev.longboat.client.ServerStat;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -23,9 +24,21 @@ public final class StatFields {
 
     private StatFields() {}
 
-    static List<Field> of(ServerStat stat, ZoneId zone) {
-        return Stream.concat(ofServer(stat, zone).stream(), ofNode(stat.node()).stream())
+    static List<Field> of(ServerStat stat, List<PrefixRetention> rules, ZoneId zone) {
+        return Stream.of(
+                        ofServer(stat, zone),
+                        rules.stream().map(StatFields::rule).toList(),
+                        ofNode(stat.node()))
+                .flatMap(List::stream)
                 .toList();
+    }
+
+    private static Field rule(PrefixRetention rule) {
+        String prefix = ShownText.of(rule.prefix());
+        Phrase shown = rule.age()
+                .map(age -> Phrase.of("%s=%s, oldest revision %d", prefix, shown(age), rule.oldestRevision()))
+                .orElseGet(() -> Phrase.of("%s (rule removed), oldest revision %d", prefix, rule.oldestRevision()));
+        return new Field("retention_for", shown.toString(), shown);
     }
 
     /// Returns the name of a role in a cluster.

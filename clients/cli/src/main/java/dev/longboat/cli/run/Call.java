@@ -15,11 +15,15 @@ import dev.longboat.cli.source.KeySource;
 import dev.longboat.cli.source.ServerSource;
 import dev.longboat.client.Freshness;
 import dev.longboat.client.Key;
+import dev.longboat.client.KeyRange;
 import dev.longboat.client.LongboatClient;
+import dev.longboat.client.PrefixRetention;
 import dev.longboat.client.Progress;
+import dev.longboat.client.SkippingCalls;
 import dev.longboat.client.Value;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 /// @param options the options that all verbs have
 /// @param here    the process and the user
 /// @param backup  what is read in place of the server
+/// @param skipped the prefixes that are left out
 public record Call(
         LongboatClient client,
         Target target,
@@ -43,7 +48,8 @@ public record Call(
         boolean inShell,
         GlobalOptions options,
         ProcessEnvironment here,
-        Optional<Backup> backup) {
+        Optional<Backup> backup,
+        List<PrefixRetention> skipped) {
     /// Returns whether a value ends with a newline even where it is raw by default, because the
     /// answers to other lines of a shell follow it.
     public boolean linesFollow() {
@@ -52,17 +58,38 @@ public record Call(
 
     /// Returns this call with a client whose reads have this freshness.
     public Call reading(Freshness freshness) {
-        return new Call(client.reading(freshness), target, stdout, report, format, inShell, options, here, backup);
+        return new Call(
+                client.reading(freshness), target, stdout, report, format, inShell, options, here, backup, skipped);
     }
 
     /// Returns this call with a backup as its [#source].
     public Call reading(Backup other) {
-        return new Call(client, target, stdout, report, format, inShell, options, here, Optional.of(other));
+        return new Call(client, target, stdout, report, format, inShell, options, here, Optional.of(other), skipped);
+    }
+
+    /// Returns this call without some prefixes.
+    public Call skipping(List<PrefixRetention> prefixes) {
+        return new Call(client, target, stdout, report, format, inShell, options, here, backup, prefixes);
+    }
+
+    /// Returns the parts of a range that are not left out.
+    public List<KeyRange> kept(KeyRange keys) {
+        return keys.without(KeySource.prefixes(skipped));
+    }
+
+    /// Returns the server's calls about the past, without what is left out.
+    public SkippingCalls past() {
+        return client.survey().without(skipped);
+    }
+
+    /// Returns the server's keys, also while a backup is read.
+    public KeySource server() {
+        return new ServerSource(client).without(skipped);
     }
 
     /// Returns where keys are read from.
     public KeySource source() {
-        return backup.isPresent() ? backup.get() : new ServerSource(client);
+        return backup.isPresent() ? backup.get().without(skipped) : server();
     }
 
     /// Refuses an option that names a time, if the source knows only revisions.

@@ -7,6 +7,7 @@ import dev.longboat.client.KeyEvent;
 import dev.longboat.client.KeyRange;
 import dev.longboat.client.KeyValue;
 import dev.longboat.client.KeyVersion;
+import dev.longboat.client.PrefixRetention;
 import dev.longboat.client.Progress;
 import dev.longboat.client.RangeQuery;
 import dev.longboat.client.View;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -46,8 +48,8 @@ public interface Backup extends KeySource, AutoCloseable {
     }
 
     @Override
-    default FolderPage folder(Key prefix, long revision, int limit) {
-        return BackupFolder.firstPage(this, FolderQuery.of(prefix).at(revision).limit(limit));
+    default FolderPage folder(Key prefix, long revision, int limit, List<PrefixRetention> skipped) {
+        return BackupFolder.firstPage(this, FolderQuery.of(prefix).at(revision).limit(limit), skipped);
     }
 
     @Override

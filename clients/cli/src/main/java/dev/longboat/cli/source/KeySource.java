@@ -4,8 +4,10 @@ import dev.longboat.client.FolderPage;
 import dev.longboat.client.HistoryPage;
 import dev.longboat.client.HistoryQuery;
 import dev.longboat.client.Key;
+import dev.longboat.client.KeyRange;
 import dev.longboat.client.KeyValue;
 import dev.longboat.client.KeyVersion;
+import dev.longboat.client.PrefixRetention;
 import dev.longboat.client.Progress;
 import dev.longboat.client.RangeQuery;
 import dev.longboat.client.View;
@@ -16,6 +18,7 @@ import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -36,7 +39,33 @@ public interface KeySource {
     HistoryPage history(HistoryQuery query);
 
     /// Returns the first page of a folder, without deleted keys.
-    FolderPage folder(Key prefix, long revision, int limit);
+    FolderPage folder(Key prefix, long revision, int limit, List<PrefixRetention> skipped);
+
+    default List<PrefixRetention> prefixRetentions() {
+        return List.of();
+    }
+
+    default List<PrefixRetention> forgottenAt(KeyRange keys, long revision) {
+        return revision == 0
+                ? List.of()
+                : prefixRetentions().stream()
+                        .filter(it -> it.hasForgotten(keys, revision))
+                        .toList();
+    }
+
+    /// Returns the parts of a range whose history reaches back to a revision.
+    default List<KeyRange> keptAt(KeyRange keys, long revision) {
+        return keys.without(prefixes(forgottenAt(keys, revision)));
+    }
+
+    /// Returns this source with ranges and counts that leave out some prefixes.
+    default KeySource without(List<PrefixRetention> skipped) {
+        return skipped.isEmpty() ? this : new SkippingSource(this, prefixes(skipped));
+    }
+
+    static List<Key> prefixes(List<PrefixRetention> retentions) {
+        return retentions.stream().map(PrefixRetention::prefix).toList();
+    }
 
     /// Returns a queue whose jobs are not decoded; empty for a snapshot of etcd, which has none.
     default Optional<JobQueue<byte[]>> queue(String name) {

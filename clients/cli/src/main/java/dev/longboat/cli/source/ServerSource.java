@@ -8,6 +8,7 @@ import dev.longboat.client.Key;
 import dev.longboat.client.KeyValue;
 import dev.longboat.client.KeyVersion;
 import dev.longboat.client.LongboatClient;
+import dev.longboat.client.PrefixRetention;
 import dev.longboat.client.Progress;
 import dev.longboat.client.RangeQuery;
 import dev.longboat.client.View;
@@ -16,11 +17,17 @@ import dev.longboat.concurrent.JobQueue;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The keys of a running server. Safe for concurrent use.
 public record ServerSource(LongboatClient client) implements KeySource {
+    @Override
+    public List<PrefixRetention> prefixRetentions() {
+        return client.survey().prefixRetentions();
+    }
+
     @Override
     public long revisionAt(Instant time) {
         return client.revisionAt(time);
@@ -47,8 +54,10 @@ public record ServerSource(LongboatClient client) implements KeySource {
     }
 
     @Override
-    public FolderPage folder(Key prefix, long revision, int limit) {
-        return client.survey().folder(FolderQuery.of(prefix).at(revision).limit(limit));
+    public FolderPage folder(Key prefix, long revision, int limit, List<PrefixRetention> skipped) {
+        return client.survey()
+                .without(skipped)
+                .folder(FolderQuery.of(prefix).at(revision).limit(limit));
     }
 
     @Override

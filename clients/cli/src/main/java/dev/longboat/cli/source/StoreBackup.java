@@ -16,6 +16,7 @@ import dev.longboat.client.Key;
 import dev.longboat.client.KeyEvent;
 import dev.longboat.client.KeyRange;
 import dev.longboat.client.KeyValue;
+import dev.longboat.client.PrefixRetention;
 import dev.longboat.client.Progress;
 import dev.longboat.client.RangeQuery;
 import dev.longboat.client.View;
@@ -127,11 +128,12 @@ public final class StoreBackup implements Backup {
     }
 
     /// Makes sure that the backup knows what some keys were at a revision. A plain read would take
-    /// a key that was purged afterwards for one that did not exist.
+    /// a key that was purged afterwards for one that did not exist. Prefixes below their horizon are
+    /// passed over, because every read of them is refused anyway.
     ///
     /// @throws BackupException with the cause by which a `BackupReader` looks for an earlier backup
     public void requireWhole(KeyRange keys, long revision) {
-        if (!isWhole(keys, revision)) {
+        if (!keptAt(keys, revision).stream().allMatch(part -> isWhole(part, revision))) {
             throw new BackupException(
                     "the backup cannot tell what all of these keys were at that moment: versions were purged, forgotten or damaged before it was taken",
                     new MomentLostException(revision));
@@ -174,6 +176,13 @@ public final class StoreBackup implements Backup {
     @Override
     public long oldestRevision() {
         return store.oldestRevision();
+    }
+
+    @Override
+    public List<PrefixRetention> prefixRetentions() {
+        return store.prefixHorizons().all().stream()
+                .map(it -> new PrefixRetention(Key.of(it.prefix().bytes()), it.age(), it.oldestRevision()))
+                .toList();
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.Operation;
+import dev.longboat.api.PrefixHorizon;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
 import dev.longboat.calls.CallResources;
@@ -28,15 +29,17 @@ import dev.longboat.proto.v1.HistoryEvent;
 import dev.longboat.proto.v1.HistoryRequest;
 import dev.longboat.proto.v1.HistoryResponse;
 import dev.longboat.proto.v1.KeyVersion;
+import dev.longboat.proto.v1.ListHorizonsResponse;
 import dev.longboat.proto.v1.TrimToRequest;
 import dev.longboat.proto.v1.TrimToResponse;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// Carries out History, FindRevision, Erase and TrimTo. Work that may wait for the disk runs on the
-/// reader pool. Safe for concurrent use.
+/// Carries out History, FindRevision, ListHorizons, Erase and TrimTo. Work that may wait for the
+/// disk runs on the reader pool. Safe for concurrent use.
 final class HistoryOperations {
     private static final int EVENTS_MAX = 1000;
 
@@ -119,6 +122,19 @@ final class HistoryOperations {
                 () -> FindRevisionResponse.newBuilder()
                         .setRevision(responder.store().revisionAt(time))
                         .build());
+    }
+
+    void listHorizons(Responder responder) {
+        read(responder, () -> {
+            ListHorizonsResponse.Builder response = ListHorizonsResponse.newBuilder();
+            for (PrefixHorizon horizon : responder.store().prefixHorizons().all()) {
+                response.addHorizonsBuilder()
+                        .setPrefix(ByteString.copyFrom(horizon.prefix().bytes()))
+                        .setAgeMs(horizon.age().orElse(Duration.ZERO).toMillis())
+                        .setOldestRevision(horizon.oldestRevision());
+            }
+            return response.build();
+        });
     }
 
     void erase(EraseRequest request, Responder responder) {

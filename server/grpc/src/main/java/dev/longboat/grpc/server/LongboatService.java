@@ -23,6 +23,7 @@ import dev.longboat.proto.v1.GetRequest;
 import dev.longboat.proto.v1.GrantLeaseRequest;
 import dev.longboat.proto.v1.HistoryRequest;
 import dev.longboat.proto.v1.LargeChangesRequest;
+import dev.longboat.proto.v1.ListHorizonsRequest;
 import dev.longboat.proto.v1.ListLeasesRequest;
 import dev.longboat.proto.v1.LongboatGrpc;
 import dev.longboat.proto.v1.RangeRequest;
@@ -100,6 +101,10 @@ public final class LongboatService implements BindableService {
                         LongboatGrpc.getFindRevisionMethod(),
                         received(FindRevisionRequest.parser()),
                         unary((request, responder) -> operations.history().findRevision(request, responder)))
+                .method(
+                        LongboatGrpc.getListHorizonsMethod(),
+                        received(ListHorizonsRequest.parser()),
+                        unary((_, responder) -> operations.history().listHorizons(responder)))
                 .method(
                         LongboatGrpc.getEraseMethod(),
                         received(EraseRequest.parser()),

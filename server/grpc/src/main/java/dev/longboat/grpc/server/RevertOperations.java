@@ -5,6 +5,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.api.CompressionException;
 import dev.longboat.api.CorruptionException;
+import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Revert;
 import dev.longboat.api.Reverted;
@@ -43,6 +44,7 @@ import java.util.List;
 /// them up. Safe for concurrent use.
 final class RevertOperations {
     private static final int ITEMS_MAX = 1000;
+    private static final int SKIPPED_MAX = 100;
     private static final int VALUE_BYTES_MAX = 8 << 10;
 
     private final ReaderPool turns;
@@ -65,7 +67,7 @@ final class RevertOperations {
     private static void foresee(RevertRequest request, Responder responder) {
         int limit = (int) Math.min(Numbers.notNegative("items_limit", request.getItemsLimit()), ITEMS_MAX);
         Revert revert = wish(request, responder.store());
-        Preview preview = Preview.of(responder.store(), revert, limit);
+        Preview preview = Preview.of(responder.store(), revert, skipped(request.getSkipPrefixesList()), limit);
         RevertResponse.Builder response = response(preview.counts(), revert);
         PageBudget budget = new PageBudget(response.build().getSerializedSize());
         preview.items().stream()
@@ -77,10 +79,24 @@ final class RevertOperations {
 
     private static void carryOut(RevertRequest request, Responder responder) {
         Revert revert = wish(request, responder.store());
-        Reverted reverted = responder.store().revert(revert);
+        Reverted reverted = responder.store().revert(revert, skipped(request.getSkipPrefixesList()));
         Writing.tell(
                 responder,
                 () -> responder.done(Reply.of(response(reverted, revert).build())));
+    }
+
+    /// Returns the prefixes that a request leaves out.
+    static List<Key> skipped(List<ByteString> prefixes) {
+        if (prefixes.size() > SKIPPED_MAX) {
+            throw new RefusedException(Failure.of(
+                    ErrorReason.NUMBER_OUT_OF_RANGE,
+                    "at most " + SKIPPED_MAX + " prefixes can be left out",
+                    "field",
+                    "skip_prefixes",
+                    "value",
+                    prefixes.size()));
+        }
+        return prefixes.stream().map(Keys::of).toList();
     }
 
     private static Revert wish(RevertRequest request, GuardedStore store) {
@@ -166,7 +182,11 @@ final class RevertOperations {
             return;
         }
         turns.write(responder, () -> {
-            UndoBatch batch = responder.store().undos().batch(undoOf(request));
+            UndoBatch batch = responder
+                    .store()
+                    .undos()
+                    .without(skipped(request.getSkipPrefixesList()))
+                    .batch(undoOf(request));
             UndoBatchResponse.Builder response = UndoBatchResponse.newBuilder().setUndone(undoResponse(batch.undone()));
             batch.next().ifPresent(next -> response.setNext(ByteString.copyFrom(next.bytes())));
             Writing.tell(responder, () -> responder.done(Reply.of(response.build())));
@@ -175,7 +195,8 @@ final class RevertOperations {
 
     private static void foreseeUndo(UndoBatchRequest request, Responder responder) {
         int limit = (int) Math.min(Numbers.notNegative("items_limit", request.getItemsLimit()), ITEMS_MAX);
-        UndoPreview preview = UndoPreview.of(responder.store(), undoOf(request), limit);
+        UndoPreview preview =
+                UndoPreview.of(responder.store(), undoOf(request), skipped(request.getSkipPrefixesList()), limit);
         UndoBatchResponse.Builder response = UndoBatchResponse.newBuilder().setUndone(undoResponse(preview.counts()));
         PageBudget budget = new PageBudget(response.build().getSerializedSize());
         preview.items().stream()

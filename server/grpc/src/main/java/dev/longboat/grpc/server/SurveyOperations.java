@@ -106,7 +106,10 @@ final class SurveyOperations {
         byte[] prefix = request.getPrefix().toByteArray();
         Optional<Key> from = request.getFrom().isEmpty() ? Optional.empty() : Optional.of(Keys.of(request.getFrom()));
         int limit = Numbers.limit(request.getLimit(), PAGE_MAX, PAGE_MAX);
-        try (Survey survey = Survey.of(store, Numbers.notNegative("revision", request.getRevision()))) {
+        long revision = Numbers.notNegative("revision", request.getRevision());
+        List<Key> skipped = RevertOperations.skipped(request.getSkipPrefixesList());
+        try (Survey survey = Survey.of(store, revision)) {
+            survey.requireKept(prefix, skipped);
             Page<Child> page = survey.children(prefix, from, request.getDeleted(), limit);
             FoldersResponse.Builder response =
                     FoldersResponse.newBuilder().setRevision(survey.revision()).setHolds(message(survey.tally(prefix)));

@@ -1,16 +1,19 @@
 package dev.longboat.cli.verbs.admin;
 
+import dev.longboat.api.Key;
 import dev.longboat.backup.FinishedBackup;
 import dev.longboat.backup.Restored;
 import dev.longboat.backup.internal.IndexHeader;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.Facts;
+import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.LocalVerb;
 import dev.longboat.cli.verbs.options.BucketOptions;
 import dev.longboat.cli.verbs.options.PastTime;
+import dev.longboat.cli.verbs.options.SkipOption;
 import dev.longboat.engine.RestoredAsOf;
 import dev.longboat.engine.StoreRestore;
 import dev.longboat.s3.BackupLocation;
@@ -21,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -87,6 +91,9 @@ public final class RestoreVerb implements LocalVerb {
     @Mixin
     private BucketOptions bucket = new BucketOptions();
 
+    @Mixin
+    private SkipOption skip = new SkipOption();
+
     /// The files with known damage in the backup that was tried last.
     private List<String> damaged = List.of();
 
@@ -140,7 +147,7 @@ public final class RestoreVerb implements LocalVerb {
                         .filter(_ -> moment.isReachedBy(other))
                         .map(time -> " --as-of " + time.truncatedTo(ChronoUnit.SECONDS))
                         .orElse("")
-                + " --from";
+                + (skip.isGiven() ? " " + SkipOption.NAME : "") + " --from";
     }
 
     private Facts restore(Call call, FinishedBackup backup, Optional<Instant> time) {
@@ -152,7 +159,18 @@ public final class RestoreVerb implements LocalVerb {
             Restored whole = StoreRestore.restore(backup, data, distance, progress);
             return asOf == null ? factsOf(whole) : factsOf(new RestoredAsOf(whole, whole.backupRevision(), 0));
         }
-        return factsOf(StoreRestore.restoreAsOf(backup, data, time.get(), distance, progress));
+        if (!skip.isGiven()) {
+            return factsOf(StoreRestore.restoreAsOf(backup, data, time.get(), distance, progress));
+        }
+        List<Key> leftOut = new ArrayList<>();
+        RestoredAsOf moment = StoreRestore.restoreKeptAsOf(backup, data, time.get(), distance, progress, leftOut::add);
+        leftOut.forEach(prefix -> call.say(
+                "'%s' is left out, because its history begins later; its keys are those of the backup",
+                ShownText.of(prefix.text())));
+        if (!leftOut.isEmpty()) {
+            SkipOption.warnOfParts(call);
+        }
+        return factsOf(moment);
     }
 
     private static Facts factsOf(RestoredAsOf moment) {

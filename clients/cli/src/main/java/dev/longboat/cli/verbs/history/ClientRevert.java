@@ -52,10 +52,9 @@ record ClientRevert(Call call, Revert revert, boolean onlyMissing, int limit, bo
     /// Takes the keys from the server's own past. A read of it passes over what was purged, so the
     /// server is asked for that.
     ExitCode fromHistory() throws IOException {
-        Reverted whole = call.client().foreseeRevert(revert, 0).counts();
+        Reverted whole = call.past().foreseeRevert(revert, 0).counts();
         if (whole.keys() + whole.unchanged() + whole.unknown() == 0) {
-            call.say("there are no such keys, and there were none then");
-            return ExitCode.NOT_FOUND;
+            return RevertVerb.noKeys(call);
         }
         if (whole.unknown() > 0) {
             call.say(
@@ -74,7 +73,9 @@ record ClientRevert(Call call, Revert revert, boolean onlyMissing, int limit, bo
         Backup backup = call.backup().orElseThrow();
         warnIfOfAnotherStore(call);
         View view = View.at(revert.revision());
-        if (backup.first(RangeQuery.of(revert.keys()).in(view).withoutValues()).isEmpty()) {
+        if (call.kept(revert.keys()).stream()
+                .allMatch(part -> backup.first(RangeQuery.of(part).in(view).withoutValues())
+                        .isEmpty())) {
             call.say(
                     "refused: the backup has no such keys at revision %d; nothing was changed. If they were deleted before, name an earlier moment",
                     revert.revision());
@@ -146,7 +147,9 @@ record ClientRevert(Call call, Revert revert, boolean onlyMissing, int limit, bo
     }
 
     private void explain(Reverted planned, long bytes) {
-        if (planned.keys() + planned.unknown() == 0) {
+        if (planned.keys() + planned.unknown() == 0 && !call.skipped().isEmpty()) {
+            call.say("nothing to do for the keys that are not left out");
+        } else if (planned.keys() + planned.unknown() == 0) {
             call.say(
                     onlyMissing
                             ? "nothing to do: no key of that moment is missing"

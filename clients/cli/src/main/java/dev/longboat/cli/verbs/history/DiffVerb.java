@@ -12,6 +12,7 @@ import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.options.GapNotice;
 import dev.longboat.cli.verbs.options.RevisionViews;
+import dev.longboat.cli.verbs.options.SkipOption;
 import dev.longboat.cli.verbs.options.ViewOptions;
 import dev.longboat.client.HistoryQuery;
 import dev.longboat.client.Key;
@@ -27,6 +28,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -60,6 +62,9 @@ public final class DiffVerb implements Verb {
     @Mixin
     private ViewOptions past = new ViewOptions();
 
+    @Mixin
+    private SkipOption skip = new SkipOption();
+
     @Option(names = "--with-rev", paramLabel = "N", description = "Compare with this revision; default the newest.")
     private long with;
 
@@ -67,8 +72,15 @@ public final class DiffVerb implements Verb {
     public ExitCode run(Call call) throws IOException {
         Key asked = call.key(key);
         View then = RevisionViews.at(with);
-        Optional<KeyValue> now = call.client().get(asked, then);
         View first = past.quietView(call);
+        long oldest = LongStream.of(first.revision(), then.revision())
+                .filter(it -> it > 0)
+                .min()
+                .orElse(0);
+        if (!skip.reading(call, KeyRange.only(asked), oldest).skipped().isEmpty()) {
+            return ExitCode.OK;
+        }
+        Optional<KeyValue> now = call.client().get(asked, then);
         Optional<KeyValue> before = past.isGiven() ? call.client().get(asked, first) : previous(call, asked, now);
         new GapNotice(call)
                 .across(KeyRange.only(asked), past.isGiven() ? first.revision() : revision(before), then.revision());

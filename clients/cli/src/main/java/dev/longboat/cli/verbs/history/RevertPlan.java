@@ -7,7 +7,6 @@ import dev.longboat.cli.source.ScratchDisk;
 import dev.longboat.cli.source.ServerSource;
 import dev.longboat.client.Key;
 import dev.longboat.client.KeyValue;
-import dev.longboat.client.RangeCursor;
 import dev.longboat.client.RangeQuery;
 import dev.longboat.client.Revert;
 import dev.longboat.client.RevertPreview;
@@ -80,9 +79,10 @@ final class RevertPlan implements AutoCloseable {
     RevertPreview make() throws IOException {
         RangeQuery query = RangeQuery.of(revert.keys()).valueBytesMax(COMPARED_BYTES_MAX);
         try (Stream<KeyValue> backup = call.source().range(query.in(View.at(revert.revision())));
-                RangeCursor server = call.client().range(onlyMissing ? query.withoutValues() : query);
+                Stream<KeyValue> present = call.server().range(onlyMissing ? query.withoutValues() : query);
                 StatusLine status = new StatusLine(call.here())) {
             Iterator<KeyValue> past = backup.iterator();
+            Iterator<KeyValue> server = present.iterator();
             Optional<KeyValue> old = next(past);
             Optional<KeyValue> live = next(server);
             for (long keys = 1; old.isPresent() || live.isPresent(); keys++) {

@@ -12,6 +12,7 @@ import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.options.BackupOptions;
 import dev.longboat.cli.verbs.options.GapNotice;
 import dev.longboat.cli.verbs.options.KeyChoice;
+import dev.longboat.cli.verbs.options.SkipOption;
 import dev.longboat.cli.verbs.options.SweepKeys;
 import dev.longboat.cli.verbs.options.ViewOptions;
 import dev.longboat.client.KeyRange;
@@ -57,6 +58,9 @@ public final class RevertVerb implements Verb {
 
     @Mixin
     private ViewOptions past = new ViewOptions();
+
+    @Mixin
+    private SkipOption skip = new SkipOption();
 
     @Mixin
     private BackupOptions backup = new BackupOptions();
@@ -124,7 +128,14 @@ public final class RevertVerb implements Verb {
             EtcdDialog.warnOfCopy(call);
         }
         warnOfEmptyOption(call);
-        return backup.read(call, past, List.of(range), isByClient ? this::byClient : this::byServer);
+        return backup.read(call, past, List.of(range), reading -> {
+            long revision = past.isGiven()
+                    ? moment(reading)
+                    : reading.backup().orElseThrow().revision();
+            Revert revert = new Revert(range, revision, keepNewer, seen());
+            return skip.takeBack(
+                    reading, range, revision, it -> isByClient ? byClient(it, revert) : byServer(it, revert));
+        });
     }
 
     /// A revert from a backup or in etcd asks after its plan anyway.
@@ -143,10 +154,7 @@ public final class RevertVerb implements Verb {
         }
     }
 
-    private ExitCode byClient(Call call) throws IOException {
-        long revision =
-                past.isGiven() ? moment(call) : call.backup().orElseThrow().revision();
-        Revert asked = new Revert(keys.keys(call), revision, keepNewer, 0);
+    private ExitCode byClient(Call call, Revert asked) throws IOException {
         if (inEtcd) {
             ClientRevert.warnIfOfAnotherStore(call);
             return new EtcdDialog(call, limit, dryRun, yes).revert(asked, onlyMissing);
@@ -161,10 +169,9 @@ public final class RevertVerb implements Verb {
         return revision;
     }
 
-    private ExitCode byServer(Call call) throws IOException {
-        Revert revert = new Revert(keys.keys(call), moment(call), keepNewer, seen());
+    private ExitCode byServer(Call call, Revert revert) throws IOException {
         if (dryRun) {
-            RevertPreview preview = call.client().foreseeRevert(revert, limit);
+            RevertPreview preview = call.past().foreseeRevert(revert, limit);
             ExitCode code = told(call, revert, preview.counts(), items(preview.items()));
             sayWhatIsLeftOut(call, preview.items());
             if (preview.counts().keys() > 0) {
@@ -174,7 +181,7 @@ public final class RevertVerb implements Verb {
             }
             return code;
         }
-        Reverted reverted = call.client().revert(revert);
+        Reverted reverted = call.past().revert(revert);
         Records left = new Records("left", "key");
         reverted.unknownKeys().forEach(left::row);
         return told(call, revert, reverted, left);
@@ -189,6 +196,16 @@ public final class RevertVerb implements Verb {
             throw new UsageException("%s: revisions begin at 1, not at %d", "--if-unchanged-since", unchangedSince);
         }
         return unchangedSince;
+    }
+
+    /// Reports a revert that has met no key.
+    static ExitCode noKeys(Call call) {
+        if (call.skipped().isEmpty()) {
+            call.say("there are no such keys, and there were none then");
+            return ExitCode.NOT_FOUND;
+        }
+        call.say("refused: all these keys are left out; nothing was changed");
+        return ExitCode.REFUSED;
     }
 
     static Records items(List<RevertPreview.Item> changes) {
@@ -237,8 +254,7 @@ public final class RevertVerb implements Verb {
     /// @param rows are written below the numbers
     private ExitCode told(Call call, Revert revert, Reverted reverted, Records rows) throws IOException {
         if (reverted.keys() + reverted.unchanged() + reverted.unknown() == 0) {
-            call.say("there are no such keys, and there were none then");
-            return ExitCode.NOT_FOUND;
+            return noKeys(call);
         }
         if (reverted.unknown() > 0) {
             call.say(
@@ -246,7 +262,10 @@ public final class RevertVerb implements Verb {
                     reverted.unknown(),
                     reverted.unknownKeys().stream().map(ShownText::of).collect(Collectors.joining(", ")));
         } else if (reverted.keys() == 0) {
-            call.say("nothing to do: everything is as it was then");
+            call.say(
+                    call.skipped().isEmpty()
+                            ? "nothing to do: everything is as it was then"
+                            : "nothing to do for the keys that are not left out");
         }
         Facts head = facts(revert, reverted, reverted.unknown());
         boolean isJson = call.format() == OutputFormat.json || call.format() == OutputFormat.ndjson;

@@ -5,6 +5,7 @@ import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.LargeChanges;
 import dev.longboat.cli.output.OutputFormat;
 import dev.longboat.cli.output.Records;
+import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
@@ -12,10 +13,13 @@ import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.options.PastTime;
 import dev.longboat.client.Activity;
 import dev.longboat.client.KeyRange;
+import dev.longboat.client.LongboatException;
+import dev.longboat.client.PrefixRetention;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -83,7 +87,28 @@ public final class TimelineVerb implements Verb {
         } else {
             call.report().records(new Facts().flag("exact", activity.isExact()), numbers(activity, begin, end));
         }
+        call.stdout().flush();
+        nameForgotten(call, new KeyRange.Prefix(call.key(prefix)), begin);
         return ExitCode.OK;
+    }
+
+    private static void nameForgotten(Call call, KeyRange keys, Instant begin) {
+        List<PrefixRetention> shorter = call.source().forgottenAt(keys, 1);
+        long first = shorter.isEmpty() ? 0 : firstRevision(call, begin);
+        shorter.stream()
+                .filter(it -> it.hasForgotten(keys, first))
+                .forEach(it -> call.say(
+                        "the history of '%s' begins with revision %d; its earlier changes cannot be undone, and may be left out here",
+                        ShownText.of(it.prefix()), it.oldestRevision()));
+    }
+
+    /// Returns the revision of a time, or the next one that the store still has.
+    private static long firstRevision(Call call, Instant time) {
+        try {
+            return call.client().revisionAt(time);
+        } catch (LongboatException.InvalidRequest e) {
+            return Long.parseLong(e.details().getOrDefault("oldest", e.details().getOrDefault("resumed", "1")));
+        }
     }
 
     private static Records numbers(Activity activity, Instant begin, Instant end) {

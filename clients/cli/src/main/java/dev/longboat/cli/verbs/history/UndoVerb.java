@@ -9,6 +9,7 @@ import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.options.GapNotice;
 import dev.longboat.cli.verbs.options.RevisionRanges;
+import dev.longboat.cli.verbs.options.SkipOption;
 import dev.longboat.client.KeyRange;
 import dev.longboat.client.LongboatException;
 import dev.longboat.client.Revisions;
@@ -20,6 +21,7 @@ import io.grpc.Status;
 import java.io.IOException;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -52,6 +54,9 @@ public final class UndoVerb implements Verb {
     @Option(names = "--prefix", paramLabel = "PREFIX", description = "Only the keys that begin with this.")
     private String prefix = "";
 
+    @Mixin
+    private SkipOption skip = new SkipOption();
+
     @Option(names = "--in-etcd", description = EtcdDialog.HELP)
     private boolean inEtcd;
 
@@ -81,6 +86,10 @@ public final class UndoVerb implements Verb {
                         new KeyRange.Prefix(call.key(prefix)),
                         asked.fromNewest(asked.count() - 1) - 1,
                         asked.fromNewest(0));
+        return skip.takeBack(call, undo.keys(), undo.revisions().first() - 1, it -> takeBack(it, asked, undo));
+    }
+
+    private ExitCode takeBack(Call call, RevisionRanges asked, Undo undo) throws IOException {
         if (inEtcd) {
             return new EtcdDialog(call, limit, dryRun, yes).undo(undo);
         }
@@ -88,7 +97,8 @@ public final class UndoVerb implements Verb {
             if (dryRun) {
                 return preview(call, undo);
             }
-            boolean isOneWhole = asked.count() == 1 && prefix.isEmpty();
+            boolean isOneWhole =
+                    asked.count() == 1 && prefix.isEmpty() && call.skipped().isEmpty();
             return report(call, undo, isOneWhole ? oneByOne(call, asked) : inBatches(call, undo));
         } catch (LongboatException.ServerFault e) {
             if (Status.fromThrowable(e).getCode() != Status.Code.UNIMPLEMENTED) {
@@ -101,7 +111,7 @@ public final class UndoVerb implements Verb {
     }
 
     private ExitCode preview(Call call, Undo undo) throws IOException {
-        UndoPreview preview = call.client().foreseeUndo(undo, limit);
+        UndoPreview preview = call.past().foreseeUndo(undo, limit);
         call.report().records(counts(preview.counts()), RevertVerb.items(preview.items()), left(preview.counts()));
         preview.counts().leftKeys().forEach(key -> call.say("would be left alone: %s", ShownText.of(key)));
         RevertVerb.sayWhatIsLeftOut(call, preview.items());
@@ -110,13 +120,13 @@ public final class UndoVerb implements Verb {
     }
 
     private static Undone inBatches(Call call, Undo undo) {
-        UndoBatch batch = call.client().undoBatch(undo);
+        UndoBatch batch = call.past().undoBatch(undo);
         Undone sum = batch.undone();
         while (batch.next().isPresent()) {
             if (batch.undone().keys() > 0) {
                 call.say("too many keys for one revision; %d are back with revision %d", sum.keys(), sum.revision());
             }
-            batch = call.client().undoBatch(undo.from(batch.next().get()));
+            batch = call.past().undoBatch(undo.from(batch.next().get()));
             sum = sum.plus(batch.undone());
         }
         return sum;
@@ -161,6 +171,8 @@ public final class UndoVerb implements Verb {
         if (undone.left() > 0) {
             call.say(
                     "keys that were changed since, that had a lease, or whose past is no longer kept, were left alone");
+        } else if (undone.keys() == 0 && !call.skipped().isEmpty()) {
+            call.say("nothing to do for the keys that are not left out");
         } else if (undone.keys() == 0) {
             call.say(
                     "nothing to do: the keys are as they were before revision %d",

@@ -8,8 +8,10 @@ import dev.longboat.cli.run.GlobalOptions;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.etcd.EtcdExportOptions;
 import dev.longboat.cli.verbs.options.BackupOptions;
+import dev.longboat.cli.verbs.options.SkipOption;
 import dev.longboat.cli.verbs.options.ViewOptions;
 import dev.longboat.client.KeyRange;
+import dev.longboat.client.View;
 import java.io.IOException;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -47,6 +49,9 @@ public final class ExportVerb implements Verb {
     private ViewOptions past = new ViewOptions();
 
     @Mixin
+    private SkipOption skip = new SkipOption();
+
+    @Mixin
     private BackupOptions backup = new BackupOptions();
 
     @Mixin
@@ -73,6 +78,8 @@ public final class ExportVerb implements Verb {
             file.requireNone(call);
             return etcd.run(call, call.key(prefix), past.view(call));
         }
-        return file.run(call, call.key(prefix), past.view(call));
+        View view = past.view(call);
+        return file.run(
+                skip.reading(call, new KeyRange.Prefix(call.key(prefix)), view.revision()), call.key(prefix), view);
     }
 }

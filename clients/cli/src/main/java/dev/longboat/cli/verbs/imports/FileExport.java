@@ -65,7 +65,10 @@ final class FileExport {
         RangeQuery query = RangeQuery.of(new KeyRange.Prefix(prefix)).in(view).valueBytesMax(Pair.VALUE_BYTES_MAX);
         try (Stream<KeyValue> range = call.source().range(query)) {
             Iterator<KeyValue> pairs = range.iterator();
-            if (!pairs.hasNext()) {
+            if (!pairs.hasNext() && !call.skipped().isEmpty()) {
+                call.say("refused: all these keys are left out; nothing was changed");
+                return ExitCode.REFUSED;
+            } else if (!pairs.hasNext()) {
                 call.say("no key begins with '%s'", ShownText.of(prefix));
                 if (format.isConfiguration()) {
                     return ExitCode.NOT_FOUND;

@@ -11,6 +11,7 @@ import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.GlobalOptions;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.options.BackupOptions;
+import dev.longboat.cli.verbs.options.SkipOption;
 import dev.longboat.cli.verbs.options.ViewOptions;
 import dev.longboat.client.FolderEntry;
 import dev.longboat.client.FolderPage;
@@ -65,6 +66,9 @@ public final class TreeVerb implements Verb {
     @Mixin
     private BackupOptions backup = new BackupOptions();
 
+    @Mixin
+    private SkipOption skip = new SkipOption();
+
     /// Whether a folder had more in it than was shown.
     private boolean isCut;
 
@@ -87,7 +91,8 @@ public final class TreeVerb implements Verb {
                 ? new Records("entries", "name", "keys", "bytes")
                 : new Records("entries", "depth", "prefix", "key", "keys", "value_bytes", "exact");
         FolderQuery root = FolderQuery.of(call.key(prefix));
-        list(call, root.at(past.view(call).revision()), 0, rows, forPeople);
+        long revision = past.view(call).revision();
+        list(skip.reading(call, new KeyRange.Prefix(root.prefix()), revision), root.at(revision), 0, rows, forPeople);
         call.report().records(new Facts(), rows);
         if (isCut) {
             call.say("there is more in some folders; --limit shows more lines");
@@ -97,7 +102,7 @@ public final class TreeVerb implements Verb {
 
     /// Adds the rows of a folder, and of those in it. All are read at the revision of the first.
     private void list(Call call, FolderQuery folder, int level, Records rows, boolean forPeople) {
-        FolderPage page = call.source().folder(folder.prefix(), folder.revision(), limit);
+        FolderPage page = call.source().folder(folder.prefix(), folder.revision(), limit, call.skipped());
         for (FolderEntry entry : page.entries()) {
             rows.row(forPeople ? shown(entry, folder.prefix(), level) : cells(entry, level));
             if (entry instanceof FolderEntry.Folder inner && level + 1 < depth) {

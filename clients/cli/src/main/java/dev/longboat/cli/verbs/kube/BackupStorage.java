@@ -55,7 +55,7 @@ final class BackupStorage extends SourceStorage {
 
     @Override
     public long oldestRevision() {
-        return backup.oldestRevision();
+        return Math.max(backup.oldestRevision(), commonHorizon());
     }
 
     @Override
@@ -87,9 +87,8 @@ final class BackupStorage extends SourceStorage {
     }
 
     @Override
-    public void forEachWrite(
-            String from, String to, long after, long until, BiConsumer<Optional<Version>, Version> visitor) {
-        try (Stream<Version> changes = lastChanges(KeyRange.between(prefix + from, prefix + to))) {
+    void forEachWriteIn(KeyRange keys, long after, long until, BiConsumer<Optional<Version>, Version> visitor) {
+        try (Stream<Version> changes = lastChanges(keys)) {
             changes.filter(last -> last.revision() > after).forEach(last -> {
                 Optional<Version> previous =
                         historyPage(last.key(), after + 1, 1).stream().findFirst();

@@ -11,6 +11,7 @@ import dev.longboat.kube.Burst;
 import dev.longboat.kube.Change;
 import dev.longboat.kube.CopyState;
 import dev.longboat.kube.DeletedObject;
+import dev.longboat.kube.ForgottenFolders;
 import dev.longboat.kube.Gaps;
 import dev.longboat.kube.Notice;
 import dev.longboat.kube.Reach;
@@ -127,6 +128,7 @@ record ChangePages(Call call, Storage storage, KubeProgress progress) {
         } else if (isEmpty && limits.isEmpty()) {
             call.here().say(nothing);
         }
+        ForgottenFolders.at(storage, reach.after()).notice().ifPresent(limits::add);
         limits.stream().map(ObjectPages::phrase).forEach(call.here()::say);
     }
 

@@ -57,7 +57,7 @@ final class ClientStorage extends SourceStorage implements Target {
 
     @Override
     public long oldestRevision() {
-        return firstReadable(1);
+        return firstReadable(commonHorizon());
     }
 
     /// Returns the first revision from this one on that is neither trimmed nor lost.
@@ -129,9 +129,7 @@ final class ClientStorage extends SourceStorage implements Target {
     }
 
     @Override
-    public void forEachWrite(
-            String from, String to, long after, long until, BiConsumer<Optional<Version>, Version> visitor) {
-        KeyRange keys = new KeyRange.Between(Key.of(prefix + from), Key.of(prefix + to));
+    void forEachWriteIn(KeyRange keys, long after, long until, BiConsumer<Optional<Version>, Version> visitor) {
         long start = after < oldestRevision() ? after : firstReadable(after); // Lost revisions have no writes.
         try (Watch watch = client.watch(WatchQuery.of(keys).from(start + 1).withPrevious())) {
             while (watch.revision() < until) {

@@ -14,6 +14,7 @@ import dev.longboat.client.KeyRange;
 import dev.longboat.client.LongboatException;
 import dev.longboat.kube.CopyState;
 import dev.longboat.kube.Exclusion;
+import dev.longboat.kube.ForgottenFolders;
 import dev.longboat.kube.Kinds;
 import dev.longboat.kube.KubeException;
 import dev.longboat.kube.Notice;
@@ -255,6 +256,10 @@ public final class KubeVerb implements Verb {
             call.here().say(ObjectPages.phrase(e.notice()));
             if (e.notice().dependsOnHistory()) {
                 pages.sayGaps(0, 0);
+                ForgottenFolders.at(storage, storage.oldestRevision())
+                        .notice()
+                        .map(ObjectPages::phrase)
+                        .ifPresent(call.here()::say);
                 Reach.toRevision(storage, 0, Instant.now())
                         .limit()
                         .map(ObjectPages::phrase)

@@ -6,14 +6,17 @@ import dev.longboat.cli.source.KeySource;
 import dev.longboat.client.HistoryQuery;
 import dev.longboat.client.Key;
 import dev.longboat.client.KeyEvent;
+import dev.longboat.client.KeyRange;
 import dev.longboat.client.KeyValue;
 import dev.longboat.client.KeyVersion;
+import dev.longboat.client.PrefixRetention;
 import dev.longboat.client.RangeQuery;
 import dev.longboat.client.View;
 import dev.longboat.kube.Storage;
 import dev.longboat.kube.Version;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /// The reads of Kubernetes' keys that are the same at a server and in a backup. Confined to the
@@ -35,6 +38,30 @@ abstract class SourceStorage implements Storage {
     }
 
     @Override
+    public List<String> forgottenAt(long revision) {
+        return source.forgottenAt(KeyRange.prefix(prefix), revision).stream()
+                .map(it -> new String(it.prefix().bytes(), UTF_8))
+                .toList();
+    }
+
+    /// Returns the horizon of a rule that covers all keys, or 1.
+    long commonHorizon() {
+        return source.forgottenAt(KeyRange.only(Key.of(prefix)), 1).stream()
+                .mapToLong(PrefixRetention::oldestRevision)
+                .max()
+                .orElse(1);
+    }
+
+    @Override
+    public void forEachWrite(
+            String from, String to, long after, long until, BiConsumer<Optional<Version>, Version> visitor) {
+        source.keptAt(KeyRange.between(prefix + from, prefix + to), after)
+                .forEach(part -> forEachWriteIn(part, after, until, visitor));
+    }
+
+    abstract void forEachWriteIn(KeyRange keys, long after, long until, BiConsumer<Optional<Version>, Version> visitor);
+
+    @Override
     public boolean hasKeyWithoutLease(String folder) {
         try (Stream<KeyValue> keys =
                 source.range(RangeQuery.prefix(prefix + folder).withoutValues())) {
@@ -50,7 +77,8 @@ abstract class SourceStorage implements Storage {
     @Override
     public Stream<Version> range(String folder, long revision, boolean withValues) {
         RangeQuery query = RangeQuery.prefix(prefix + folder).in(View.at(revision));
-        return source.range(withValues ? query : query.withoutValues())
+        return source.without(source.forgottenAt(query.selector(), revision))
+                .range(withValues ? query : query.withoutValues())
                 .filter(pair -> pair.key().isText())
                 .map(this::version);
     }

@@ -10,6 +10,7 @@ import dev.longboat.cli.run.GlobalOptions;
 import dev.longboat.client.KeyRange;
 import dev.longboat.client.KeyValue;
 import dev.longboat.client.RangeQuery;
+import dev.longboat.client.View;
 import java.io.IOException;
 import java.util.Iterator;
 import java.util.List;
@@ -24,6 +25,9 @@ public final class ListOptions {
 
     @Mixin
     private ViewOptions past = new ViewOptions();
+
+    @Mixin
+    private SkipOption skip = new SkipOption();
 
     @Mixin
     private BackupOptions backup = new BackupOptions();
@@ -59,9 +63,11 @@ public final class ListOptions {
         return backup.read(call, past, List.of(selector), reading -> read(reading, selector, withoutValues));
     }
 
-    private ExitCode read(Call call, KeyRange selector, boolean withoutValues) throws IOException {
+    private ExitCode read(Call whole, KeyRange selector, boolean withoutValues) throws IOException {
+        View view = past.view(whole);
+        Call call = skip.reading(whole, selector, view.revision());
         RangeQuery query = RangeQuery.of(selector)
-                .in(past.view(call))
+                .in(view)
                 .limit(limit)
                 .valueBytesMax(call.report().valueBytesMax());
         query = reverse ? query.reversed() : query;

@@ -5,6 +5,7 @@ import { text } from './strings.js';
 import { Button, Dialog, Failed } from './parts/basics.js';
 import { NewKey } from './parts/create.js';
 import { Export } from './parts/exporting.js';
+import { Forgotten } from './parts/horizons.js';
 import { Import } from './parts/importing.js';
 import { Menu } from './parts/menu.js';
 import { Palette } from './parts/palette.js';
@@ -73,6 +74,7 @@ function Console() {
       <${Menu} screens=${menu} current=${within ?? name} ...${{ session, overlay, setOverlay }} />
       <${TimeBar} ...${{ address, moment, isAway, isPartial, scope, follows, folder }} />
       <main id="main" tabindex="-1" class=${error ? undefined : name}>
+        ${address.at && follows && html`<${Forgotten} moment=${moment} />`}
         ${error ? html`<${Unreadable} error=${error} />` : html`<${Screen} address=${address} moment=${moment} />`}
       </main>
       <${Receipt} screen=${name} />

@@ -6,6 +6,7 @@ import { Button, Dialog } from './basics.js';
 import { Command } from './command.js';
 import { Footer } from './form.js';
 import { Gaps } from './gaps.js';
+import { LeftOut } from './horizons.js';
 import { Item } from './item.js';
 import { tell } from './receipt.js';
 
@@ -56,6 +57,7 @@ export function EtcdPlan({ question, line, moment, onClose, onDone }) {
       <h2>${text.etcd.open}</h2>
       ${plan && html`
         <${Gaps} moment=${moment} prefix=${question.key ?? question.prefix} after=${plan.revision} />
+        <${LeftOut} isPlan prefixes=${plan.left_out} />
         ${plan.leases_unknown > 0 && html`<p class="notice">${text.etcd.leases(plan.leases_unknown)}</p>`}
         ${plan.kubernetes && html`<p class="notice">${text.etcd.kubernetes}</p>`}
         <div class="plan-items">

@@ -5,6 +5,7 @@ import { text } from '../strings.js';
 import { Choice, Dialog, Waiting } from './basics.js';
 import { Command, keyCommand } from './command.js';
 import { CheckField, closeDialog, Footer } from './form.js';
+import { LeftOut, skipWords } from './horizons.js';
 
 /** @import { Place } from './form.js' */
 
@@ -24,11 +25,14 @@ export function Export({ address: { prefix = '', at } }) {
   const [asText, setAsText] = useState(true);
   const [typed, setTyped] = useState(false);
   const isNested = format === 'yaml' || format === 'json-tree';
-  const query = { prefix, at, format, strip_prefix: strips, as_text: asText && format === 'csv', typed: typed && isNested };
+  const query = {
+    prefix, at, format, strip_prefix: strips, as_text: asText && format === 'csv', typed: typed && isNested,
+    skip_forgotten: Boolean(at),
+  };
   const { data: size, error, isCurrent } = useAnswer('/export/preview', query);
   const options = [
     ...(prefix ? [strips ? '--strip-prefix' : '--keep-prefix'] : []), ...(query.as_text ? ['--as-text'] : []),
-    ...(query.typed ? ['--typed'] : []),
+    ...(query.typed ? ['--typed'] : []), ...skipWords(size),
   ];
   const title = text.exporting.title(briefName(prefix));
   const moment = at && size ? ['--rev', size.revision] : [];
@@ -36,6 +40,7 @@ export function Export({ address: { prefix = '', at } }) {
     <${Dialog} title=${title} onClose=${closeDialog}>
       <h2>${title}</h2>
       ${size ? html`<p>${text.browse.holds(size)} · ${text.time.revision(size.revision)}</p>` : !error && html`<${Waiting} />`}
+      <${LeftOut} prefixes=${size?.left_out} />
       ${size?.leased > 0 && html`<p class="notice">${text.exporting.leased(size.leased)}</p>`}
       <div><${Choice} label=${text.importing.format} options=${formats()} chosen=${format} onChoose=${setFormat} /></div>
       ${prefix && html`<${CheckField} label=${text.exporting.strip} name="strip_prefix" checked=${strips} onCheck=${setStrips} />`}

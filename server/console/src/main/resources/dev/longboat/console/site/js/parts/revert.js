@@ -8,12 +8,13 @@ import { Answered, Button, Dialog, explained } from './basics.js';
 import { Command, commandLine } from './command.js';
 import { CopyNotice, copyOf, EtcdPlan } from './copy.js';
 import { Gaps } from './gaps.js';
+import { LeftOut, skipWords } from './horizons.js';
 import { Item, signs } from './item.js';
 import { tell } from './receipt.js';
 
 /** Brings a folder back to the moment that is looked at: first what would change, then at once. */
 export function Revert({ address: { prefix = '', at } }) {
-  const preview = useAnswer('/revert', { prefix, at });
+  const preview = useAnswer('/revert', { prefix, at, skip_forgotten: true });
   const close = () => go({ revert: undefined }, { soft: true });
   return html`
     <${Dialog} wide title=${text.revert.open(prefix)} onClose=${close}>
@@ -31,7 +32,8 @@ function Plan({ plan, prefix, at, close, onOutdated }) {
   const present = useAnswer('/moment').data;
   const [isInEtcd, setInEtcd] = useState(false);
   const copy = copyOf(present, prefix);
-  const words = ['revert', '--prefix', prefix, '--at-rev', plan.revision, ...(keepsNewer ? ['--keep-newer'] : [])];
+  const words = ['revert', '--prefix', prefix, '--at-rev', plan.revision, ...(keepsNewer ? ['--keep-newer'] : []), ...skipWords(plan)];
+  const wish = { prefix, at: `r${plan.revision}`, keep_newer: keepsNewer, skip_forgotten: Boolean(plan.left_out) };
   const count = plan.created + plan.changed + (keepsNewer ? 0 : plan.deleted);
   const unlisted = plan.created + plan.changed + plan.deleted - plan.items.length;
   const items = plan.items.filter((item) => (!kind || item.kind === kind) && !(keepsNewer && item.kind === 'deleted'));
@@ -43,8 +45,7 @@ function Plan({ plan, prefix, at, close, onOutdated }) {
     setBusy(true);
     setError(undefined);
     try {
-      const wish = { prefix, at: `r${plan.revision}`, keep_newer: keepsNewer, unchanged_since: plan.at_revision };
-      const { revision, keys } = await post('/revert', wish);
+      const { revision, keys } = await post('/revert', { ...wish, unchanged_since: plan.at_revision });
       go({ at: '', revert: undefined });
       tell({ message: text.revert.done(brief(prefix), keys, revision), undo: revision });
     } catch (failure) {
@@ -58,6 +59,7 @@ function Plan({ plan, prefix, at, close, onOutdated }) {
     <h2>${text.revert.title(brief(prefix), moment)}</h2>
     <${CopyNotice} moment=${present} prefix=${prefix} />
     <${Gaps} moment=${present} prefix=${prefix} after=${plan.revision} />
+    <${LeftOut} isPlan prefixes=${plan.left_out} />
     <div class="plan" role="group" aria-label=${text.revert.filter}>${Object.keys(signs).map((name) => html`
       <button type="button" class=${classes('figure', name, keepsNewer && name === 'deleted' && 'off')}
           aria-pressed=${String(kind === name)} onClick=${() => setKind(kind === name ? undefined : name)}>
@@ -88,6 +90,6 @@ function Plan({ plan, prefix, at, close, onOutdated }) {
       ${copy?.writes_back && html`<${Button} kind="main" onClick=${() => setInEtcd(true)}>${text.etcd.open}</>`}
     </footer>
     ${isInEtcd && html`
-      <${EtcdPlan} question=${{ prefix, at: `r${plan.revision}`, keep_newer: keepsNewer }} line=${commandLine(...words, '--in-etcd')}
+      <${EtcdPlan} question=${wish} line=${commandLine(...words, '--in-etcd')}
         moment=${present} onClose=${() => setInEtcd(false)} onDone=${() => go({ at: '', revert: undefined })} />`}`;
 }

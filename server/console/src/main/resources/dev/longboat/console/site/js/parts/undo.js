@@ -6,6 +6,7 @@ import { Button, Dialog } from './basics.js';
 import { Command, commandLine } from './command.js';
 import { CopyNotice, copyOf, EtcdPlan } from './copy.js';
 import { closeDialog, Footer, TextField } from './form.js';
+import { LeftOut, skipWords } from './horizons.js';
 import { Item } from './item.js';
 import { tell } from './receipt.js';
 
@@ -24,16 +25,17 @@ export function Undo({ address, moment }) {
   const [{ isBusy, error }, setState] = useState({});
   const revisions = typed.replace(/\s*([-,])\s*/g, '$1').trim();
   const isComplete = /[^-,r]$/.test(revisions);
-  const preview = useAnswer(isComplete && '/undo', { revisions, prefix });
+  const preview = useAnswer(isComplete && '/undo', { revisions, prefix, skip_forgotten: true });
   const answer = isComplete && preview.isCurrent ? preview : {};
   const plan = answer.error ? undefined : answer.data;
   const [isInEtcd, setInEtcd] = useState(false);
   const writesBack = copyOf(moment, prefix)?.writes_back;
-  const words = ['undo', revisions, ...(prefix ? ['--prefix', prefix] : [])];
+  const words = ['undo', revisions, ...(prefix ? ['--prefix', prefix] : []), ...skipWords(plan)];
+  const wish = { revisions, prefix, skip_forgotten: Boolean(plan?.left_out) };
   const undo = async () => {
     setState({ isBusy: true });
     try {
-      const { revision, left, left_keys: keys } = await post('/undo', { revisions, prefix });
+      const { revision, left, left_keys: keys } = await post('/undo', wish);
       closeDialog();
       tell({ message: text.revert.undone(revision, left, names(keys)) });
     } catch (failure) {
@@ -49,6 +51,7 @@ export function Undo({ address, moment }) {
         <${TextField} label=${text.undoing.prefix} name="prefix" value=${prefix} onType=${setPrefix} />
       </div>
       ${plan && html`
+        <${LeftOut} isPlan prefixes=${plan.left_out} />
         <div class="plan-items">
           ${plan.items.map((/** @type {{ key: string }} */ item) => html`<${Item} key=${item.key} item=${item} />`)}
           ${plan.keys === 0 && html`<p class="quiet">${text.revert.nothing}</p>`}
@@ -64,6 +67,6 @@ export function Undo({ address, moment }) {
       </>
     </>
     ${isInEtcd && html`
-      <${EtcdPlan} question=${{ revisions, prefix }} line=${commandLine(...words, '--in-etcd')} moment=${moment}
+      <${EtcdPlan} question=${wish} line=${commandLine(...words, '--in-etcd')} moment=${moment}
         onClose=${() => setInEtcd(false)} onDone=${closeDialog} />`}`;
 }

@@ -3,13 +3,14 @@ import { useAnswer } from '../api.js';
 import { text } from '../strings.js';
 import * as format from '../format.js';
 import { Answered, Figure, When } from '../parts/basics.js';
+import { Horizons } from '../parts/horizons.js';
 
 const parts = ['live', 'history', 'garbage'];
 const narrowest = 27; // pixels of a block with its gap
 const total = (files, part) => files.reduce((sum, file) => sum + file[part], 0);
 
 /** Every file as a block as wide as it is large, filled with what it holds. */
-export function Storage() {
+export function Storage({ moment }) {
   const answer = useAnswer('/storage', {}, { every: 2000 });
   return html`<${Answered} of=${answer} isScreen>${(disk) => html`
     <div class="verdict">
@@ -18,7 +19,8 @@ export function Storage() {
         ${disk.measuring ? text.storage.measuring : html`${text.storage.measured} <${When} time=${disk.measured_ms} />`}
       </p>
     </div>
-    ${disk.measuring ? html`<${Sizes} disk=${disk} />` : html`<${Files} disk=${disk} />`}`}</>`;
+    ${disk.measuring ? html`<${Sizes} disk=${disk} />` : html`<${Files} disk=${disk} />`}
+    <${Horizons} moment=${moment} />`}</>`;
 }
 
 const Free = ({ size }) => size !== undefined && html`

@@ -186,6 +186,7 @@ export default {
       GRANTS: '%s gives %s to: %s',
       ALLOWS: '%s allows: %s',
       WRITTEN_MEANWHILE: 'It, or an object that it needs, was written meanwhile; repeat the command for a new plan.',
+      PREFIXES_FORGOTTEN: 'These prefixes keep a shorter history, and their earlier changes are left out: %s.',
       HISTORY_ENDS: 'The live copy has had no change since %s; lbclient health says whether it keeps up.',
     },
   },
@@ -490,6 +491,13 @@ export default {
     lost: 'Lost',
     bringBack: 'Bring back',
     broughtBack: (site) => `What ${site} wrote is the newest version now.`,
+  },
+  horizons: {
+    title: 'Prefixes with a shorter history',
+    heads: ['Prefix', 'History', 'Horizon'],
+    removed: 'rule removed',
+    leftOut: (prefixes) => `Left out, because their history does not reach back that far: ${prefixes}.`,
+    inPart: 'These keys stay as they are, so a transaction may be taken back only in part.',
   },
   storage: {
     verdict: (size, merged) =>

@@ -190,6 +190,7 @@ export default {
       GRANTS: '%s concede %s a: %s',
       ALLOWS: '%s permite: %s',
       WRITTEN_MEANWHILE: 'Este objeto, o uno que necesita, se escribió mientras tanto; repita el comando para obtener otro plan.',
+      PREFIXES_FORGOTTEN: 'Estos prefijos guardan un historial más corto, y se omiten sus cambios anteriores: %s.',
       HISTORY_ENDS: 'La copia en vivo no recibe cambios desde %s; lbclient health dice si está al día.',
     },
   },
@@ -500,6 +501,13 @@ export default {
     lost: 'Perdió',
     bringBack: 'Recuperar',
     broughtBack: (site) => `Lo que escribió ${site} es ahora la versión más reciente.`,
+  },
+  horizons: {
+    title: 'Prefijos con un historial más corto',
+    heads: ['Prefijo', 'Historial', 'Horizonte'],
+    removed: 'regla eliminada',
+    leftOut: (prefixes) => `Se omiten, porque su historial no llega tan atrás: ${prefixes}.`,
+    inPart: 'Estas claves quedan como están, así que una transacción puede deshacerse solo en parte.',
   },
   storage: {
     verdict: (size, merged) =>

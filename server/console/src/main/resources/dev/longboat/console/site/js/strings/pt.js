@@ -190,6 +190,7 @@ export default {
       GRANTS: '%s concede %s a: %s',
       ALLOWS: '%s permite: %s',
       WRITTEN_MEANWHILE: 'Este objeto, ou um de que precisa, foi escrito nesse meio-tempo; repita o comando para obter outro plano.',
+      PREFIXES_FORGOTTEN: 'Estes prefixos guardam um histórico mais curto, e as suas alterações anteriores ficam de fora: %s.',
       HISTORY_ENDS: 'A cópia ao vivo não recebe alterações desde %s; lbclient health diz se ela está em dia.',
     },
   },
@@ -497,6 +498,13 @@ export default {
     lost: 'Perdeu',
     bringBack: 'Recuperar',
     broughtBack: (site) => `O que ${site} escreveu agora é a versão mais recente.`,
+  },
+  horizons: {
+    title: 'Prefixos com um histórico mais curto',
+    heads: ['Prefixo', 'Histórico', 'Horizonte'],
+    removed: 'regra removida',
+    leftOut: (prefixes) => `Ficam de fora, porque o seu histórico não vai tão longe: ${prefixes}.`,
+    inPart: 'Estas chaves ficam como estão, então uma transação pode ser desfeita só em parte.',
   },
   storage: {
     verdict: (size, merged) =>

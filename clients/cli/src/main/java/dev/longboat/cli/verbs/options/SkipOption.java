@@ -1,0 +1,65 @@
+package dev.longboat.cli.verbs.options;
+
+import dev.longboat.api.RevisionException;
+import dev.longboat.cli.output.ShownText;
+import dev.longboat.cli.process.ExitCode;
+import dev.longboat.cli.run.Call;
+import dev.longboat.client.KeyRange;
+import dev.longboat.client.LongboatException;
+import dev.longboat.client.PrefixRetention;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import picocli.CommandLine.Option;
+
+/// The option that leaves out the prefixes whose history does not reach back to a moment. They are
+/// chosen once, so the past and the present of a plan lack the same keys. Confined to the main
+/// thread.
+public final class SkipOption {
+    public static final String NAME = "--skip-forgotten";
+
+    @Option(names = NAME, description = "Leave out the prefixes whose history does not reach back that far.")
+    private boolean isGiven;
+
+    public boolean isGiven() {
+        return isGiven;
+    }
+
+    /// Whether the option gets past a failure.
+    public static boolean avoids(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).anyMatch(cause -> switch (cause) {
+            case RevisionException e -> e.prefix().isPresent();
+            case LongboatException e ->
+                e.reason().equals("REVISION_TRIMMED") && e.details().containsKey("prefix");
+            default -> false;
+        });
+    }
+
+    /// Returns the call for a read of some keys, and names what it leaves out.
+    ///
+    /// @param revision 0 for the newest
+    public Call reading(Call call, KeyRange keys, long revision) {
+        List<PrefixRetention> forgotten = isGiven ? call.source().forgottenAt(keys, revision) : List.of();
+        forgotten.forEach(it -> call.say(
+                "'%s' is left out, because its history begins with revision %d",
+                ShownText.of(it.prefix()), it.oldestRevision()));
+        return call.skipping(forgotten);
+    }
+
+    /// Lets a verb bring keys back to a revision, unless all of them are left out.
+    public ExitCode takeBack(Call call, KeyRange keys, long revision, BackupOptions.Reading work) throws IOException {
+        Call skipping = reading(call, keys, revision);
+        if (skipping.kept(keys).isEmpty()) {
+            call.say("refused: all these keys are left out; nothing was changed");
+            return ExitCode.REFUSED;
+        } else if (!skipping.skipped().isEmpty()) {
+            warnOfParts(call);
+        }
+        return work.run(skipping);
+    }
+
+    public static void warnOfParts(Call call) {
+        call.say("warning: what is left out stays as it is, so a transaction may be taken back only in part");
+    }
+}
