@@ -34,7 +34,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description =
-                "Jobs a second for one worker and for eight, beside failing jobs, after many finished jobs, and the cost of a store in memory.")
+                "Jobs a second for one worker and for eight, after many finished jobs, and the cost of a store in memory.")
 public final class JobsExperiment implements Callable<Integer> {
     private static final int WORKERS = 8;
     private static final Duration WORK = Duration.ofMillis(50);
@@ -54,9 +54,15 @@ public final class JobsExperiment implements Callable<Integer> {
             description = "Measure only the space of N jobs and N sessions, from 10000, under a short rule.")
     private int churn;
 
+    @Option(names = "--failing", description = "Measure only what failing jobs cost the good ones.")
+    private boolean isFailing;
+
     @Override
     public Integer call() throws IOException, InterruptedException, ExecutionException {
-        if (churn != 0) {
+        if (isFailing) {
+            measureFailing();
+            return 0;
+        } else if (churn != 0) {
             if (churn < 10_000) {
                 throw new IllegalArgumentException("--churn must be at least 10000");
             }
@@ -75,7 +81,6 @@ public final class JobsExperiment implements Callable<Integer> {
         try (Scratch scratch = new Scratch();
                 Store store = Store.open(scratch.directory().resolve("embedded"), StoreOptions.defaults())) {
             measureWorkers("embedded", Collections.nCopies(WORKERS, store));
-            new FailingJobs("embedded", store).measure();
             try (ServerProcess server =
                     ServerProcess.start(ServerSettings.below(scratch.directory()), Key.of("none"))) {
                 List<LongboatClient> clients = Stream.generate(() -> LongboatClient.connect(server.endpoint()))
@@ -84,7 +89,6 @@ public final class JobsExperiment implements Callable<Integer> {
                 try {
                     rate(clients, "warm-up", BATCH, Duration.ZERO);
                     measureWorkers("server", clients);
-                    new FailingJobs("server", clients.getFirst()).measure();
                 } finally {
                     clients.forEach(LongboatClient::close);
                 }
@@ -92,6 +96,18 @@ public final class JobsExperiment implements Callable<Integer> {
             measureHistory(store);
         }
         return 0;
+    }
+
+    private static void measureFailing() throws IOException, InterruptedException, ExecutionException {
+        try (Scratch scratch = new Scratch()) {
+            try (Store store = Store.open(scratch.directory().resolve("embedded"), StoreOptions.defaults())) {
+                new FailingJobs("embedded", store).measure();
+            }
+            try (ServerProcess server = ServerProcess.start(ServerSettings.below(scratch.directory()), Key.of("none"));
+                    LongboatClient client = LongboatClient.connect(server.endpoint())) {
+                new FailingJobs("server", client).measure();
+            }
+        }
     }
 
     private static long openAndClose() {
