@@ -134,15 +134,19 @@ final class ClusterHealth {
                 .flatMap(Function.identity())
                 .toList();
         boolean lacksVoters = spare < 0 && nodes.stream().anyMatch(ClusterHealth::isIdleVoter);
-        status.setTakesWrites(full.isEmpty() && !lacksVoters);
-        if (faults.isEmpty()) {
+        Optional<String> refusal = nodes.stream()
+                .flatMap(node -> NodeFaults.writeRefusal(node).stream())
+                .findFirst();
+        status.setTakesWrites(full.isEmpty() && !lacksVoters && refusal.isEmpty());
+        if (faults.isEmpty() && refusal.isEmpty()) {
             return status.setHealth(ClusterStatus.Health.HEALTHY).setVerdict("Healthy. " + outlook(spare));
         }
         String outlook = lacksVoters
-                ? "Too few voters can confirm writes, so these may wait."
+                ? "Too few voters can confirm writes, so these may fail."
                 : degradedOutlook(nodes, Math.max(0, spare));
+        String summary = faults.isEmpty() ? "nothing is committed" : String.join(", and ", faults);
         return status.setHealth(ClusterStatus.Health.DEGRADED)
-                .setVerdict("Degraded: " + String.join(", and ", faults) + ". " + outlook);
+                .setVerdict("Degraded: " + summary + ". " + refusal.orElse(outlook));
     }
 
     /// Whether a voter answers, but confirms no writes. One that does not answer here may still

@@ -168,6 +168,7 @@ final class NodeHealth implements HealthExchange {
                     .setTrouble(waiting.orElse(state.getName() + " is starting."))
                     .build();
         }
+        open.get().writeRefusal().ifPresent(reason -> state.addWarnings(NodeFaults.REFUSES_WRITES + reason + "."));
         open.get()
                 .slowSync()
                 .ifPresent(sync -> state.setSlowDisk(true)

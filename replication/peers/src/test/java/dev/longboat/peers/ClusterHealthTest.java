@@ -5,6 +5,7 @@ import static dev.longboat.peers.Samples.N2;
 import static dev.longboat.peers.Samples.N3;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longboat.peers.internal.NodeFaults;
 import dev.longboat.proto.v1.ClusterStatus;
 import dev.longboat.proto.v1.NodeDamage;
 import dev.longboat.proto.v1.NodeState;
@@ -62,7 +63,23 @@ final class ClusterHealthTest {
         assertThat(ClusterHealth.of(Samples.founded(N1), own, List.of(ready(N2).build()), true)
                         .getVerdict())
                 .isEqualTo(
-                        "Degraded: n3 does not answer, and n1 is not ready. Too few voters can confirm writes, so these may wait.");
+                        "Degraded: n3 does not answer, and n1 is not ready. Too few voters can confirm writes, so these may fail.");
+    }
+
+    @Test
+    void leaderThatRefusesWrites_isBelieved_thoughAllNodesSeemWell() {
+        NodeState leader =
+                ready(N2).addWarnings(NodeFaults.REFUSES_WRITES + "n1 lags.").build();
+
+        ClusterStatus status = ClusterHealth.of(
+                Samples.founded(N1),
+                ready(N1).build(),
+                List.of(leader, ready(N3).build()),
+                true);
+
+        assertThat(status.getTakesWrites()).isFalse();
+        assertThat(status.getVerdict())
+                .isEqualTo("Degraded: nothing is committed. The leader refuses writes, because n1 lags.");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.longboat.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.api.Key;
 import dev.longboat.engine.Store;
@@ -52,6 +53,18 @@ final class FullDisksTest extends MemberFixture {
         store(other).put("key", "value");
         await(() -> logged.stream().anyMatch(connection -> connection.endsWith("because this machine's disk is full")));
         log.setFilter(null);
+    }
+
+    @Test
+    void write_thatNoFollowerHasRoomFor_isAnswered_andTheStatusSaysWhy() {
+        fill(full, LITTLE_BYTES);
+        fill(other, LITTLE_BYTES);
+
+        assertThatThrownBy(() -> store(leader).put("key", "value"))
+                .hasMessageContaining(name(full) + " lacks disk space");
+
+        assertThat(other.status().join().getVerdict()).contains("The leader refuses writes");
+        assertThat(store(leader).get("key")).isEmpty();
     }
 
     @Test

@@ -46,8 +46,11 @@ final class LeaderRole {
 
     private @Nullable InFlight underWay;
 
-    /// Why changes are refused until that has ended.
-    private Optional<String> stall = Optional.empty();
+    /// Why changes are refused while the last entry is not committed. Any thread may read it.
+    private volatile Optional<String> stall = Optional.empty();
+
+    /// Whether a voter that has come back during this stall has had its time to catch up.
+    private boolean hasAwaitedReturn;
 
     /// What MicroRaft works on, with what is to be done when it has succeeded, failed or stalled.
     private record InFlight(CompletableFuture<?> future, Runnable succeeded, Runnable failed, Runnable stalled) {}
@@ -71,6 +74,10 @@ final class LeaderRole {
     /// Whether the store takes changes.
     boolean isOn() {
         return term != 0;
+    }
+
+    Optional<String> stall() {
+        return stall;
     }
 
     /// Whether the store takes changes in this term.
@@ -138,12 +145,12 @@ final class LeaderRole {
             term = raft.term();
             replica.lead(term);
         }
-        endStall();
+        watchProgress();
     }
 
     /// An entry that no majority takes holds up all writes, also those that would make room. Only
     /// a leader that lacks it can take it back, so the followers that have a large one stand back.
-    private void endStall() {
+    private void watchProgress() {
         stallDetector.step(raft.leadsIn(raft.term()));
         if (stallDetector.isSuspected() && raft.leader().isPresent()) {
             raft.standBack();
@@ -151,13 +158,18 @@ final class LeaderRole {
         if (!stallDetector.isStalled()) {
             return;
         }
-        if (raft.followers().couldAnotherCommit(replica.hasRoomForSmallEntries())) {
+        boolean isReplaceable = raft.followers().couldAnotherCommit(replica.hasRoomForSmallEntries());
+        if (isReplaceable && stall.isPresent() && !hasAwaitedReturn) {
+            hasAwaitedReturn = true;
+            stallDetector.forget();
+        } else if (isReplaceable) {
             LOGGER.log(System.Logger.Level.WARNING, "the leader steps down, because " + stallReason());
             stallDetector.forget();
             raft.fallSilent();
         } else if (underWay != null) {
             String reason = stallReason();
             if (stall.isEmpty()) {
+                hasAwaitedReturn = false;
                 LOGGER.log(System.Logger.Level.WARNING, "the leader refuses writes, because " + reason);
             }
             stall = Optional.of(reason);

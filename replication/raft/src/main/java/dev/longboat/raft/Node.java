@@ -294,6 +294,11 @@ public final class Node implements AutoCloseable {
         call(new Call.Gone(other, Set.copyOf(inTouch)));
     }
 
+    /// Why this node refuses all writes although it leads; empty if it does not.
+    public Optional<String> writeRefusal() {
+        return raftReplica.writeRefusal();
+    }
+
     /// How long a sync takes here, if that is far longer than at a majority of the voters.
     public Optional<Duration> slowSync() {
         return Optional.of(Duration.ofMillis(raftReplica.slowSyncMillis())).filter(Duration::isPositive);

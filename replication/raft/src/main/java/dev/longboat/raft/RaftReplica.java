@@ -109,6 +109,10 @@ final class RaftReplica implements Closeable {
         return exchanged;
     }
 
+    Optional<String> writeRefusal() {
+        return leaderRole.stall();
+    }
+
     long slowSyncMillis() {
         return slowDiskCheck.slowMillis();
     }

@@ -1,12 +1,14 @@
 package dev.longboat.raft;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 
 /// Notices that the uncommitted entries get no further, whatever the cause (RA9). MicroRaft does
 /// not, because followers that take nothing still answer. Progress is a commit, or a voter that
-/// gets further than before with entries, parts or a snapshot. So a transfer that fails and begins
-/// again is none. Confined to the store-journal thread.
+/// gets further than before with entries, parts or a snapshot. A transfer may begin again once, as
+/// after a restart, but one that keeps failing is no progress. Confined to the store-journal thread.
 final class StallDetector {
     /// Followers give up their own large values before this, which may make room. If the leader
     /// steps down, the callers wait for [MessageSender#SILENCE_MILLIS] and for at most
@@ -27,6 +29,8 @@ final class StallDetector {
 
     /// How far each transfer has come since the last commit.
     private final Map<Track, Long> reached = new HashMap<>();
+
+    private final Set<Track> begunAgain = new HashSet<>();
 
     /// The index of the first entry that is not applied; 0 if there is none.
     private long waitingIndex;
@@ -49,7 +53,9 @@ final class StallDetector {
         }
         Track track = new Track(node, transfer);
         Long before = reached.putIfAbsent(track, position);
-        if (before != null && position > before) {
+        if (before != null && position == 0 && before > 0 && transfer != Transfer.ENTRIES && begunAgain.add(track)) {
+            reached.put(track, 0L);
+        } else if (before != null && position > before) {
             reached.put(track, position);
             movedMillis = sender.millis();
             if (transfer == Transfer.ENTRIES) {
@@ -66,6 +72,7 @@ final class StallDetector {
             hasLed = leads;
             movedMillis = sender.millis();
             reached.clear();
+            begunAgain.clear();
         }
     }
 

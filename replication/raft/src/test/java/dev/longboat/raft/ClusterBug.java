@@ -32,7 +32,7 @@ enum ClusterBug implements Property {
     LOST_LEAD_IS_TAKEN_FOR_SUCCESS(
             Mutation.dropped("raft.LeaderRole", "settle", "CompletableFuture.isCompletedExceptionally")),
     UNKNOWN_OUTCOME_IS_TOLD_AS_NOT_DONE(Mutation.dropped("engine.ReplicaWriter", "follow", "Optional.isPresent")),
-    STALL_IS_NOT_NOTICED(Mutation.dropped("raft.LeaderRole", "endStall", "StallDetector.isStalled")),
+    STALL_IS_NOT_NOTICED(Mutation.dropped("raft.LeaderRole", "watchProgress", "StallDetector.isStalled")),
 
     // Backups
     BACKUP_HAS_UNCOMMITTED_ENTRIES(Mutation.dropped("engine.StoreImage", "forBackup", "Store.isReplica")),

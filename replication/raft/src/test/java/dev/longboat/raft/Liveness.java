@@ -97,7 +97,7 @@ record Liveness(Simulation simulation, World world, Nemesis nemesis) {
         while (!isServedInTime(put(world.anyOf(core), 8), core) || !isServedInTime(read(world.anyOf(core)), core)) {
             if (world.millis() > end) {
                 world.require(
-                        !simulation.operator().canSpareOne() || !core.stream().allMatch(Liveness::isFit),
+                        !simulation.operator().canSpareOne() || isExcused(core),
                         () -> "the majority " + core + " does not serve");
                 world.note("majorities with faults of their own", core);
                 return;
@@ -108,11 +108,12 @@ record Liveness(Simulation simulation, World world, Nemesis nemesis) {
         world.note("majorities that serve beside faults", core);
     }
 
-    /// Damage in its journal is no excuse.
-    private static boolean isFit(Machine machine) {
-        return machine.node()
-                .filter(node -> node.isSetBack() || node.repairState().isUnsound())
-                .isEmpty();
+    /// Whether the core has an unsound store, or has no leader and a node without a vote.
+    private static boolean isExcused(List<Machine> core) {
+        boolean hasLeader = core.stream().anyMatch(Machine::leads);
+        return core.stream()
+                .flatMap(machine -> machine.node().stream())
+                .anyMatch(node -> node.repairState().isUnsound() || (node.isSetBack() && !hasLeader));
     }
 
     /// Does what the owner of a node does.
@@ -139,20 +140,21 @@ record Liveness(Simulation simulation, World world, Nemesis nemesis) {
         return machine.node().map(call).orElseGet(() -> CompletableFuture.failedFuture(NotLeadingException.before()));
     }
 
-    /// Requires an answer soon after the core has last applied or fetched more than before, and
-    /// returns whether it is a success.
+    /// Requires an answer soon after the core has last applied or fetched something, and returns
+    /// whether it is a success. No transfer here rightly takes a minute.
     private boolean isServedInTime(CompletableFuture<?> call, List<Machine> core) {
         long movedMillis = world.millis();
         long appliedMax = 0;
-        long copiedMax = 0;
+        long copiedBefore = 0;
+        long end = world.millis() + 60_000;
         while (!call.isDone()) {
             long applied = sum(core, NodeStatus::appliedIndex);
             long copied = sum(core, NodeStatus::copiedBytes);
-            if (applied > appliedMax || copied > copiedMax) {
+            if (applied > appliedMax || (copied > copiedBefore && world.millis() < end)) {
                 movedMillis = world.millis();
             }
             appliedMax = Math.max(appliedMax, applied);
-            copiedMax = Math.max(copiedMax, copied);
+            copiedBefore = copied;
             world.require(world.millis() - movedMillis <= ANSWER_MILLIS_MAX, () -> "a call has no answer in time");
             world.pass(50);
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.api.Commit;
 import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.Operation;
@@ -13,7 +14,9 @@ import dev.longboat.engine.Features;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.WriteId;
 import dev.longboat.raft.internal.DamageReport;
+import dev.longboat.testkit.AtRest;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -165,9 +168,58 @@ final class StuckWriteTest {
         assertThat(trio.store(leader).put("next", "value").revision()).isPositive();
     }
 
+    @Test
+    void stalledLeader_stays_whenTheThirdNodeReturnsAndTakesTheEntry() {
+        leaveBehind(one);
+        Damage.leaveFree(trio.disk(one), 100 << 10);
+        trio.pass(Duration.ofSeconds(1));
+        trio.cutOnly(other);
+        trio.await(trio.putAsync(leader, "new", "x".repeat(10_000)));
+        long term = trio.node(leader).status().term();
+        assertThat(trio.node(leader).writeRefusal()).isPresent();
+
+        trio.cutOnly();
+        trio.pass(ANSWER_TIME_MAX);
+
+        assertThat(trio.node(leader).status().term()).isEqualTo(term);
+        assertThat(trio.node(leader).writeRefusal()).isEmpty();
+        assertThat(trio.text(other, "new")).isPresent();
+    }
+
+    /// The damage is in the entry of a large value, or in the sheet of a revert.
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void write_behindASlowTransfer_isAwaited(boolean isSnapshot) {
+    void openEntryWithParts_whoseFramesAreDamaged_arrivesWholeInASnapshot(boolean isRevert) {
+        leaveBehind(one);
+        String key = Damage.mark(100);
+        long before = trio.store(leader).put(key, Damage.value(5)).revision();
+        trio.store(leader).delete(key);
+        trio.pass(Duration.ofSeconds(1));
+        boolean[] isDamaged = {false};
+        trio.cutOnly(other);
+        trio.lose(envelope -> {
+            if (envelope.message() instanceof Message.SnapshotRequest && !isDamaged[0]) {
+                isDamaged[0] = true;
+                AtRest disk = trio.disk(leader).atRest();
+                String newest = damage.files(leader, ".seg").getLast();
+                disk.flipBit(newest, 8L * new String(disk.bytes(newest), StandardCharsets.ISO_8859_1).lastIndexOf(key));
+            }
+            return false;
+        });
+
+        if (isRevert) {
+            trio.store(leader).revert(KeyRange.prefix(key), before);
+        } else {
+            trio.store(leader).put(key, Damage.value(5));
+        }
+
+        assertThat(isDamaged).containsExactly(true);
+        assertThat(trio.text(one, key)).contains(Damage.value(5));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void write_behindASlowTransfer_isAwaited_alsoIfThatBeginsAgain(boolean isSnapshot) throws IOException {
         if (isSnapshot) {
             leaveBehind(one);
         }
@@ -180,12 +232,16 @@ final class StuckWriteTest {
                 return false;
             }
             boolean isEarly = trio.millis() < dueMillis[0];
-            dueMillis[0] = isEarly || trio.millis() > begunMillis + 20_000 ? dueMillis[0] : trio.millis() + 1000;
+            dueMillis[0] = isEarly || trio.millis() > begunMillis + 32_000 ? dueMillis[0] : trio.millis() + 1000;
             return isEarly;
         });
 
-        trio.store(leader).put("new", "x".repeat(isSnapshot ? 1 : 100_000));
+        CompletableFuture<Commit> write = trio.putAsync(leader, "new", "x".repeat(isSnapshot ? 1 : 100_000));
+        trio.pass(Duration.ofSeconds(14));
+        trio.restart(one);
+        trio.await(write);
 
+        assertThat(write).isCompleted();
         assertThat(trio.millis() - begunMillis).isGreaterThan(ANSWER_TIME_MAX.toMillis());
     }
 

@@ -19,7 +19,17 @@ public final class NodeFaults {
     /// Ends the warning of a former member. Other builds are understood by these words.
     private static final String FORMER_CLUSTER = ", so there may be a former cluster with other data.";
 
+    /// Begins the warning of a leader whose entry gets no further.
+    public static final String REFUSES_WRITES = "The leader refuses writes, because ";
+
     private NodeFaults() {}
+
+    /// Says in a sentence why a leader refuses all writes.
+    public static Optional<String> writeRefusal(NodeState node) {
+        return node.getWarningsList().stream()
+                .filter(warning -> warning.startsWith(REFUSES_WRITES))
+                .findFirst();
+    }
 
     /// Says that a node has committed entries which the leader lacks.
     public static Optional<String> diverged(NodeState node) {
@@ -51,10 +61,10 @@ public final class NodeFaults {
         return call + FORMER_CLUSTER;
     }
 
-    /// Returns the warnings of a node without that of a former member.
+    /// Returns the warnings of a node that no other method here finds.
     public static List<String> otherWarnings(NodeState node) {
         return node.getWarningsList().stream()
-                .filter(warning -> !warning.endsWith(FORMER_CLUSTER))
+                .filter(warning -> !warning.endsWith(FORMER_CLUSTER) && !warning.startsWith(REFUSES_WRITES))
                 .toList();
     }
 }

@@ -28,6 +28,14 @@ record ClusterCheck(Supplier<ClusterStatus> source, Supplier<String> afterDamage
                             status.getVerdict().replaceFirst("^Down\\. ", ""),
                             "Bring a majority of the voters back, each with its own directory. If their disks are lost, see docs/recovery.md."));
         }
+        status.getNodesList().stream()
+                .flatMap(node -> NodeFaults.writeRefusal(node).stream())
+                .findFirst()
+                .filter(_ -> !isDown)
+                .ifPresent(refusal -> found.add(new HealthFinding(
+                        ConditionType.NO_LEADER,
+                        refusal,
+                        "Start the voters that do not answer, and free space at those that lack it.")));
         for (NodeState node : status.getNodesList()) {
             boolean isHere = node.getName().equals(status.getAnsweredBy());
             List<HealthFinding> own = isHere ? ofThisNode(node) : List.of();

@@ -49,7 +49,7 @@ export default {
     MESSAGE_MALFORMED: 'This cannot be read',
     VALUE_TOO_LARGE: 'This is too long',
     TRANSACTION_TOO_LARGE: 'This is too much at once',
-    NO_LEADER: 'This node cannot reach a leader',
+    NO_LEADER: 'This node cannot reach a leader with a majority',
     REVISION_FUTURE: 'This moment is still to come',
     REVISION_LOST: 'This moment was lost when the server was restored',
     REVISION_TRIMMED: 'The store has forgotten this moment',

@@ -50,7 +50,7 @@ export default {
     MESSAGE_MALFORMED: 'No se puede leer',
     VALUE_TOO_LARGE: 'Es demasiado largo',
     TRANSACTION_TOO_LARGE: 'Es demasiado de una vez',
-    NO_LEADER: 'Este nodo no alcanza a ningún líder',
+    NO_LEADER: 'Este nodo no alcanza a ningún líder con mayoría',
     REVISION_FUTURE: 'Este momento todavía no ha llegado',
     REVISION_LOST: 'Este momento se perdió al restaurar el servidor',
     REVISION_TRIMMED: 'El almacén ha olvidado este momento',

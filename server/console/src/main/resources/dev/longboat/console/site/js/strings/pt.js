@@ -50,7 +50,7 @@ export default {
     MESSAGE_MALFORMED: 'Não é possível ler isto',
     VALUE_TOO_LARGE: 'Isto é longo demais',
     TRANSACTION_TOO_LARGE: 'Isto é demais de uma vez',
-    NO_LEADER: 'Este nó não alcança um líder',
+    NO_LEADER: 'Este nó não alcança um líder com maioria',
     REVISION_FUTURE: 'Este momento ainda não chegou',
     REVISION_LOST: 'Este momento se perdeu quando o servidor foi restaurado',
     REVISION_TRIMMED: 'O armazenamento esqueceu este momento',
