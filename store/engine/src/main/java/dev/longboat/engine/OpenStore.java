@@ -168,6 +168,18 @@ record OpenStore(
         return new UploadPins(pins, () -> journal.durable().segment());
     }
 
+    /// Does what [Store#renew(long)] says.
+    Optional<Duration> awaitRenewal(long lease) {
+        CompletableFuture<Optional<Duration>> renewed = leader().ask(new Request.Renew(lease, LeaseRights.ALL), this);
+        if (!renewed.isDone()) {
+            if (writer.isOwnThread()) {
+                return lease(lease).map(status -> status.lease().ttl());
+            }
+            writer.checkMayWait();
+        }
+        return writer.await(renewed);
+    }
+
     /// Renews a lease on this node, if the rights allow it.
     CompletableFuture<Optional<Duration>> renew(long lease, LeaseRights rights) {
         boolean isAllowed = state.leases().find(lease).filter(rights::mayUse).isPresent();

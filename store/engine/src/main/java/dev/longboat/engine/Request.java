@@ -2,6 +2,7 @@ package dev.longboat.engine;
 
 import dev.longboat.api.Commit;
 import dev.longboat.api.Deleted;
+import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.LeaseRights;
@@ -303,6 +304,13 @@ sealed interface Request<T> {
 
     /// Brings the keys of a range back to what they were.
     record RevertRange(Revert revert, List<Key> leftOut, String author) implements Work<Reverted> {
+        /// Has the leader do it, and tells the transactions of this thread.
+        Reverted perform(Store here) {
+            Reverted done = here.parts.leader().perform(this, here);
+            revert.keys().without(leftOut).forEach(keys -> here.port.noted(keys, done, Reverted::revision));
+            return done;
+        }
+
         @Override
         public Reverted run(Store store) {
             return store.reverts.revert(revert, leftOut, author);
@@ -416,6 +424,18 @@ sealed interface Request<T> {
 
     /// Deletes the keys of a range by a draft.
     record DeleteAll(KeyRange keys, String author) implements Work<Deleted> {
+        /// Has the leader do it, if every member would understand the request.
+        static Deleted perform(Store here, KeyRange keys, String author) {
+            // The request is as old as this feature.
+            if (!here.parts.replicator().mayUse(Features.TRIM_STATE, here.parts.log())) {
+                throw new InvalidRequestException(
+                        InvalidRequestException.Reason.TRANSACTION_TOO_LARGE,
+                        "so many keys can be deleted at once only when all nodes are upgraded and have been started");
+            }
+            Deleted done = here.parts.leader().perform(new DeleteAll(keys, here.afterOwn(author)), here);
+            return here.port.noted(keys, done, Deleted::revision);
+        }
+
         @Override
         public Deleted run(Store store) {
             return store.reverts.deleteAll(keys, author);

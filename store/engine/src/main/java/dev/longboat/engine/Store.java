@@ -45,7 +45,6 @@ import dev.longboat.backup.internal.ScheduleSlot;
 import dev.longboat.engine.internal.base.Failures;
 import dev.longboat.engine.internal.base.MemoryBudget;
 import dev.longboat.engine.internal.base.Threads;
-import dev.longboat.engine.internal.commit.Committer;
 import dev.longboat.engine.internal.commit.Compressor;
 import dev.longboat.engine.internal.commit.Copies;
 import dev.longboat.engine.internal.commit.Intake;
@@ -67,7 +66,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -316,15 +314,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
     /// @return the time to live; empty when there is no such lease, or when it is about to end
     public Optional<Duration> renew(long lease) {
         checkOpen();
-        CompletableFuture<Optional<Duration>> renewed =
-                parts.leader().ask(new Request.Renew(lease, LeaseRights.ALL), parts);
-        if (!renewed.isDone()) {
-            if (parts.writer().isOwnThread()) {
-                return parts.lease(lease).map(status -> status.lease().ttl());
-            }
-            parts.writer().checkMayWait();
-        }
-        return parts.writer().await(renewed);
+        return parts.awaitRenewal(lease);
     }
 
     @Override
@@ -417,14 +407,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
     ///
     /// @throws InvalidRequestException also while a member of the cluster has an earlier release
     public Deleted deleteAll(KeyRange keys, String author) {
-        // The request that a follower sends is as old as this feature.
-        if (!parts.replicator().mayUse(Features.TRIM_STATE, parts.log())) {
-            throw new InvalidRequestException(
-                    InvalidRequestException.Reason.TRANSACTION_TOO_LARGE,
-                    "so many keys can be deleted at once only when all nodes are upgraded and have been started");
-        }
-        Deleted done = parts.leader().perform(new Request.DeleteAll(keys, afterOwn(author)), this);
-        return port.noted(keys, done, Deleted::revision);
+        return Request.DeleteAll.perform(this, keys, author);
     }
 
     /// Tells a listener, in place of any earlier one, the nanoseconds of each sync of commits. It
@@ -468,18 +451,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
     ///
     /// @param leftOut usually the prefixes that are [PrefixHorizons#forgottenAt] the revision
     public Reverted revert(Revert revert, List<Key> leftOut, String author) {
-        Reverted done =
-                parts.leader().perform(new Request.RevertRange(revert, sendable(leftOut), afterOwn(author)), this);
-        revert.keys().without(leftOut).forEach(keys -> port.noted(keys, done, Reverted::revision));
-        return done;
-    }
-
-    /// Returns the prefixes that a request leaves out, if every node would understand it.
-    List<Key> sendable(List<Key> leftOut) {
-        if (!leftOut.isEmpty() && !parts.replicator().mayUse(Features.PREFIX_RETENTION, parts.log())) {
-            throw Committer.notAnnounced();
-        }
-        return List.copyOf(leftOut);
+        return new Request.RevertRange(revert, StoreRules.sendable(this, leftOut), afterOwn(author)).perform(this);
     }
 
     /// Returns what [#revert(KeyRange, long)] would do now. May block on disk.
@@ -513,12 +485,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
 
     /// Like [#undo(long, String, Consumer)], but reads at most `rowsMax` rows to find the keys.
     public Undone undo(long revision, String author, Consumer<Key> check, int rowsMax) {
-        String name = afterOwn(author);
-        if (!isReplica()) {
-            return reverts.undoer(List.of()).undo(revision, name, check, rowsMax);
-        }
-        reverts.undoer(List.of()).checkedKeys(revision, check, rowsMax);
-        return parts.leader().perform(new Request.Undo(revision, name), this);
+        return undos().runOne(revision, afterOwn(author), check, rowsMax);
     }
 
     /// Takes back what several revisions did; see [Undos#run].
@@ -555,15 +522,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
     /// @throws InvalidRequestException when no rule has exactly this prefix
     /// @throws RevisionException when the revision is above the newest one, or was lost
     public void trimTo(Key prefix, long revision) {
-        try (Snapshot now = snapshot()) {
-            RetentionRule rule = now.prefixHorizons().rules().stream()
-                    .filter(each -> each.prefix().equals(prefix))
-                    .findAny()
-                    .orElseThrow(() -> new InvalidRequestException(
-                            InvalidRequestException.Reason.CONFLICT, "there is no rule for the prefix " + prefix));
-            parts.state().past().checkKnown(revision);
-            intake.change(new TrimChange.Horizons(Map.of(rule, revision)));
-        }
+        StoreRules.trimTo(this, prefix, revision);
     }
 
     /// Like [#trimTo(long)], without waiting, on behalf of a caller.
@@ -641,7 +600,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
     /// @throws InvalidRequestException when [RetentionRule#checked] refuses the rules, at a site,
     ///     and until every node of a cluster has announced that it knows rules
     public void configureRetentionRules(List<RetentionRule> rules) {
-        WishedSettings.configureRules(this, rules);
+        StoreRules.configure(this, rules);
     }
 
     /// The settings of the store, which are the same for everybody who opens it.

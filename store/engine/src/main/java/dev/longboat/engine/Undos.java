@@ -42,12 +42,23 @@ public final class Undos {
         return sum;
     }
 
+    /// Does what [Store#undo(long, String, Consumer, int)] says.
+    Undone runOne(long revision, String author, Consumer<Key> check, int rowsMax) {
+        Undoer undoer = store.reverts.undoer(List.of());
+        if (!store.isReplica()) {
+            return undoer.undo(revision, author, check, rowsMax);
+        }
+        undoer.checkedKeys(revision, check, rowsMax);
+        return store.parts.leader().perform(new Request.Undo(revision, author), store);
+    }
+
     /// Takes the revisions back for as many of the first keys as fit into one new revision.
     ///
     /// @throws InvalidRequestException also if the leader of the cluster has an earlier release
     public UndoBatch batch(Undo undo, String author) {
         Undoer.checkIsChange(undo.revisions().first());
-        Request.UndoSet request = new Request.UndoSet(undo, store.sendable(leftOut), store.afterOwn(author));
+        Request.UndoSet request =
+                new Request.UndoSet(undo, StoreRules.sendable(store, leftOut), store.afterOwn(author));
         try {
             return store.parts.leader().perform(request, store);
         } catch (InvalidRequestException e) {

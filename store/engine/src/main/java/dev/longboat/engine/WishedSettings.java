@@ -77,16 +77,4 @@ final class WishedSettings {
                             + " before revision " + store.oldestRevision() + " can no longer be read");
         }
     }
-
-    /// Does what [Store#configureRetentionRules] says.
-    static void configureRules(Store store, List<RetentionRule> rules) {
-        store.intake.change(new TrimChange.Rules(rules));
-        if (!rules.isEmpty() && !store.trimSettings().dropsDeletedKeys()) {
-            LOGGER.log(
-                    Level.WARNING,
-                    "the names of deleted keys stay for ever, also under "
-                            + rules.stream().map(RetentionRule::prefix).toList()
-                            + ": to free their space, set --deleted-keys drop, or dropsDeletedKeys in Java");
-        }
-    }
 }

@@ -1,0 +1,49 @@
+package dev.longboat.engine;
+
+import dev.longboat.api.InvalidRequestException;
+import dev.longboat.api.Key;
+import dev.longboat.api.RetentionRule;
+import dev.longboat.engine.internal.commit.Committer;
+import dev.longboat.engine.internal.commit.TrimChange;
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.Map;
+
+/// The calls of a [Store] that concern its rules for prefixes. Holds no state.
+final class StoreRules {
+    private static final System.Logger LOGGER = System.getLogger("dev.longboat.engine");
+
+    private StoreRules() {}
+
+    /// Does what [Store#configureRetentionRules] says.
+    static void configure(Store store, List<RetentionRule> rules) {
+        store.intake.change(new TrimChange.Rules(rules));
+        if (!rules.isEmpty() && !store.trimSettings().dropsDeletedKeys()) {
+            LOGGER.log(
+                    Level.WARNING,
+                    "the names of deleted keys stay for ever, also under "
+                            + rules.stream().map(RetentionRule::prefix).toList()
+                            + ": to free their space, set --deleted-keys drop, or dropsDeletedKeys in Java");
+        }
+    }
+
+    /// Does what [Store#trimTo(Key, long)] says.
+    static void trimTo(Store store, Key prefix, long revision) {
+        store.snapshot().close(); // The rules are now those of the leader.
+        RetentionRule rule = store.prefixHorizons().rules().stream()
+                .filter(each -> each.prefix().equals(prefix))
+                .findAny()
+                .orElseThrow(() -> new InvalidRequestException(
+                        InvalidRequestException.Reason.CONFLICT, "there is no rule for the prefix " + prefix));
+        store.parts.state().past().checkKnown(revision);
+        store.intake.change(new TrimChange.Horizons(Map.of(rule, revision)));
+    }
+
+    /// Returns the prefixes that a request leaves out, if every node would understand it.
+    static List<Key> sendable(Store store, List<Key> leftOut) {
+        if (!leftOut.isEmpty() && !store.parts.replicator().mayUse(Features.PREFIX_RETENTION, store.parts.log())) {
+            throw Committer.notAnnounced();
+        }
+        return List.copyOf(leftOut);
+    }
+}
