@@ -91,6 +91,7 @@ public final class LbBench implements Runnable {
     public static CommandLine program() {
         CommandLine program = new CommandLine(new LbBench());
         Labs.commands().forEach(program::addSubcommand);
+        CommandGroups.install(program);
         return program.setCaseInsensitiveEnumValuesAllowed(true).setExecutionExceptionHandler((failure, command, _) -> {
             if (failure instanceof IllegalArgumentException) {
                 return command.getParameterExceptionHandler()
