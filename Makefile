@@ -12,12 +12,14 @@ rounds = --rounds $(ROUNDS) $(if $(SEED),--seed $(SEED)) $(if $(AGAINST),--again
 pages = --page docs/report.md --page docs/performance.md --page README.md
 # Installs etcd 3.5.16 and Redis where that is possible. Elsewhere lbbench takes those on the path.
 peers = scripts/etcd-tool etcd >/dev/null || true; scripts/tool redis-server >/dev/null || true;
+# A TEST that happens to be in the environment must not shrink the gate.
+only = $(if $(and $(TEST),$(filter command,$(origin TEST))),--only '$(TEST)')
 history = ROOM=server TEST=ServerHistoryTest COUNT='$(ROUNDS)' SEED='$(SEED)' BASE='$(BASE)' scripts/sim
 
 # What the runnable files are made from. Directories are among them, so that a deletion counts too.
 sources := $(shell find pom.xml .mvn */*/pom.xml */*/src/main examples/pom.xml examples/src/main packaging/alias/src scripts/build -not -name '.*.sw?' 2>/dev/null)
 
-.PHONY: build run test test-ci lint test-long release-check test-etcd console-test bench report jmh sim mutants museum fuzz demo demo-cluster demo-sites demo-kubernetes bench-etcd check lab races stress golden fmt dist test-packages test-containers install uninstall artifacts install-maven compat clean help
+.PHONY: build run test test-ci test-docs lint test-long release-check test-etcd console-test bench report jmh sim mutants museum fuzz demo demo-cluster demo-sites demo-kubernetes bench-etcd check lab races stress golden fmt dist test-packages test-containers install uninstall artifacts install-maven compat clean help
 .DEFAULT_GOAL := build
 
 ##@ Start
@@ -33,8 +35,8 @@ target/built: $(sources)
 target/built-server: $(sources)
 	@scripts/build server
 
-test: ## compile every module and run the quick tests, which need only Java
-	@scripts/test $(ARGS)
+test: ## compile every module and run the quick tests, which need only Java; TEST=JournalTest runs one class
+	@scripts/test $(only) $(ARGS)
 
 install: build ## install lbserver and lbclient with their own Java runtime; PREFIX=/usr/local, DESTDIR
 	@scripts/install
@@ -86,6 +88,9 @@ fmt: ## format all sources
 
 lint: ## check the format, compile with Error Prone and NullAway, lint scripts and JavaScript
 	@scripts/lint $(ARGS)
+
+test-docs: ## check the links and the other rules for text, without building any other module
+	@rm -rf testing/tidy/target/text-rules && scripts/mvn -f testing/tidy -Dlongboat.textOnly -Dlongboat.unchecked -Denforcer.skip test $(ARGS)
 
 test-ci: ## run the tests that are slower or need other programs; .ci/run is test, test-ci and lint
 	@scripts/test --ci $(ARGS)

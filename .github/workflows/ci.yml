@@ -1,0 +1,74 @@
+# Calls only the commands of docs/HACKING.md. No host has run this file yet; actionlint has checked it.
+name: CI
+
+on:
+  pull_request:
+  push:
+    branches: [main]
+    tags: ['v*']
+  schedule:
+    - cron: '17 2 * * *'
+
+permissions:
+  contents: read
+
+jobs:
+  gate:
+    if: github.event_name != 'schedule'
+    strategy:
+      fail-fast: false
+      matrix:
+        host: [ubuntu-24.04, ubuntu-24.04-arm]
+    runs-on: ${{ matrix.host }}
+    # The later tiers need packages of Debian, which scripts/setup installs for root.
+    container:
+      image: debian:13
+      options: --init
+    timeout-minutes: 150
+    steps:
+      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git make
+      - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0 # The upgrade tests build earlier releases.
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/setup-java@v4
+        with: {distribution: temurin, java-version: 25}
+      - uses: mamba-org/setup-micromamba@v2
+        with: {init-shell: none}
+      - run: .ci/run
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: logs-${{ matrix.host }}
+          path: target/ci-*
+
+  new-seeds:
+    if: github.event_name == 'schedule'
+    strategy:
+      fail-fast: false
+      matrix:
+        simulation: [cluster, sites]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with: {distribution: temurin, java-version: 25}
+      - run: make sim TEST=${{ matrix.simulation }} BASE="$GITHUB_RUN_ID" MINUTES=30 THREADS=2
+
+  packages:
+    if: github.ref_type == 'tag'
+    needs: gate
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with: {distribution: temurin, java-version: 25}
+      - run: make dist
+      - uses: actions/upload-artifact@v4
+        with:
+          name: packages
+          path: |
+            target/longboat[-_]*
+            target/SHA256SUMS
