@@ -10,7 +10,7 @@
 /// read the store. An [OriginCheck] keeps foreign pages out. A [Refusal] says why there is no other
 /// answer.
 ///
-/// **Files.** None. `docs/metrics.md` describes every figure, and `docs/server.md` what a client
+/// **Files.** None. `docs/metrics.md` describes every figure, and `docs/network.md` what a client
 /// may do.
 ///
 /// **Threads.** None of its own; the composer provides [WebThreads]. Connections live on event

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // The fields are set before all tests.
 final class ProxyTest {
-    private static final Path GUIDE = Path.of("../../docs/server.md");
+    private static final Path GUIDE = Path.of("../../docs/network.md");
     private static final String PASSWORD = "a long password";
     private static final OwnProgram LBCLIENT = new OwnProgram(LbClient.class);
 
