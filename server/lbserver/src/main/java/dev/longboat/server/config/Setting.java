@@ -290,7 +290,7 @@ public enum Setting {
             "follow-open",
             "",
             "false",
-            "allow serving the copy without a login or a certificate, although etcd is shown one"),
+            "allow serving the copy without a login or a certificate, although Longboat itself logs in to etcd"),
     TEXT_PORT("text-port", "N", "off", "TCP port of the text protocol, 0 to 65535; 0 takes a free one, off is none"),
     TEXT_IDLE_SECONDS(
             "text-idle-seconds",
