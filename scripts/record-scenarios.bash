@@ -1,5 +1,40 @@
 # What scripts/record-release plays: a function record_NAME for each RECORDING that it takes.
 # That script reads this file, and has the variables and the common steps.
+#
+# What each NAME.zip holds:
+#   clean                 a store after a normal stop: tables, a journal tail, large values, leases, a trim, a purge and
+#                         a horizon
+#   killed                the same store with more writes, after SIGKILL. From 1.3.0 on, its file END proves them
+#   clock                 a store whose clock was a month ahead, and was corrected (feature 0x8000)
+#   lz4, zstd             the same writes with compression, after SIGKILL
+#   backup-full, backup-incremental  a backup, and the same one brought up to date
+#   restored              a store that was restored from that backup, and written to
+#   repository            the directory of --backup-to with several backups, and the store that took them. From 1.1.0
+#                         on, its indexes have format 2
+#   repository-encrypted  the same with encryption, and with the key file, which was rotated between two backups
+#   archive               a backup in one file, from etcdctl snapshot save
+#   etcd                  a store with the features 0x10 and 0x20, after SIGKILL: an import from etcd, compactions, a
+#                         user who is not enforced, and a role that may only write
+#   secure                a store with TLS, users, roles and a token. Its keys and passwords protect nothing
+#   cluster               the three nodes of a cluster, after SIGKILL
+#   cluster-founded       the same for a cluster that was founded from a store (feature 0x40)
+#   cluster-backups       the same for a cluster with its scheduled backups and a large commit (the announced features
+#                         0x100 and 0x800)
+#   cluster-damaged       the same after damage. n1 has repaired itself by a checked snapshot (0x1000), and n3 has a bad
+#                         manifest and NODE of format 3
+#   site                  a site that knows another one, and has a conflict with it. From 1.2.0 on, it has the feature
+#                         0x4000 and terms of level 2
+#   site-hub, site-shop   either end of a confined link, with a put that has lost to a trimmed key
+#   salvaged              a site with users, which lbserver recover has put in quarantine (feature 0x20000)
+#   diverged              three nodes, of which n3 has writes that the leader lacks, and the file DIVERGED
+#   queue                 a work queue with a job in each state, after SIGKILL
+#   live-copy             a store of --follow with a gap, after SIGKILL, and the store source whose etcd API it has
+#                         followed
+#   embedded-…            small stores written through the Java API with small files. mixed and moved-values come from
+#                         random histories with erases, compactions and compression. purged has a purge that no
+#                         compaction has carried out. horizon has versions that were replaced below, at and above the
+#                         horizon. partitions has a table with several index partitions, and a journal tail of 9 MB. The
+#                         others are from the release's own test data, with its earlier manifest and a torn tail
 
 record_single() {
     write_store

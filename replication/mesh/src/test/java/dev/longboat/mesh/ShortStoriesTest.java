@@ -18,6 +18,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Enumerates what three sites can do to a key in a few steps after a conflict. Each removal must
 /// settle what it hides (E24), and random steps rarely find one that does not. [StoryBatch]
 /// explains the scripts.
+///
+/// It opens a conflict among three sites, and then tries every sequence of two puts, deletes,
+/// purges, trims, erases or reverts, and every sequence of three at two of the sites. Its scripts
+/// vary when updates are exchanged and whether the key is shared. The sites must agree on values,
+/// versions and conflicts, and keep each last put.
 final class ShortStoriesTest {
     private static final int STORIES_AT_ONCE = 108;
 

@@ -24,6 +24,31 @@ import java.net.SocketAddress;
 /// ```
 ///
 /// A connection without TLS has only the first two and the last. Immutable; holds no state.
+///
+/// These are the thresholds of all guards, including those of the APIs. "The budget" is
+/// `--call-budget`, and shares of it are for all connections together.
+///
+/// - Memory of one stream: about 1.25 MiB of unread replies; 6 MiB for an upload; about 1 MiB of
+///   events for each range of a watch.
+/// - Requests that no call has taken yet, and bytes waiting for a full socket: as much again as the
+///   budget; then the connections with the most lose calls (`CANCELLED`) or are closed, even
+///   well-behaved ones.
+/// - Calls that were just refused or reset: an eighth of the budget; then connections with more
+///   than a few get `REFUSED_STREAM` for a moment.
+/// - Bytes read from paused connections: an eighth of the budget; then sockets are read 4 KiB at a
+///   time.
+/// - Reads that wait for a thread: 10,000.
+/// - Streams reset by a client: 100,000 in 30 seconds, then its connection is closed.
+/// - The error page for a request that is not gRPC: dropped if it cannot be sent at once.
+/// - TLS handshakes: 5 seconds each, taking turns with open connections and host by host. Each byte
+///   counts as 32. Together they may take as much again as the budget, and one host three quarters
+///   of that; from half on, the host with the most loses its oldest.
+/// - A TLS connection: is closed on renegotiation, or after more than 64 signature algorithms, a
+///   name above 255 bytes, 32 unsent key updates, or about 256 records without data in 10 seconds.
+/// - HTTP headers: count against the budget, plus 7 KiB for an HTTP/2 request. The connection is
+///   closed if they do not fit, or after 32 continuation lines.
+/// - HTTP responses to reads, when the budget is used up: refused above 4 KiB, except for 64 at a
+///   time of up to 64 KiB.
 final class Guards {
     private static final AttributeKey<String> WHY_CUT_OFF = AttributeKey.valueOf("dev.longboat.why-cut-off");
 

@@ -20,6 +20,17 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Runs all parts together, under load and faults: `make lab KIND=soak`. A violation is printed at
 /// once, and fails the test at its end.
+///
+/// The soak test runs Kubernetes, by default for 30 minutes, on three nodes with TLS, users,
+/// `--memory 128MiB`, a quota of 240 MiB and an encrypted backup to SeaweedFS every second. Other
+/// clients compete for a lock, and aim at a day's changes, in Txns of 25 puts: 864,000 heartbeats,
+/// 300,000 lock keys and 300,000 short-lived objects. Every second minute a node is killed, loses
+/// its power, has a table or a segment damaged, or gets a slow disk. All nodes lose their power at
+/// the end, and in a run of 12 minutes or more also near the start.
+///
+/// Nothing acknowledged may be lost, no lock may end early, and memory, disk space and the time of
+/// a list must stop growing. In the end a deleted namespace is restored, all disks are wiped, and
+/// the cluster is rebuilt from the bucket. It needs an idle machine, and so does `sites`.
 final class SoakTest {
     private static final int MINUTES = Integer.getInteger("longboat.minutes", 30);
 

@@ -24,6 +24,13 @@ import picocli.CommandLine.Option;
 /// The laboratory of the cluster. It founds a cluster on a [Rack], puts it under [ClusterLoad], and
 /// lets a [ClusterNemesis] inject faults. After some rounds it checks everything, and a new cluster
 /// begins. Confined to the main thread.
+///
+/// Three servers run in network namespaces, each on its own file system, under 200 calls a second.
+/// The faults are `kill`, `pause`, `cut`, `one-way`, `bridge`, `slow-disk`, `hand-over`, `stop`,
+/// `wipe` and `power-cut`, and mostly hit the leader. All nodes and a watch must have each
+/// acknowledged write once, and each key's history must be linearizable. The cluster must recover
+/// within a minute of each fault. One client's writes are cut off, delayed and duplicated by
+/// proxies. A kill, a stop or a hand-over must cause no error for the clients that know all nodes.
 @Command(
         name = "cluster",
         mixinStandardHelpOptions = true,

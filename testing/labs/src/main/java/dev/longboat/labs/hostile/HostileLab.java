@@ -24,6 +24,16 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// Lets honest clients share a server with hostile ones, in rounds. Confined to the main thread.
+///
+/// Honest clients work all the time, in turn beside twenty honest and twenty hostile ones. A seed
+/// draws each round's attack and settings.
+///
+/// `lbbench hostile --list` names the attacks, and `--only` chooses some. It is a violation if an
+/// answer is wrong; if honest clients get less than a quarter of their throughput, more than ten
+/// times their p99 (250 ms is always allowed), or 1 % of refusals; if the server exits or fails its
+/// health check for three seconds; or if it keeps heap, descriptors or disk space after the
+/// attackers have left. Times are not judged if other programs used more than a tenth of the CPU,
+/// unless you pass `--busy`.
 @Command(
         name = "hostile",
         mixinStandardHelpOptions = true,

@@ -28,6 +28,11 @@ import picocli.CommandLine.Option;
 /// The laboratory of sites. A [SiteNemesis] injects faults into three of them under [SiteLoad].
 /// From time to time the load stops and everything is healed, and then they must soon agree with
 /// each other and with the [AcknowledgedWrites]. Confined to the main thread.
+///
+/// Three sites and a Mosquitto run in network namespaces under 100 writes a second, three in ten on
+/// keys that all sites write. Broker kills, site kills and cut links overlap. After every 44 faults
+/// the links are healed. Within ten seconds all sites must then show the same keys, versions and
+/// conflicts, with every acknowledged put and delete.
 @Command(
         name = "sites",
         mixinStandardHelpOptions = true,
