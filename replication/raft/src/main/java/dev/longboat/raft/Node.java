@@ -219,6 +219,11 @@ public final class Node implements AutoCloseable {
         return repairState().has(RepairState.Fault.DIVERGED);
     }
 
+    /// Whether the uncommitted entries can be read. For the store-journal thread.
+    boolean hasWholeLog() {
+        return raftReplica.hasWholeLog();
+    }
+
     RepairState repairState() {
         return raftReplica.repairs().state();
     }

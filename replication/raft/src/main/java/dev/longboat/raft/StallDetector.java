@@ -8,7 +8,8 @@ import java.util.Set;
 /// Notices that the uncommitted entries get no further, whatever the cause (RA9). MicroRaft does
 /// not, because followers that take nothing still answer. Progress is a commit, or a voter that
 /// gets further than before with entries, parts or a snapshot. A transfer may begin again once, as
-/// after a restart, but one that keeps failing is no progress. Confined to the store-journal thread.
+/// after a restart, but one that keeps failing is no progress. Confined to the store-journal
+/// thread.
 final class StallDetector {
     /// Followers give up their own large values before this, which may make room. If the leader
     /// steps down, the callers wait for [MessageSender#SILENCE_MILLIS] and for at most

@@ -19,6 +19,9 @@ import java.util.stream.Stream;
 record Liveness(Simulation simulation, World world, Nemesis nemesis) {
     private static final long ANSWER_MILLIS_MAX = 15_000;
 
+    /// For how long clients call after a mishap: until a stall has begun.
+    private static final int CALLS_MILLIS = 10_000;
+
     /// What befalls a core whose follower has been left behind.
     private enum Mishap {
         FULL_FOLLOWER,
@@ -70,7 +73,8 @@ record Liveness(Simulation simulation, World world, Nemesis nemesis) {
         }
         simulation.network().mend();
         minority.forEach(nemesis::isolate);
-        simulation.callWithin(30, 12_000);
+        simulation.callWithin(30, CALLS_MILLIS);
+        long end = world.millis() + CALLS_MILLIS;
         boolean isServed = isServedInTime(write, core);
         if (mishap == Mishap.DAMAGED_OPEN_ENTRY || mishap == Mishap.DAMAGED_SNAPSHOT) {
             demandService(core);
@@ -81,6 +85,7 @@ record Liveness(Simulation simulation, World world, Nemesis nemesis) {
                     isServedInTime(read(leader), core) || laggard.hasFailedLately(),
                     () -> "a leader that nobody can replace serves no reads");
         }
+        world.pass(Math.max(0, end - world.millis())); // Nothing of this scene may reach into the next.
     }
 
     private List<Machine> voters() {
@@ -108,12 +113,14 @@ record Liveness(Simulation simulation, World world, Nemesis nemesis) {
         world.note("majorities that serve beside faults", core);
     }
 
-    /// Whether the core has an unsound store, or has no leader and a node without a vote.
+    /// Whether the core has an unsound store, a broken large value that is not committed, or no
+    /// leader and a node without a vote. These are the causes in limits.md.
     private static boolean isExcused(List<Machine> core) {
         boolean hasLeader = core.stream().anyMatch(Machine::leads);
         return core.stream()
                 .flatMap(machine -> machine.node().stream())
-                .anyMatch(node -> node.repairState().isUnsound() || (node.isSetBack() && !hasLeader));
+                .anyMatch(node ->
+                        node.repairState().isUnsound() || !node.hasWholeLog() || (node.isSetBack() && !hasLeader));
     }
 
     /// Does what the owner of a node does.

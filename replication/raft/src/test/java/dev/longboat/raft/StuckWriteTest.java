@@ -267,7 +267,7 @@ final class StuckWriteTest {
                         failure -> assertThat(failure.perhapsDone()).isEqualTo(isPerhapsDone));
     }
 
-    /// Cuts one follower off. The other one answers, but takes nothing, for no reason that it knows.
+    /// Cuts one follower off. The other one answers, but takes nothing, for no known reason.
     private void loseEntries() {
         trio.pass(Duration.ofSeconds(1));
         trio.cutOnly(other);
