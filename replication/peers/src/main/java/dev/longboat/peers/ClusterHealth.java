@@ -103,9 +103,12 @@ final class ClusterHealth {
         int answering = names(nodes, node -> node.getVoter() && answers(node)).size();
         List<String> silent = names(nodes, node -> !answers(node));
         List<String> stalled = names(nodes, NodeState::getStalled);
+        Optional<String> refusal = nodes.stream()
+                .flatMap(node -> NodeFaults.writeRefusal(node).stream())
+                .findFirst();
         if ((answering < majority && !isLeadConfirmed) || status.getLeader().isEmpty()) {
             String why = answering >= majority
-                    ? whyNoLeader(silent, stalled)
+                    ? refusal.orElseGet(() -> whyNoLeader(silent, stalled))
                     : "There is no leader: " + majority + " of the " + voters + " voters must answer, but " + answering
                             + (answering == 1 ? " does." : " do.");
             String damage = damageOf(nodes).map(clause -> " " + clause + ".").collect(Collectors.joining());
@@ -134,9 +137,6 @@ final class ClusterHealth {
                 .flatMap(Function.identity())
                 .toList();
         boolean lacksVoters = spare < 0 && nodes.stream().anyMatch(ClusterHealth::isIdleVoter);
-        Optional<String> refusal = nodes.stream()
-                .flatMap(node -> NodeFaults.writeRefusal(node).stream())
-                .findFirst();
         status.setTakesWrites(full.isEmpty() && !lacksVoters && refusal.isEmpty());
         if (faults.isEmpty() && refusal.isEmpty()) {
             return status.setHealth(ClusterStatus.Health.HEALTHY).setVerdict("Healthy. " + outlook(spare));

@@ -10,12 +10,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// The nodes that answer where this node has dialled them. They are the network of its Raft node.
 /// Safe for concurrent use.
 final class ConnectedPeers implements Network {
     private final Map<NodeId, ConnectedPeer> answering = new ConcurrentHashMap<>();
+    private volatile Function<NodeId, String> knownName = NodeId::toString;
 
     /// Why the last hello to an address was refused, for as long as hellos are refused there.
     private final Map<Address, String> refusals = new ConcurrentHashMap<>();
@@ -84,9 +86,14 @@ final class ConnectedPeers implements Network {
         return answering.values().stream().map(ConnectedPeer::peerHello).toList();
     }
 
+    /// Sets what names a node that is not connected.
+    void nameOthersBy(Function<NodeId, String> naming) {
+        knownName = naming;
+    }
+
     @Override
     public String name(NodeId node) {
-        return find(node).map(other -> other.peerHello().name()).orElseGet(() -> Network.super.name(node));
+        return find(node).map(other -> other.peerHello().name()).orElseGet(() -> knownName.apply(node));
     }
 
     @Override

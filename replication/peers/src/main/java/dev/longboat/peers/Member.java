@@ -221,6 +221,7 @@ public final class Member implements Membership, Closeable {
 
     private Node openNode(MemberTasks memberTasks) throws IOException {
         memberTasks.step(options.entrance());
+        connectedPeers.nameOthersBy(other -> book.knownPeers().name(other));
         NodePorts ports = new NodePorts(
                 memberDirectory.disk(), memberDirectory.clock(), memberDirectory.randomness(), connectedPeers);
         CommittedMembers known = book.knownPeers().committed().orElseThrow();

@@ -56,14 +56,15 @@ final class FullDisksTest extends MemberFixture {
     }
 
     @Test
-    void write_thatNoFollowerHasRoomFor_isAnswered_andTheStatusSaysWhy() {
+    void write_thatNoFollowerTakes_isAnswered_andTheStatusSaysWhy() throws IOException {
+        String absent = name(other);
+        other.close();
         fill(full, LITTLE_BYTES);
-        fill(other, LITTLE_BYTES);
 
         assertThatThrownBy(() -> store(leader).put("key", "value"))
-                .hasMessageContaining(name(full) + " lacks disk space");
+                .hasMessageContainingAll(name(full) + " lacks disk space", absent + " does not answer");
 
-        assertThat(other.status().join().getVerdict()).contains("The leader refuses writes");
+        assertThat(full.status().join().getVerdict()).contains("The leader refuses writes");
         assertThat(store(leader).get("key")).isEmpty();
     }
 

@@ -141,6 +141,9 @@ final class LeaderRole {
         if (isOn() && !raft.leadsIn(term)) {
             end();
         }
+        if (!isOn() && (!raft.leadsIn(raft.term()) || log.applied().term() == raft.term())) {
+            stall = Optional.empty(); // That of a leader whose first entry was waiting.
+        }
         if (!isOn() && raft.leadsIn(log.applied().term())) {
             term = raft.term();
             replica.lead(term);
@@ -166,22 +169,24 @@ final class LeaderRole {
             LOGGER.log(System.Logger.Level.WARNING, "the leader steps down, because " + stallReason());
             stallDetector.forget();
             raft.fallSilent();
-        } else if (underWay != null) {
+        } else {
             String reason = stallReason();
             if (stall.isEmpty()) {
                 hasAwaitedReturn = false;
                 LOGGER.log(System.Logger.Level.WARNING, "the leader refuses writes, because " + reason);
             }
             stall = Optional.of(reason);
-            underWay.stalled().run();
-            replica.stall(reason);
+            if (underWay != null) {
+                underWay.stalled().run();
+                replica.stall(reason);
+            }
         }
     }
 
     private String stallReason() {
         boolean isDamaged = facts.state().isUnsound()
                 || !replica.unwrap(ReplicaDamage.class).files().isEmpty();
-        return "no majority takes the newest entry (" + raft.followers().describeLaggards()
+        return "no majority takes the newest write (" + raft.followers().describeLaggards()
                 + (isDamaged ? "; the leader's store is damaged)" : ")");
     }
 

@@ -169,6 +169,20 @@ final class StuckWriteTest {
     }
 
     @Test
+    void leaderThatIsElectedAgain_andCannotCommit_saysWhy() throws IOException {
+        loseEntries();
+        trio.await(trio.putAsync(leader, "new", "value"));
+        trio.restart(leader);
+        trio.pass(ANSWER_TIME_MAX);
+
+        assertThat(trio.node(leader).writeRefusal().orElseThrow()).contains(other + " does not answer");
+
+        trio.cutOnly();
+        trio.runUntil(() -> trio.leads(leader));
+        assertThat(trio.node(leader).writeRefusal()).isEmpty();
+    }
+
+    @Test
     void stalledLeader_stays_whenTheThirdNodeReturnsAndTakesTheEntry() {
         leaveBehind(one);
         Damage.leaveFree(trio.disk(one), 100 << 10);
@@ -261,7 +275,7 @@ final class StuckWriteTest {
     static void assertFailed(CompletableFuture<?> write, boolean isPerhapsDone) {
         assertThat(write).isCompletedExceptionally();
         assertThat(write.exceptionNow())
-                .hasMessageContaining("no majority takes the newest entry")
+                .hasMessageContaining("no majority takes the newest write")
                 .isInstanceOfSatisfying(
                         NotLeadingException.class,
                         failure -> assertThat(failure.perhapsDone()).isEqualTo(isPerhapsDone));

@@ -32,10 +32,12 @@ record ClusterCheck(Supplier<ClusterStatus> source, Supplier<String> afterDamage
                 .flatMap(node -> NodeFaults.writeRefusal(node).stream())
                 .findFirst()
                 .filter(_ -> !isDown)
-                .ifPresent(refusal -> found.add(new HealthFinding(
-                        ConditionType.NO_LEADER,
-                        refusal,
-                        "Start the voters that do not answer, and free space at those that lack it.")));
+                .ifPresent(
+                        refusal -> found.add(
+                                new HealthFinding(
+                                        ConditionType.NO_LEADER,
+                                        refusal,
+                                        "Start the voters that do not answer, and free space at those that lack it. Do not restart the others: reads would stop too.")));
         for (NodeState node : status.getNodesList()) {
             boolean isHere = node.getName().equals(status.getAnsweredBy());
             List<HealthFinding> own = isHere ? ofThisNode(node) : List.of();
