@@ -34,6 +34,7 @@ interface Call {
             GuardedStore store = question.store();
             // What is written from now on may be in the answer, and makes this tag an old one.
             String tag = "\"" + startMillis + "-" + store.revision() + "-" + store.oldestRevision() + "-"
+                    + store.prefixHorizons().hashCode() + "-"
                     + store.principal().name() + "\"";
             Map<String, String> headers = Map.of("ETag", tag, "Cache-Control", "private, no-cache", "Vary", VARYING);
             return Answers.isHeld(question.request(), tag)

@@ -55,7 +55,7 @@ final class ValueCalls {
     static Object value(Question question) {
         Key key = question.key();
         try (Survey survey = Survey.of(question.store(), question.at())) {
-            Child.Leaf leaf = survey.key(key).orElseThrow(ValueCalls::unknownThen);
+            Child.Leaf leaf = survey.key(key).orElseThrow(() -> unknownThen(question.store(), key));
             return new Found(
                     ShownEvent.of(leaf.event(), ValueReading::single),
                     FolderCalls.since(leaf),
@@ -64,8 +64,10 @@ final class ValueCalls {
         }
     }
 
-    private static NotFoundException unknownThen() {
-        return new NotFoundException("there was no such key at this moment, and none before");
+    private static NotFoundException unknownThen(GuardedStore store, Key key) {
+        long oldest = Math.max(store.oldestRevision(), store.prefixHorizons().oldestRevision(KeyRange.only(key)));
+        return new NotFoundException("there was no such key at this moment, and "
+                + (oldest > 1 ? "its history before revision " + oldest + " is no longer kept" : "none before"));
     }
 
     private static Optional<ShownEvent> newest(GuardedStore store, Key key, long revision) {
@@ -225,7 +227,7 @@ final class ValueCalls {
             GuardedSnapshot.Events page = snapshot.historyPage(key, before, limit);
             List<KeyEvent> found = page.events();
             if (found.isEmpty() && before == Long.MAX_VALUE) {
-                throw unknownThen();
+                throw unknownThen(question.store(), key);
             }
             ValueReading values = ValueReading.whole();
             Rows events = Rows.main();

@@ -9,6 +9,7 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
+import dev.longboat.api.RetentionRule;
 import dev.longboat.api.Transaction;
 import dev.longboat.calls.Failures;
 import dev.longboat.engine.StoreOptions;
@@ -16,6 +17,7 @@ import dev.longboat.testkit.SimClock;
 import dev.longboat.web.Turns;
 import dev.longboat.web.WebThreads;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -368,6 +370,21 @@ final class ConsoleSiteTest {
         assertThat(again.get("/entries").status()).isEqualTo(304);
         console.store.put("a", "2");
         assertThat(again.get("/entries").at("/rows/0/value")).isEqualTo("2");
+    }
+
+    @Test
+    void horizonOfAPrefix_outdatesAnswers_andIsNamedForAKeyThatItHasDropped() {
+        console.store.configureTrimming(console.store.trimSettings().withDropsDeletedKeys(true));
+        console.store.configureRetentionRules(List.of(RetentionRule.of("s/", Duration.ofHours(1))));
+        console.store.put("s/a", "1");
+        console.store.delete("s/a");
+        console.store.put("b", "1");
+        Caller again = page.with("if-none-match", page.get("/moment").header("ETag"));
+
+        console.store.trimTo(Key.of("s/"), 4);
+
+        assertThat(again.get("/moment").status()).isEqualTo(200);
+        assertThat(page.get("/history", "key", "s/a").document().toString()).contains("before revision 4");
     }
 
     @Test
