@@ -98,9 +98,13 @@ final class ForgottenPrefixTest {
     @Test
     void forgottenKeys_areNeverCalledAbsent() {
         assertThat(server.run(4, "get app/jobs/done --rev 2")).doesNotContain(SKIP);
-        assertThat(skipping("diff app/jobs/open --rev 2")).isEmpty();
-        for (String line :
-                List.of("revert --prefix app/jobs --rev 2", "undo 3 --prefix app/jobs/", "export app/jobs/ --rev 2")) {
+        for (String line : List.of(
+                "diff app/jobs/open --rev 2",
+                "getprefix app/jobs/ --rev 2 --count",
+                "tree app/jobs/ --rev 2",
+                "revert --prefix app/jobs --rev 2",
+                "undo 3 --prefix app/jobs/",
+                "export app/jobs/ --rev 2")) {
             assertThat(server.run(4, line + SKIP)).contains("all these keys are left out");
         }
         assertThat(server.run(0, "keys app/ --rev 3" + SKIP)).isEqualTo("app/a\napp/jobs/open\n");

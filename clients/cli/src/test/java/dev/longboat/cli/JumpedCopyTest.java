@@ -528,7 +528,7 @@ final class JumpedCopyTest {
         Instant then = nextSecond();
         etcd.put(A, object("new"));
         forgetLeases();
-        StoreRestore.restoreKeptAsOf(
+        StoreRestore.restoreAsOfSkippingForgotten(
                 FinishedBackup.at(lastBackup()), data(++generation), then, OptionalLong.empty(), _ -> {}, _ -> {});
         copy = new ServedStore(data(generation), OPTIONS);
         assertThat(value(copy.store(), A)).isEqualTo(object("old"));

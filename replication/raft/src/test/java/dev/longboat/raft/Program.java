@@ -1,5 +1,6 @@
 package dev.longboat.raft;
 
+import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.NewValue;
@@ -59,14 +60,21 @@ final class Program {
             case 0, 1 -> fill(store);
             case 2, 3 -> revert(store);
             case 4 -> store.trimTo(Math.max(1, store.revision() - samples.below(12)));
-            case 5 ->
-                store.configure(store.settings()
-                        .withLeasesMax(5 + samples.below(100))
-                        .withRetention(samples.oneIn(3) ? new Retention.Age(TTL) : new Retention.All()));
+            case 5 -> configure(store);
             case 6 -> uploadNothing(store);
             case 7, 8 -> clients.readWaiting(store);
             case 9 -> refreshKey(store);
             default -> keepLease(store);
+        }
+    }
+
+    private void configure(Store store) {
+        try {
+            store.configure(store.settings()
+                    .withLeasesMax(5 + samples.below(100))
+                    .withRetention(samples.oneIn(3) ? new Retention.Age(TTL) : new Retention.All()));
+        } catch (InvalidRequestException e) {
+            world.require(e.toString().contains("while the store has the rules"), e::toString);
         }
     }
 

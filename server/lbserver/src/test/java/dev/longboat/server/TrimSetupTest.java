@@ -13,20 +13,25 @@ import dev.longboat.server.config.ConfigException;
 import dev.longboat.server.config.ConfigReading;
 import dev.longboat.server.config.Given;
 import dev.longboat.server.config.Machine;
+import dev.longboat.server.config.ServerConfig;
 import dev.longboat.server.config.Setting;
 import dev.longboat.server.config.Settings;
 import dev.longboat.server.config.TrimConfig;
+import dev.longboat.server.node.RunningServer;
 import dev.longboat.server.node.TrimSetup;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -44,14 +49,43 @@ final class TrimSetupTest {
 
     /// @param settings such as `ETCD_PORT=0 RETENTION=all`
     private TrimSettings start(String settings) throws ConfigException {
+        new TrimSetup(config(settings)).begin(store);
+        return store.trimSettings();
+    }
+
+    private static ServerConfig config(String settings) throws ConfigException {
         Map<Setting, Given> given = new EnumMap<>(Setting.class);
         for (String pair : settings.split(" ", -1)) {
             String[] parts = pair.split("=", 2);
             Setting setting = Setting.valueOf(parts[0]);
             given.put(setting, new Given(parts[1], setting.option()));
         }
-        new TrimSetup(ConfigReading.config(new Settings(given, List.of(), List.of()), Machine.here())).begin(store);
-        return store.trimSettings();
+        return ConfigReading.config(new Settings(given, List.of(), List.of()), Machine.here());
+    }
+
+    @Test
+    @Tag("ci")
+    void rules_outliveARefusedStart_andMakeWayForTheRetentionOfAnother(@TempDir Path data) throws Exception {
+        String usual = "LISTEN=127.0.0.1 PORT=0 HTTP_PORT=off MEMORY=32MiB BALLAST=0 DATA=" + data;
+        assertThat(rulesAfter(usual + " RETENTION_FOR=a/=1d DELETED_KEYS=drop")).isEqualTo("[a/=86400s]");
+
+        for (String retention : List.of("", " RETENTION=1h")) {
+            assertThatThrownBy(() -> rulesAfter(usual + " RETENTION_FOR=none SITE=bergen" + retention))
+                    .hasMessageContaining("cannot be a site");
+        }
+        assertThatThrownBy(() -> rulesAfter(usual + " RETENTION=1h")).hasMessageContaining("a/=86400s");
+
+        assertThat(rulesAfter(usual + " RETENTION=1h RETENTION_FOR=a/=1m")).isEqualTo("[a/=60s]");
+        assertThat(rulesAfter(usual + " RETENTION=newest-1 RETENTION_FOR=none")).isEqualTo("[]");
+    }
+
+    private static String rulesAfter(String settings) throws Exception {
+        ServerConfig config = config(settings);
+        try (RunningServer server = RunningServer.start(config, "test")) {
+            assertThat(server.store().settings().retention())
+                    .isEqualTo(config.retention().orElse(Retention.all()));
+            return server.store().prefixHorizons().rules().toString();
+        }
     }
 
     @Test

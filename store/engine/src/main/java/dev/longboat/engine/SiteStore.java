@@ -192,7 +192,7 @@ public final class SiteStore {
         }
         if (!store.prefixHorizons().all().isEmpty()) {
             throw new IllegalArgumentException("a store in which a prefix has a shorter history cannot be a site:"
-                    + " remove its rules, and move the store's horizon past theirs");
+                    + " while it is no site, remove its rules, and move the store's horizon past theirs");
         }
     }
 

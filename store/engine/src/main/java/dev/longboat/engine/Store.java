@@ -595,7 +595,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
     /// What a rule has forgotten does not come back. The names of deleted keys stay, unless the
     /// store [drops them][TrimSettings#dropsDeletedKeys].
     ///
-    /// For a day after each [#compactAsync], rules hide nothing from the compacted revision on.
+    /// For a day after each [#compactAsync], rules forget only what is below that revision.
     ///
     /// @throws InvalidRequestException when [RetentionRule#checked] refuses the rules, at a site,
     ///     and until every node of a cluster has announced that it knows rules
@@ -616,7 +616,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
     ///
     /// @throws dev.longboat.api.CompressionException when another compression is chosen which is
     ///     not on the class path, or does not work
-    /// @throws InvalidRequestException when versions are to be counted while prefixes have rules
+    /// @throws InvalidRequestException when the retention does not allow the rules for prefixes
     public void configure(StoreSettings settings) {
         checkOpen();
         compressor.check(settings);

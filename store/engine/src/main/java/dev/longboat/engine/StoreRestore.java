@@ -158,16 +158,16 @@ public final class StoreRestore {
     /// Like [#restoreAsOf], but a prefix whose rule has forgotten that moment stays as the backup
     /// has it. A transaction may then be taken back only in part.
     ///
-    /// @param leftOut is told each such prefix
-    public static RestoredAsOf restoreKeptAsOf(
+    /// @param skipped is told each such prefix
+    public static RestoredAsOf restoreAsOfSkippingForgotten(
             FinishedBackup backup,
             Path data,
             Instant time,
             OptionalLong revisionBump,
             Consumer<String> progress,
-            Consumer<Key> leftOut) {
+            Consumer<Key> skipped) {
         checkKnows(backup, time);
-        return restore(backup, data, revisionBump, Optional.of(time), Optional.of(leftOut), progress);
+        return restore(backup, data, revisionBump, Optional.of(time), Optional.of(skipped), progress);
     }
 
     private static void checkKnows(FinishedBackup backup, Instant time) {

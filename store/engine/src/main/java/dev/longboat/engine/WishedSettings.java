@@ -55,12 +55,13 @@ final class WishedSettings {
         }
         Optional<List<RetentionRule>> others =
                 rules.filter(it -> !it.equals(state.trimState().rules()));
-        others.filter(List::isEmpty).ifPresent(store::configureRetentionRules);
+        boolean rulesGoFirst = TrimChange.refusalOf(settings.retention(), state).isPresent();
+        others.filter(_ -> rulesGoFirst).ifPresent(store::configureRetentionRules);
         configure(store, settings);
         if (changesTrim) {
             store.configureTrimming(trim);
         }
-        others.filter(it -> !it.isEmpty()).ifPresent(store::configureRetentionRules);
+        others.filter(_ -> !rulesGoFirst).ifPresent(store::configureRetentionRules);
     }
 
     private static void configure(Store store, StoreSettings wished) {

@@ -129,6 +129,56 @@ final class PrefixRetentionTest {
     }
 
     @Test
+    void wait_isNeitherEndedNorProlongedByARestart() {
+        reopen(tiny().retentionFor("tmp/", MINUTE));
+        write(80);
+        long horizon = horizon();
+        clock.advance(Duration.ofHours(20));
+        store.compactAsync(horizon - 5, new Caller()).join();
+        horizon = horizon();
+        write(5);
+        reopenAfter(Duration.ofHours(13));
+        assertThat(horizon()).isEqualTo(horizon);
+
+        store.compactAsync(horizon + 2, new Caller()).join();
+        reopenAfter(Duration.ofHours(13));
+        assertThat(horizon()).isEqualTo(horizon + 1);
+        reopenAfter(Duration.ofHours(13));
+        assertThat(horizon()).isEqualTo(store.revision());
+    }
+
+    private void reopenAfter(Duration pause) {
+        store.close();
+        clock.advance(pause);
+        store = open(tiny());
+        pass(70);
+    }
+
+    @Test
+    void storeForEtcd_waitsForTheFirstCompaction_forAQuarterOfAnHour() {
+        store.configureTrimming(store.trimSettings().withCompactedHistory(Optional.of(Duration.ofDays(1))));
+        store.configureRetentionRules(List.of(RULE));
+        write(10);
+        reopenAfter(Duration.ofMinutes(10));
+        assertThat(horizon()).isEqualTo(1);
+        reopenAfter(Duration.ofMinutes(3));
+        assertThat(horizon()).isEqualTo(store.revision());
+    }
+
+    @Test
+    void retention_isNeverShorterThanARule() {
+        Retention hour = new Retention.Age(Duration.ofHours(1));
+        reopen(tiny().retentionFor("tmp/", Duration.ofDays(1)));
+
+        assertThatThrownBy(() -> reopen(tiny().retention(hour))).hasMessageContaining("tmp/=86400s");
+
+        reopen(tiny().retention(hour).retentionFor("tmp/", MINUTE));
+        assertThat(store.settings().retention()).isEqualTo(hour);
+        reopen(tiny().retention(Retention.all()).retentionFor("tmp/", Duration.ofDays(1)));
+        assertThat(store.prefixHorizons().rules()).containsExactly(RetentionRule.of("tmp/", Duration.ofDays(1)));
+    }
+
+    @Test
     void idleStore_freesTheValues_andOnceItDropsThemTheNames() throws IOException {
         store.put("tmp/live", "stays");
         for (int i = 0; i < 100; i++) {

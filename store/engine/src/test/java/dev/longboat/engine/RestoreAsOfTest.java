@@ -129,7 +129,7 @@ final class RestoreAsOfTest {
         assertThatThrownBy(() -> restore(time)).hasMessageContaining("under the prefix job/");
         assertThat(data).doesNotExist();
         List<Key> leftOut = new ArrayList<>();
-        StoreRestore.restoreKeptAsOf(backup(), data, time, OptionalLong.empty(), _ -> {}, leftOut::add);
+        StoreRestore.restoreAsOfSkippingForgotten(backup(), data, time, OptionalLong.empty(), _ -> {}, leftOut::add);
 
         assertThat(leftOut).containsExactly(Key.of("job/"));
         try (Store back = Store.open(data, StoreRestore.OPTIONS)) {

@@ -25,7 +25,7 @@ import java.util.function.ToLongFunction;
 ///
 /// flags  + 1  deleted keys are dropped
 ///        + 2  the history below the compacted revision ends after `seconds` and `nanoseconds`
-///        + 4  a count u16 follows, and that many [PrefixTrim]
+///        + 4  `waitingSinceMillis` u64 and a count u16 follow, and that many [PrefixTrim]
 /// ```
 ///
 /// Numbers are little-endian.
@@ -35,9 +35,12 @@ import java.util.function.ToLongFunction;
 /// @param droppedBelow the horizon at which the dropping of deleted keys was last switched on or
 ///     off. What has been dropped stays so, because merges may have left it out
 /// @param prefixes those that have a horizon of their own, in order
-public record TrimState(long compacted, long droppedBelow, TrimSettings settings, List<PrefixTrim> prefixes) {
+/// @param waitingSinceMillis the time of the last compaction, or of the first rule if that came
+///     later; 0 without prefixes
+public record TrimState(
+        long compacted, long droppedBelow, TrimSettings settings, List<PrefixTrim> prefixes, long waitingSinceMillis) {
     /// That of a store which has never used any of this. It is not written.
-    public static final TrimState NONE = new TrimState(0, 0, TrimSettings.defaults(), List.of());
+    public static final TrimState NONE = new TrimState(0, 0, TrimSettings.defaults(), List.of(), 0);
 
     /// The feature that a state with prefixes needs.
     public static final long PREFIX_FEATURE = 0x40000;
@@ -54,17 +57,26 @@ public record TrimState(long compacted, long droppedBelow, TrimSettings settings
 
     public TrimState {
         prefixes = List.copyOf(prefixes);
+        waitingSinceMillis = prefixes.isEmpty() ? 0 : waitingSinceMillis;
+    }
+
+    /// Returns this state as it is stored when it replaces another one at some time.
+    public TrimState replacing(TrimState before, long nowMillis) {
+        return compacted != before.compacted || before.prefixes.isEmpty()
+                ? new TrimState(compacted, droppedBelow, settings, prefixes, nowMillis)
+                : this;
     }
 
     /// Returns this state with another compacted revision.
     public TrimState compactedTo(long revision) {
-        return new TrimState(revision, droppedBelow, settings, prefixes);
+        return new TrimState(revision, droppedBelow, settings, prefixes, waitingSinceMillis);
     }
 
     /// Returns this state with other settings, which take effect at a horizon.
     public TrimState with(TrimSettings others, long horizon) {
         boolean switches = others.dropsDeletedKeys() != settings.dropsDeletedKeys();
-        return new TrimState(compacted, switches ? horizon : droppedBelow, others, prefixes).trimmedTo(_ -> 0);
+        return new TrimState(compacted, switches ? horizon : droppedBelow, others, prefixes, waitingSinceMillis)
+                .trimmedTo(_ -> 0);
     }
 
     /// Returns the rules that are in force.
@@ -83,7 +95,7 @@ public record TrimState(long compacted, long droppedBelow, TrimSettings settings
             PrefixTrim before = next.getOrDefault(rule.prefix(), new PrefixTrim(rule.prefix(), 0, 0, 0));
             next.put(rule.prefix(), before.withSeconds(rule.age().toSeconds()));
         }
-        return new TrimState(compacted, droppedBelow, settings, List.copyOf(next.values()));
+        return new TrimState(compacted, droppedBelow, settings, List.copyOf(next.values()), waitingSinceMillis);
     }
 
     /// Returns this state with the horizon of each rule raised to a revision.
@@ -92,7 +104,7 @@ public record TrimState(long compacted, long droppedBelow, TrimSettings settings
                 .map(each ->
                         each.trimmedTo(each.rule().map(revisions::applyAsLong).orElse(0L), settings.dropsDeletedKeys()))
                 .toList();
-        return new TrimState(compacted, droppedBelow, settings, trimmed);
+        return new TrimState(compacted, droppedBelow, settings, trimmed, waitingSinceMillis);
     }
 
     /// Returns the length of the encoded state.
@@ -100,7 +112,8 @@ public record TrimState(long compacted, long droppedBelow, TrimSettings settings
         return HEAD_BYTES
                 + (prefixes.isEmpty()
                         ? 0
-                        : Short.BYTES
+                        : Long.BYTES
+                                + Short.BYTES
                                 + prefixes.stream().mapToInt(PrefixTrim::bytes).sum());
     }
 
@@ -123,7 +136,7 @@ public record TrimState(long compacted, long droppedBelow, TrimSettings settings
                 | (prefixes.isEmpty() ? 0 : PREFIXES)));
         target.putLong(age.getSeconds()).putInt(age.getNano());
         if (!prefixes.isEmpty()) {
-            target.putShort((short) prefixes.size());
+            target.putLong(waitingSinceMillis).putShort((short) prefixes.size());
             prefixes.forEach(each -> each.encode(target));
         }
     }
@@ -144,10 +157,12 @@ public record TrimState(long compacted, long droppedBelow, TrimSettings settings
         }
         Optional<Duration> history =
                 (flags & AGES) == 0 ? Optional.empty() : Optional.of(Duration.ofSeconds(seconds, nanos));
+        long waitingSinceMillis = (flags & PREFIXES) == 0 ? 0 : source.getLong();
         List<PrefixTrim> prefixes = new ArrayList<>();
         for (int left = (flags & PREFIXES) == 0 ? 0 : Short.toUnsignedInt(source.getShort()); left > 0; left--) {
             prefixes.add(PrefixTrim.decode(source));
         }
-        return new TrimState(compacted, droppedBelow, new TrimSettings(history, (flags & DROPS) != 0), prefixes);
+        return new TrimState(
+                compacted, droppedBelow, new TrimSettings(history, (flags & DROPS) != 0), prefixes, waitingSinceMillis);
     }
 }

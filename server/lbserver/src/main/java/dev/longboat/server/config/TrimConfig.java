@@ -44,11 +44,6 @@ public record TrimConfig(
         }
     }
 
-    /// Whether all rules are to go. That must precede a retention which does not allow rules.
-    public boolean removesRules() {
-        return rules.filter(List::isEmpty).isPresent();
-    }
-
     private static Optional<String> text(Map<Setting, Given> given, Setting setting) {
         return Optional.ofNullable(given.get(setting))
                 .map(Given::text)

@@ -215,10 +215,7 @@ public final class RunningNode implements Running {
                             .or(present::compression)
                             .filter(name -> !name.equals(ServerConfig.NO_COMPRESSION)));
             if (!wanted.equals(present)) {
-                if (config.trim().removesRules()
-                        && !store.prefixHorizons().rules().isEmpty()) {
-                    store.configureRetentionRules(List.of());
-                }
+                new TrimSetup(config).makeWayForRetention(store);
                 store.configure(wanted);
                 server.protection().noteSettings(config);
                 LOGGER.log(

@@ -1,5 +1,6 @@
 package dev.longboat.server.node;
 
+import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.StoreException;
 import dev.longboat.calls.ByteBudget;
 import dev.longboat.calls.CallResources;
@@ -164,7 +165,21 @@ public final class RunningServer implements Running {
     }
 
     private static Backing open(ServerConfig config, StartRepair repair) throws ConfigException {
-        Store store = repair.open(storeOptions(config));
+        Store store;
+        try {
+            store = repair.open(storeOptions(config));
+        } catch (InvalidRequestException e) {
+            if (config.trim().rules().isEmpty()) {
+                throw e;
+            }
+            // The old rules refuse the retention, but must stay if this start is refused too.
+            try (Store before = repair.open(optionsButRetention(config).build())) {
+                TrimSetup trim = new TrimSetup(config);
+                trim.check(before);
+                trim.makeWayForRetention(before);
+            }
+            store = repair.open(storeOptions(config));
+        }
         try {
             new TrimSetup(config).begin(store);
         } catch (ConfigException | RuntimeException e) {
@@ -317,6 +332,12 @@ public final class RunningServer implements Running {
     }
 
     static StoreOptions storeOptions(ServerConfig config) {
+        StoreOptions.Builder options = optionsButRetention(config);
+        config.retention().ifPresent(options::retention);
+        return options.build();
+    }
+
+    private static StoreOptions.Builder optionsButRetention(ServerConfig config) {
         long ballastBytes = config.ballastBytes() == ServerConfig.BALLAST_THAT_SUITS_THE_DISK
                 ? DiskShare.ballastBytes(DiskShare.bytes(config.data(), 0))
                 : config.ballastBytes();
@@ -328,10 +349,6 @@ public final class RunningServer implements Running {
                 .closingFlushBytesMin(1) // After a stop, damage in the journal costs only its values.
                 .leasesHeldMax(config.leasesMax().isPresent() ? Integer.MAX_VALUE : config.leasesHeldMax())
                 .callbacksBlock(false); // The callbacks of the services never block.
-        config.retention().ifPresent(options::retention);
-        if (config.trim().removesRules()) {
-            options.retentionRules(List.of());
-        }
         config.leasesMax().ifPresent(options::leasesMax);
         config.compression().ifPresent(name -> {
             if (name.equals(ServerConfig.NO_COMPRESSION)) {
@@ -340,7 +357,7 @@ public final class RunningServer implements Running {
                 options.compression(name);
             }
         });
-        return options.build();
+        return options;
     }
 
     public Store store() {

@@ -61,7 +61,18 @@ public final class TrimSetup {
         return config.etcd().isPresent() || config.follow().isPresent();
     }
 
-    private void check(Store store) throws ConfigException {
+    /// Replaces the rules of a store now, if they would refuse the retention that is asked for.
+    void makeWayForRetention(Store store) {
+        try {
+            var _ = RetentionRule.checked(
+                    store.prefixHorizons().rules(), config.retention().orElse(Retention.all()));
+        } catch (IllegalArgumentException _) {
+            config.trim().rules().ifPresent(rules -> configureRules(store, rules));
+        }
+    }
+
+    /// Refuses like [#begin], and changes nothing.
+    void check(Store store) throws ConfigException {
         Retention retention = config.retention().orElse(store.settings().retention());
         if (holdsEtcdKeys() && retention instanceof Retention.Versions) {
             throw fault((config.etcd().isPresent() ? "etcd-port" : "follow") + ": in this store, "

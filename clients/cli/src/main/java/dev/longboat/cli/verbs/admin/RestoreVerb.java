@@ -163,7 +163,8 @@ public final class RestoreVerb implements LocalVerb {
             return factsOf(StoreRestore.restoreAsOf(backup, data, time.get(), distance, progress));
         }
         List<Key> leftOut = new ArrayList<>();
-        RestoredAsOf moment = StoreRestore.restoreKeptAsOf(backup, data, time.get(), distance, progress, leftOut::add);
+        RestoredAsOf moment =
+                StoreRestore.restoreAsOfSkippingForgotten(backup, data, time.get(), distance, progress, leftOut::add);
         leftOut.forEach(prefix -> call.say(
                 "'%s' is left out, because its history begins later; its keys are those of the backup",
                 ShownText.of(prefix.text())));

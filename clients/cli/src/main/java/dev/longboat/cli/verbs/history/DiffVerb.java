@@ -77,9 +77,10 @@ public final class DiffVerb implements Verb {
                 .filter(it -> it > 0)
                 .min()
                 .orElse(0);
-        if (!skip.reading(call, KeyRange.only(asked), oldest).skipped().isEmpty()) {
-            return ExitCode.OK;
-        }
+        return skip.read(call, KeyRange.only(asked), oldest, kept -> compare(kept, asked, first, then));
+    }
+
+    private ExitCode compare(Call call, Key asked, View first, View then) throws IOException {
         Optional<KeyValue> now = call.client().get(asked, then);
         Optional<KeyValue> before = past.isGiven() ? call.client().get(asked, first) : previous(call, asked, now);
         new GapNotice(call)

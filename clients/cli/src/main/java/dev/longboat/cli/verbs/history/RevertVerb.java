@@ -204,8 +204,7 @@ public final class RevertVerb implements Verb {
             call.say("there are no such keys, and there were none then");
             return ExitCode.NOT_FOUND;
         }
-        call.say("refused: all these keys are left out; nothing was changed");
-        return ExitCode.REFUSED;
+        return SkipOption.refuse(call);
     }
 
     static Records items(List<RevertPreview.Item> changes) {

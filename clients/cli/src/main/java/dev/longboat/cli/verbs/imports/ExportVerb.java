@@ -10,6 +10,7 @@ import dev.longboat.cli.verbs.etcd.EtcdExportOptions;
 import dev.longboat.cli.verbs.options.BackupOptions;
 import dev.longboat.cli.verbs.options.SkipOption;
 import dev.longboat.cli.verbs.options.ViewOptions;
+import dev.longboat.client.Key;
 import dev.longboat.client.KeyRange;
 import dev.longboat.client.View;
 import java.io.IOException;
@@ -79,7 +80,7 @@ public final class ExportVerb implements Verb {
             return etcd.run(call, call.key(prefix), past.view(call));
         }
         View view = past.view(call);
-        return file.run(
-                skip.reading(call, new KeyRange.Prefix(call.key(prefix)), view.revision()), call.key(prefix), view);
+        Key start = call.key(prefix);
+        return skip.read(call, new KeyRange.Prefix(start), view.revision(), kept -> file.run(kept, start, view));
     }
 }

@@ -6,6 +6,7 @@ import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
+import dev.longboat.cli.verbs.options.SkipOption;
 import dev.longboat.client.Key;
 import dev.longboat.client.KeyRange;
 import dev.longboat.client.KeyValue;
@@ -66,8 +67,7 @@ final class FileExport {
         try (Stream<KeyValue> range = call.source().range(query)) {
             Iterator<KeyValue> pairs = range.iterator();
             if (!pairs.hasNext() && !call.skipped().isEmpty()) {
-                call.say("refused: all these keys are left out; nothing was changed");
-                return ExitCode.REFUSED;
+                return SkipOption.refuse(call);
             } else if (!pairs.hasNext()) {
                 call.say("no key begins with '%s'", ShownText.of(prefix));
                 if (format.isConfiguration()) {

@@ -92,12 +92,14 @@ public final class TreeVerb implements Verb {
                 : new Records("entries", "depth", "prefix", "key", "keys", "value_bytes", "exact");
         FolderQuery root = FolderQuery.of(call.key(prefix));
         long revision = past.view(call).revision();
-        list(skip.reading(call, new KeyRange.Prefix(root.prefix()), revision), root.at(revision), 0, rows, forPeople);
-        call.report().records(new Facts(), rows);
-        if (isCut) {
-            call.say("there is more in some folders; --limit shows more lines");
-        }
-        return ExitCode.OK;
+        return skip.read(call, new KeyRange.Prefix(root.prefix()), revision, kept -> {
+            list(kept, root.at(revision), 0, rows, forPeople);
+            call.report().records(new Facts(), rows);
+            if (isCut) {
+                call.say("there is more in some folders; --limit shows more lines");
+            }
+            return ExitCode.OK;
+        });
     }
 
     /// Adds the rows of a folder, and of those in it. All are read at the revision of the first.

@@ -65,7 +65,10 @@ public final class ListOptions {
 
     private ExitCode read(Call whole, KeyRange selector, boolean withoutValues) throws IOException {
         View view = past.view(whole);
-        Call call = skip.reading(whole, selector, view.revision());
+        return skip.read(whole, selector, view.revision(), kept -> read(kept, selector, view, withoutValues));
+    }
+
+    private ExitCode read(Call call, KeyRange selector, View view, boolean withoutValues) throws IOException {
         RangeQuery query = RangeQuery.of(selector)
                 .in(view)
                 .limit(limit)

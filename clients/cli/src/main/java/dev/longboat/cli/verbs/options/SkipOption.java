@@ -36,27 +36,32 @@ public final class SkipOption {
         });
     }
 
-    /// Returns the call for a read of some keys, and names what it leaves out.
+    /// Lets a verb read some keys, and names what it leaves out. If that is all of them, the read
+    /// is refused, because an empty answer would say that they did not exist.
     ///
     /// @param revision 0 for the newest
-    public Call reading(Call call, KeyRange keys, long revision) {
+    public ExitCode read(Call call, KeyRange keys, long revision, BackupOptions.Reading work) throws IOException {
         List<PrefixRetention> forgotten = isGiven ? call.source().forgottenAt(keys, revision) : List.of();
         forgotten.forEach(it -> call.say(
                 "'%s' is left out, because its history begins with revision %d",
                 ShownText.of(it.prefix()), it.oldestRevision()));
-        return call.skipping(forgotten);
+        Call skipping = call.skipping(forgotten);
+        return !forgotten.isEmpty() && skipping.kept(keys).isEmpty() ? refuse(call) : work.run(skipping);
+    }
+
+    public static ExitCode refuse(Call call) {
+        call.say("refused: all these keys are left out");
+        return ExitCode.REFUSED;
     }
 
     /// Lets a verb bring keys back to a revision, unless all of them are left out.
     public ExitCode takeBack(Call call, KeyRange keys, long revision, BackupOptions.Reading work) throws IOException {
-        Call skipping = reading(call, keys, revision);
-        if (skipping.kept(keys).isEmpty()) {
-            call.say("refused: all these keys are left out; nothing was changed");
-            return ExitCode.REFUSED;
-        } else if (!skipping.skipped().isEmpty()) {
-            warnOfParts(call);
-        }
-        return work.run(skipping);
+        return read(call, keys, revision, skipping -> {
+            if (!skipping.skipped().isEmpty()) {
+                warnOfParts(call);
+            }
+            return work.run(skipping);
+        });
     }
 
     public static void warnOfParts(Call call) {

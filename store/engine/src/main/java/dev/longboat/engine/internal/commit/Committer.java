@@ -487,7 +487,7 @@ public final class Committer {
     private void changeTrim(Proposal.ChangeTrim trim, List<Answer> answers) throws IOException {
         TrimState next;
         try {
-            next = trim.change().after(state);
+            next = trim.change().after(state).replacing(state.trimState(), clock.millis());
         } catch (StoreException e) {
             answers.add(refusal(trim, e));
             return;

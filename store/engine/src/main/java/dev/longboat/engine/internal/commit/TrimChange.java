@@ -30,10 +30,14 @@ public sealed interface TrimChange {
     /// Returns why the rules of a store do not allow a retention; empty if they do.
     static Optional<StoreException> refusalOf(Retention retention, AppliedState state) {
         List<RetentionRule> rules = state.trimState().rules();
-        return retention instanceof Retention.Versions(int count) && !rules.isEmpty()
-                ? Optional.of(conflict("the retention cannot be newest-" + count + " while the store has the rules "
-                        + rules + ": remove them by --retention-for none, or by an empty list in Java"))
-                : Optional.empty();
+        try {
+            var _ = RetentionRule.checked(rules, retention);
+            return Optional.empty();
+        } catch (IllegalArgumentException _) {
+            String limit = retention instanceof Retention.Versions(int count) ? "newest-" + count : "that short";
+            return Optional.of(conflict("the retention cannot be " + limit + " while the store has the rules " + rules
+                    + ": replace them by --retention-for, where none removes all, or by retentionRules in Java"));
+        }
     }
 
     private static StoreException conflict(String why) {

@@ -19,26 +19,29 @@ import java.util.concurrent.TimeUnit;
 ///
 /// A client that compacts needs everything from the revision before the compacted one on, so the
 /// horizons wait there. But an import compacts only once, and must not stop the rules for ever. So
-/// they no longer wait when nobody has compacted for a day.
+/// they no longer wait when nobody has compacted for a day. A store that limits its compacted
+/// history expects such a client, and waits a shorter time for its first compaction.
 final class PrefixAgeing {
+    private static final System.Logger LOGGER = System.getLogger("dev.longboat.engine");
     private static final long PATIENCE_MILLIS = TimeUnit.DAYS.toMillis(1);
+
+    /// Kubernetes first compacts ten minutes after its start.
+    private static final long FIRST_PATIENCE_MILLIS = TimeUnit.MINUTES.toMillis(15);
 
     private final AppliedState state;
     private final CommitClock clock;
     private final Map<Duration, RevisionAges> ages = new HashMap<>();
 
-    private long compacted;
+    /// The stored beginning of the wait, and when it was first seen by the monotonic clock.
+    private long sinceMillis;
 
-    /// The monotonic time until which the horizons wait for the next compaction.
-    private long waitsUntilMillis;
+    private long seenMillis;
+    private boolean hasToldOfWait;
 
     PrefixAgeing(AppliedState state, CommitClock clock) {
         this.state = state;
         this.clock = clock;
-        this.compacted = state.trimState().compacted();
-        boolean waits =
-                compacted > 0 && state.trimState().prefixes().stream().allMatch(each -> each.horizon() < compacted);
-        this.waitsUntilMillis = clock.monotonicMillis() + (waits ? PATIENCE_MILLIS : 0);
+        this.seenMillis = clock.monotonicMillis();
     }
 
     /// Returns the new horizon of each rule that has one. To be called about once a second.
@@ -46,24 +49,49 @@ final class PrefixAgeing {
     /// @param wall the time of the wall clock, if it is trusted
     Map<RetentionRule, Long> due(TableSet set, OptionalLong wall) throws IOException {
         TrimState trimState = state.trimState();
-        if (trimState.compacted() != compacted) {
-            compacted = trimState.compacted();
-            waitsUntilMillis = clock.monotonicMillis() + PATIENCE_MILLIS;
-        }
-        long limit = clock.monotonicMillis() < waitsUntilMillis ? compacted - 1 : Long.MAX_VALUE;
+        long waitMillis = waitMillis(trimState, wall);
+        long limit = waitMillis > 0 ? trimState.compacted() - 1 : Long.MAX_VALUE;
         ages.keySet()
                 .retainAll(trimState.rules().stream().map(RetentionRule::age).toList());
         Map<RetentionRule, Long> due = new LinkedHashMap<>();
         for (PrefixTrim each : trimState.prefixes()) {
             if (each.rule().orElse(null) instanceof RetentionRule rule) {
                 RevisionAges marks = ages.computeIfAbsent(rule.age(), _ -> new RevisionAges(state, clock));
-                long revision = Math.min(limit, marks.revisionAgo(rule.age(), set, wall));
-                if (revision
-                        > Math.max(1, Math.max(each.horizon(), state.reach().horizon()))) {
-                    due.put(rule, revision);
+                long aged = marks.revisionAgo(rule.age(), set, wall);
+                long horizon =
+                        Math.max(1, Math.max(each.horizon(), state.reach().horizon()));
+                if (Math.min(limit, aged) > horizon) {
+                    due.put(rule, Math.min(limit, aged));
+                } else if (aged > horizon && wall.isPresent()) {
+                    tellOfWait(rule, waitMillis);
                 }
             }
         }
         return due;
+    }
+
+    /// Returns for how much longer the horizons wait for a compaction. The monotonic clock ends a
+    /// wait whose beginning a wrong clock has put into the future.
+    private long waitMillis(TrimState trimState, OptionalLong wall) {
+        if (trimState.waitingSinceMillis() != sinceMillis) {
+            sinceMillis = trimState.waitingSinceMillis();
+            seenMillis = clock.monotonicMillis();
+        }
+        long waited = Math.max(clock.monotonicMillis() - seenMillis, wall.orElse(sinceMillis) - sinceMillis);
+        if (trimState.compacted() > 0) {
+            return PATIENCE_MILLIS - waited;
+        }
+        return trimState.settings().compactedHistory().isPresent() ? FIRST_PATIENCE_MILLIS - waited : 0;
+    }
+
+    private void tellOfWait(RetentionRule rule, long waitMillis) {
+        if (!hasToldOfWait) {
+            hasToldOfWait = true;
+            LOGGER.log(
+                    System.Logger.Level.INFO,
+                    "the past of " + rule.prefix() + " stays longer than its rule says, because a client of etcd"
+                            + " may need it: rules wait for the next Compact, for at most "
+                            + Math.ceilDiv(waitMillis, TimeUnit.MINUTES.toMillis(1)) + " min");
+        }
     }
 }
