@@ -55,7 +55,8 @@ final class PrefixAgeing {
                 .retainAll(trimState.rules().stream().map(RetentionRule::age).toList());
         Map<RetentionRule, Long> due = new LinkedHashMap<>();
         for (PrefixTrim each : trimState.prefixes()) {
-            if (each.rule().orElse(null) instanceof RetentionRule rule) {
+            if (each.rule().isPresent()) {
+                RetentionRule rule = each.rule().orElseThrow();
                 RevisionAges marks = ages.computeIfAbsent(rule.age(), _ -> new RevisionAges(state, clock));
                 long aged = marks.revisionAgo(rule.age(), set, wall);
                 long horizon =
