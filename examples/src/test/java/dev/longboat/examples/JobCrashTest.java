@@ -53,6 +53,35 @@ final class JobCrashTest {
     }
 
     @Test
+    void exitByAnotherThread_costsNoTry_onlyThreeTimes() throws Exception {
+        add("other thread");
+        for (int tries : List.of(0, 0, 0, 1)) {
+            assertThat(start("runNext", 1).waitFor()).isEqualTo(CRASH);
+            try (Store store = open(directory)) {
+                assertThat(queue(store).pending().map(PendingJob::tries)).containsExactly(tries);
+            }
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void suspectsThatWaitForEachOther_areFinished() {
+        add("parent", "child");
+        CountDownLatch together = new CountDownLatch(2);
+        try (Store store = open(directory)) {
+            queue(store).pending().forEach(job -> store.put("q/open/" + job.id(), "0 [2,2,0,0,0]"));
+            try (JobWorkers _ = queue(store).startWorkers(2, job -> {
+                assertThat(job.tries()).isEqualTo(3);
+                together.countDown();
+                together.await();
+            })) {
+                until(() -> queue(store).size() == 0);
+            }
+            assertThat(queue(store).failed()).isEmpty();
+        }
+    }
+
+    @Test
     void sigterm_andTheCloseOfTheStore_costNoTry() throws Exception {
         add("endless");
         Process program = start("runNext", 1);
@@ -71,7 +100,7 @@ final class JobCrashTest {
         }
         assertThat(workers.stop(HANG)).isFalse();
         try (Store store = open(directory)) {
-            assertThat(queue(store).pending().map(PendingJob::tries)).containsExactly(0);
+            assertThat(store.map("q/open/", Codec.TEXT, Codec.TEXT).values()).containsExactly("0");
         }
     }
 
@@ -147,6 +176,10 @@ final class JobCrashTest {
                     Runtime.getRuntime().halt(CRASH);
                 } else if (job.value().equals("exit")) {
                     System.exit(CRASH);
+                } else if (job.value().equals("other thread")) {
+                    boolean isFirst = store.map("runs/", Codec.TEXT, Codec.DECIMAL).merge("all", 1L, Long::sum) == 1;
+                    Thread.Builder thread = isFirst ? Thread.ofPlatform() : Thread.ofVirtual();
+                    thread.start(() -> System.exit(CRASH)).join();
                 } else if (isCrowded || job.value().equals("endless")) {
                     new CountDownLatch(1).await();
                 }

@@ -12,7 +12,6 @@ import dev.longboat.concurrent.JobCounts;
 import dev.longboat.concurrent.JobLostException;
 import dev.longboat.concurrent.JobQueue;
 import dev.longboat.concurrent.JobWorkers;
-import dev.longboat.concurrent.PendingJob;
 import dev.longboat.concurrent.WorkerOptions;
 import java.io.IOException;
 import java.time.Duration;
@@ -153,7 +152,18 @@ abstract class JobWorkersContract extends JobQueueContract {
     }
 
     @Test
-    void storeThatIsAwayOrFull_costsNoTry() throws InterruptedException {
+    void pollingWorker_leavesAJobOfAnotherProgramThatItCannotDecode() throws InterruptedException {
+        String name = prefix();
+        String id = "0000000000000001-0123456789abcdef";
+        texts(name).set("job/" + id, "x");
+        texts(name).set("open/" + id, "0");
+        assertThat(store().queue(name, Codec.DECIMAL).runNext(ZERO, _ -> {})).isFalse();
+        assertThat(store().queue(name, Codec.DECIMAL).claim(ZERO)).isEmpty();
+        assertThat(store().queue(name, Codec.TEXT).runNext(ZERO, _ -> {})).isTrue();
+    }
+
+    @Test
+    void outageThatTheStoreDoesNotConfirm_costsNoTry_onlyThreeTimes() throws InterruptedException {
         JobQueue<String> queue = queue().withTries(1);
         RuntimeException outage = outage();
         String id = queue.add("a");
@@ -171,9 +181,10 @@ abstract class JobWorkersContract extends JobQueueContract {
         assertThat(queue.runNext(ZERO, handler)).isTrue();
         queue.resume(id);
         try (JobWorkers _ = queue.startWorkers(HASTY, handler)) {
-            until(() -> runs.get() > 1);
+            until(() -> runs.get() > 3 || queue.size() == 0);
         }
-        assertThat(queue.pending().map(PendingJob::tries)).containsExactly(0);
+        assertThat(runs).hasValue(3);
+        assertThat(queue.failed().map(FailedJob::tries)).containsExactly(1);
     }
 
     @Test

@@ -10,10 +10,13 @@ import dev.longboat.api.TrimSettings;
 import dev.longboat.concurrent.ClaimedJob;
 import dev.longboat.concurrent.Codec;
 import dev.longboat.concurrent.JobQueue;
+import dev.longboat.concurrent.JobWorkers;
 import dev.longboat.concurrent.StoreMap;
+import dev.longboat.concurrent.WorkerOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Tag;
@@ -85,6 +88,28 @@ final class QuotaReserveTest {
             assertRefused(() -> jobs.add(new byte[2 * MIB]));
             assertRefused(() -> store.put("session/1", "ada", Duration.ofHours(1)));
             assertRefused(() -> store.put("insurance/open/7/claim", "no job"));
+        }
+    }
+
+    @Test
+    void jobsWhosePutsAreRefused_keepTheirTries_andStarveNoOther() throws Exception {
+        try (Store store = open()) {
+            store.atomically(() -> IntStream.range(0, 4).forEach(_ -> jobs(store).add(new byte[0])));
+            fill(store, 100_000);
+            CountDownLatch good = new CountDownLatch(1);
+            CountDownLatch refused = new CountDownLatch(4 * 5);
+            WorkerOptions options = WorkerOptions.of(1).withPauses(Duration.ofMillis(20), Duration.ofSeconds(1));
+            try (JobWorkers _ = jobs(store).withTries(1).startWorkers(options, job -> {
+                if (job.value().length == 0) {
+                    refused.countDown();
+                    store.put("progress", "1");
+                }
+                good.countDown();
+            })) {
+                good.await();
+                refused.await();
+            }
+            assertThat(jobs(store).failed()).isEmpty();
         }
     }
 

@@ -45,7 +45,7 @@ public interface JobQueue<T> {
 
     /// Claims the oldest job that is free, and waits up to `timeout` for one, without polling. The
     /// caller must close it. A job that the codec refuses is left to other workers for 15 minutes,
-    /// and then set aside; with a timeout of zero it is set aside at once.
+    /// and then set aside; at once, if the timeout is zero and this JVM has added it.
     ///
     /// @throws InterruptedException only if nothing was claimed
     /// @throws IllegalStateException inside a transaction

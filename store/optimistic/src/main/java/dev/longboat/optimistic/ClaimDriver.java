@@ -130,7 +130,7 @@ final class ClaimDriver<P> {
         Optional<LeaseDriver.Held> spare = claims.leases.takeSpare(queue.ttl());
         LeaseDriver.Held held = spare.orElseGet(() -> claims.leases.grant(queue.ttl()));
         lease = held;
-        JobState state = RunningJobsDriver.PROCESS.isShuttingDown() ? before : during();
+        JobState state = RunningJobsDriver.isShuttingDown() ? before : during();
         List<Write> writes = List.of(
                 queue.layout().put(OPEN, id(), state.encode()),
                 new Write.Put(queue.layout().claimKey(id()), Locks.holder(), held.id(), 0));
@@ -168,9 +168,13 @@ final class ClaimDriver<P> {
         }
     }
 
-    /// Returns the state for a try that was cut short, which counts only if it has ended the JVM.
+    /// Returns the state for a try that was cut short. A job that ends the JVM must use up its
+    /// tries, or it would do so for ever, and any other thread may have acted for it.
     JobState refunded() {
-        return RunningJobsDriver.PROCESS.mayHaveCalledExit(this) ? during() : before;
+        if (RunningJobsDriver.isInExit(runner)) {
+            return during();
+        }
+        return RunningJobsDriver.isEndingItself() ? before.doubted().orElseGet(this::during) : before;
     }
 
     /// Reports a state in the background, and then ends the lease, which frees the job.

@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 /// What the workers of one store or client share. It repeats a [JobSearch] until that has claimed a
 /// job (OC7). Safe for concurrent use.
 final class JobClaims<P> {
+    private static final long PROBE_TTL_MILLIS = 100;
+
     final StorePort<P> port;
     final LeaseDriver leases;
 
@@ -93,6 +95,20 @@ final class JobClaims<P> {
             return backend.commit(unchanged, writes);
         } finally {
             backend.release();
+        }
+    }
+
+    /// Whether the store is away or full for an ordinary put; false inside a transaction. Only a
+    /// put can tell, because a worker may lack the right to ask.
+    boolean refusesPuts(QueueLayout layout, String id) {
+        try {
+            port.transact(attempt -> {
+                attempt.write(new Write.Put(layout.key(QueueLayout.PROBE, id), new byte[0], 0, PROBE_TTL_MILLIS));
+                return true;
+            });
+            return false;
+        } catch (RuntimeException e) {
+            return port.isOutage(e);
         }
     }
 

@@ -185,15 +185,21 @@ final class JobSearch<P, T> {
         } else if (!claim.acquire()) {
             onConflict.run();
             return Optional.empty();
+        } else if (claim.isSuspect()) {
+            queue.logSuspect(job.id());
         }
         return Optional.of(new LeasedJob<>(queue, policy, claim, value));
     }
 
     /// The job gets no pause, which would hide it from the workers that can decode it.
+    ///
+    /// A program that adds jobs and drains them without waiting expects an empty queue. No newer
+    /// release has written those.
     private void leaveToOthers(Job job, JobState state, String reason) {
         long now = JobOrderDriver.nowMillis();
         long waitedMillis = state.refusedMillis() == 0 ? 0 : Math.max(0, now - state.refusedMillis());
-        if (waitedMillis >= policy.decodeGraceMillis()) {
+        boolean isDrained = policy.isPolling() && state.refusedMillis() == 0 && job.id().endsWith(JobOrderDriver.PROCESS);
+        if (isDrained || waitedMillis >= policy.decodeGraceMillis()) {
             setAside(job, state.tries(), reason);
             return;
         }

@@ -5,6 +5,7 @@ import static dev.longboat.optimistic.QueueLayout.OPEN;
 import dev.longboat.concurrent.ClaimedJob;
 import dev.longboat.concurrent.JobLostException;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,7 @@ final class LeasedJob<P, T> implements ClaimedJob<T> {
     private volatile boolean isEnded;
     private volatile boolean isFinished;
     private volatile boolean hasMetOutage;
+    private volatile boolean isDeferred;
 
     /// Why the job was taken from its handler, if it was.
     private volatile @Nullable String revocation;
@@ -65,8 +67,9 @@ final class LeasedJob<P, T> implements ClaimedJob<T> {
         return isFinished;
     }
 
-    boolean hasMetOutage() {
-        return hasMetOutage;
+    /// Whether this run has cost no try, because a store was away or full.
+    boolean isDeferred() {
+        return isDeferred;
     }
 
     /// Keeps the handler from ending the job, which is then left to its worker.
@@ -124,16 +127,28 @@ final class LeasedJob<P, T> implements ClaimedJob<T> {
     private Setback setback(String reason) {
         if (policy.isLoop() && Thread.currentThread().isInterrupted()) {
             return new Setback(claim.refunded(), 0, 0, 0);
-        } else if (hasMetOutage) {
-            JobState state = claim.before().deferred(reason);
-            long millis = policy.deferralMillis(state.deferrals());
-            return new Setback(state, millis, millis, 0);
+        }
+        Optional<JobState> deferred = hasMetOutage ? deferred(reason) : Optional.empty();
+        isDeferred = deferred.isPresent();
+        if (deferred.isPresent()) {
+            int deferrals = deferred.get().deferrals();
+            // The first run may have been long only because it has waited for the store.
+            long ranMillis = deferrals == 1 ? 0 : clock.elapsed().toMillis();
+            return new Setback(
+                    deferred.get(), policy.yieldMillis(deferrals, ranMillis), policy.deferralMillis(deferrals), 0);
         }
         return new Setback(
                 claim.during().failed(reason),
                 policy.yieldMillis(tries(), clock.elapsed().toMillis()),
                 policy.dueMillis(tries()),
                 policy.isLoop() ? claim.runner().threadId() : 0);
+    }
+
+    /// If the queue's store is well, it may just have recovered. But the failure may also come from
+    /// another store, or from a request that can never succeed.
+    private Optional<JobState> deferred(String reason) {
+        JobState state = claim.before().deferred(reason);
+        return !claim.lease().isHeld() || queue.claims().refusesPuts(layout, id()) ? Optional.of(state) : state.doubted();
     }
 
     private void write(Attempt<P> attempt, Setback setback) {

@@ -115,8 +115,8 @@ record PrefixQueue<P, T>(
     /// The few tries of `runNext` take seconds, so a worker that always went on would set the whole
     /// queue aside in a short outage. There it rests for each job that it sets aside.
     private long restMillis(LeasedJob<P, T> job, RetryPolicy policy) {
-        if (job.hasMetOutage()) {
-            return policy.dueMillis(1);
+        if (job.isDeferred()) {
+            return 0;
         }
         long failures = claims.failuresInARow.merge(layout.prefix(), 1L, Long::sum);
         return failures > BAD_JOBS_MAX * policy.triesMax()
@@ -147,6 +147,12 @@ record PrefixQueue<P, T>(
         LOGGER.log(System.Logger.Level.WARNING, shown(id) + " is set aside; failed() lists it with the reason");
     }
 
+    void logSuspect(String id) {
+        LOGGER.log(
+                System.Logger.Level.WARNING,
+                shown(id) + " may have ended its last worker, so the other jobs of this JVM wait for it for a while");
+    }
+
     void logLeft(String id) {
         LOGGER.log(
                 System.Logger.Level.WARNING,
@@ -154,7 +160,7 @@ record PrefixQueue<P, T>(
     }
 
     void logThrown(LeasedJob<P, T> job, Throwable failure) {
-        String excuse = job.hasMetOutage() ? ", and does not count, because the store is away or full" : "";
+        String excuse = job.isDeferred() ? ", and does not count, because a store is away or full" : "";
         LOGGER.log(System.Logger.Level.WARNING, "try " + job.tries() + " of " + job + " has thrown" + excuse, failure);
     }
 

@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 /// open/ID         its JobState while it waits, pauses or runs
 /// open/ID/claim   exists while a worker has it, on that worker's lease; or is a JobPause
 /// failed/ID       its state once it is set aside
+/// probe/ID        expires at once; a worker puts it to learn whether the store is full
 /// ```
 ///
 /// So one short range shows which jobs are free, and a finished job leaves no key.
@@ -20,6 +21,7 @@ record QueueLayout(String prefix, byte[] storedPrefix) {
     static final String JOB = "job/";
     static final String OPEN = "open/";
     static final String FAILED = "failed/";
+    static final String PROBE = "probe/";
     static final String CLAIM = "/claim";
 
     /// The microseconds since 1970, and the producer. Keys with other names are left alone.

@@ -10,9 +10,15 @@ import java.util.stream.IntStream;
 
 /// How often and when the jobs of one call are tried. Immutable.
 ///
+/// The *backoff* doubles with each failure, and gives a [JobPause] its two times: the job *yields*
+/// to all others until the later one, and is *due* for an idle worker at the earlier one. A
+/// *deferral* is a failure that costs no try. A *rest* is the only wait of the worker itself.
+///
+/// @param isPolling whether the call has a timeout of zero
 /// @param dueMillisMax the longest pause while the workers have nothing else to do
 record RetryPolicy(
         Call call,
+        boolean isPolling,
         OptionalInt chosenTries,
         long pauseMillisFirst,
         long pauseMillisMax,
@@ -42,16 +48,18 @@ record RetryPolicy(
     static RetryPolicy ofLoop(Call call, OptionalInt tries, Duration timeout) {
         return new RetryPolicy(
                 call,
+                !timeout.isPositive(),
                 tries,
                 LOOP_PAUSE_MILLIS_FIRST,
                 LOOP_PAUSE_MILLIS_MAX,
                 call == Call.CLAIM ? 0 : Math.max(MILLISECONDS.convert(timeout), LOOP_PAUSE_MILLIS_MIN),
-                timeout.isPositive() ? LOOP_DECODE_GRACE_MILLIS : 0);
+                LOOP_DECODE_GRACE_MILLIS);
     }
 
     static RetryPolicy ofWorkers(OptionalInt tries, WorkerOptions options) {
         return new RetryPolicy(
                 Call.START_WORKERS,
+                false,
                 tries,
                 options.firstPause().toMillis(),
                 options.longestPause().toMillis(),
@@ -94,9 +102,9 @@ record RetryPolicy(
         return Math.min(backoffMillis(failures), dueMillisMax) + (isLoop() ? 0 : HEAD_START_MILLIS);
     }
 
-    /// Returns the pause after a run that the store has failed.
+    /// Like [#dueMillis] for a deferral. No timeout limits it, because no count of tries ends them.
     long deferralMillis(int deferrals) {
-        return call == Call.CLAIM ? 0 : Math.min(backoffMillis(deferrals), LOOP_PAUSE_MILLIS_MAX);
+        return call == Call.CLAIM ? 0 : backoffMillis(deferrals);
     }
 
     /// Returns somewhat more than the sum of a job's pauses, within the bound of a single one.

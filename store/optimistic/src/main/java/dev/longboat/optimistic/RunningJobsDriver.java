@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
 /// Safe for concurrent use.
 ///
 /// After crashes, nobody knows which job was the cause. So such *suspects* run one at a time (OC9).
-/// Each also waits for the other jobs to end, and keeps new ones from starting, but only briefly,
-/// because jobs may be long or wait for each other.
+/// Each also waits for the other jobs to end, and keeps new ones from starting. All these waits are
+/// bounded, because jobs may be long or wait for each other. That for another suspect grows with
+/// each crash, so that a job which takes minutes to end its JVM is found too.
 ///
 /// A shutdown, as by SIGTERM, is no crash. While there are claims, the hook `job-shutdown` stands
 /// ready to take their tries back.
@@ -25,6 +26,7 @@ final class RunningJobsDriver {
 
     private static final Duration DRAIN_WAIT = Duration.ofSeconds(10);
     private static final Duration ALONE = Duration.ofSeconds(30);
+    private static final List<Duration> TURNS = List.of(ALONE, Duration.ofMinutes(2), Duration.ofMinutes(8));
     private static final Duration REFUND_WAIT = Duration.ofSeconds(3);
 
     private final ReentrantLock lock = new ReentrantLock();
@@ -39,11 +41,10 @@ final class RunningJobsDriver {
 
     private @Nullable ClaimDriver<?> suspect;
     private Countdown alone = new Countdown(Duration.ZERO);
-    private volatile boolean isShuttingDown;
 
     private RunningJobsDriver() {}
 
-    /// Adds a claim that is about to be made; false for a suspect while another one runs.
+    /// Adds a claim that is about to be made; false for a suspect during another one's turn.
     boolean admit(ClaimDriver<?> claim, Countdown timeout) throws InterruptedException {
         lock.lock();
         try {
@@ -51,7 +52,7 @@ final class RunningJobsDriver {
                 await(() -> suspect == null, alone, timeout);
                 add(claim);
                 return true;
-            } else if (suspect != null && suspect.isRunning() && !claim.supersedes(suspect)) {
+            } else if (suspect != null && hasTurn(suspect) && !claim.supersedes(suspect)) {
                 return false;
             }
             suspect = claim;
@@ -65,6 +66,11 @@ final class RunningJobsDriver {
         } finally {
             lock.unlock();
         }
+    }
+
+    private boolean hasTurn(ClaimDriver<?> claim) {
+        Duration turn = TURNS.get(Math.clamp(claim.before().crashes() - 2L, 0, TURNS.size() - 1));
+        return claim.isRunning() && alone.elapsed().compareTo(turn) < 0;
     }
 
     private boolean isAlone(ClaimDriver<?> claim) {
@@ -100,11 +106,13 @@ final class RunningJobsDriver {
         }
     }
 
-    private void changeHooks(Runnable change) {
+    /// Returns false if the shutdown has begun.
+    private static boolean changeHooks(Runnable change) {
         try {
             change.run();
+            return true;
         } catch (IllegalStateException e) {
-            isShuttingDown = true;
+            return false;
         }
     }
 
@@ -118,12 +126,11 @@ final class RunningJobsDriver {
     }
 
     /// Whether the hook may have passed, so that a new claim must not count.
-    boolean isShuttingDown() {
-        return isShuttingDown;
+    static boolean isShuttingDown() {
+        return !changeHooks(() -> Runtime.getRuntime().removeShutdownHook(Thread.currentThread()));
     }
 
     private void refundAll() {
-        isShuttingDown = true;
         Structures.await(
                 all().stream()
                         .map(claim -> CompletableFuture.runAsync(
@@ -132,20 +139,16 @@ final class RunningJobsDriver {
                 REFUND_WAIT);
     }
 
-    /// A job that calls `System.exit` must use up its tries, or it would end its workers for ever.
-    /// Any thread but `main` may act for a job. A signal does not pass through that method.
-    boolean mayHaveCalledExit(ClaimDriver<?> claim) {
-        return isInExit(claim.runner())
-                || Thread.getAllStackTraces().entrySet().stream()
-                        .anyMatch(thread -> !thread.getKey().getName().equals("main") && hasExit(thread.getValue()));
+    /// Whether the JVM shuts down for another reason than a signal.
+    static boolean isEndingItself() {
+        return isShuttingDown()
+                && Thread.getAllStackTraces().values().stream()
+                        .flatMap(Arrays::stream)
+                        .noneMatch(frame -> frame.getClassName().startsWith("java.lang.Terminator"));
     }
 
     static boolean isInExit(Thread thread) {
-        return hasExit(thread.getStackTrace());
-    }
-
-    private static boolean hasExit(StackTraceElement[] stack) {
-        return Arrays.stream(stack)
+        return Arrays.stream(thread.getStackTrace())
                 .anyMatch(frame -> frame.getClassName().equals(Runtime.class.getName())
                         && frame.getMethodName().equals("exit"));
     }

@@ -80,9 +80,8 @@ final class WorkersDriver<P, T> implements JobWorkers {
             boolean shouldRest = false;
             while (!isStopping) {
                 try {
-                    Optional<LeasedJob<P, T>> job = claim(shouldRest);
-                    job.ifPresent(this::run);
-                    shouldRest = job.isPresent() && job.get().hasMetOutage();
+                    claim(shouldRest).ifPresent(this::run);
+                    shouldRest = false;
                 } catch (InterruptedException | RuntimeException | Error e) {
                     shouldRest = true;
                     warnOnce(e);

@@ -29,7 +29,7 @@
 /// - OC6. A lock has one holder at a time, and each has a higher token than the last.
 /// - OC7. A job has one claim at a time, and only a commit under that claim finishes it.
 /// - OC8. A try that a stop or an outage of the store cuts short is given back.
-/// - OC9. Of the jobs that may have caused crashes, a process runs one at a time.
+/// - OC9. Of the jobs that may have caused crashes, a process runs one at a time, for a while.
 @NullMarked
 package dev.longboat.optimistic;
 

@@ -39,7 +39,7 @@ final class RetryPolicyTest {
             state = state.claimed(false).failed("down");
         }
         assertThat(Duration.ofMillis(millis).toMinutes()).isEqualTo(58);
-        assertThat(new String(state.encode(), UTF_8)).isEqualTo("0 [20,0,0,0] down");
+        assertThat(new String(state.encode(), UTF_8)).isEqualTo("0 [20,0,0,0,0] down");
         assertThat(runNext(30).isSpent(state)).isFalse();
     }
 
@@ -48,9 +48,9 @@ final class RetryPolicyTest {
         JobState running = JobState.NEW.claimed(true);
         assertThat(running.encode()).asString(UTF_8).isEqualTo("1");
         assertThat(running.failed("down").encode()).asString(UTF_8).isEqualTo("1 down");
-        for (String reason : List.of("", " ", " a\nb ", "7", "[1,2,3,4] a", "é".repeat(2000))) {
+        for (String reason : List.of("", " ", " a\nb ", "7", "[1,2,3,4,5] a", "é".repeat(2000))) {
             for (JobState state :
-                    List.of(running.failed(reason), running.deferred(reason), running.refused(9, reason))) {
+                    List.of(running.failed(reason), running.deferred(reason).doubted().orElseThrow(), running.refused(9, reason))) {
                 assertThat(JobState.decode(state.encode())).isEqualTo(state);
             }
         }
