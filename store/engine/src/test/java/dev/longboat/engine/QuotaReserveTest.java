@@ -94,7 +94,8 @@ final class QuotaReserveTest {
     @Test
     void jobsWhosePutsAreRefused_keepTheirTries_andStarveNoOther() throws Exception {
         try (Store store = open()) {
-            store.atomically(() -> IntStream.range(0, 4).forEach(_ -> jobs(store).add(new byte[0])));
+            store.atomically(
+                    () -> IntStream.range(0, 4).forEach(_ -> jobs(store).add(new byte[0])));
             fill(store, 100_000);
             CountDownLatch good = new CountDownLatch(1);
             CountDownLatch refused = new CountDownLatch(4 * 5);
@@ -132,11 +133,13 @@ final class QuotaReserveTest {
     }
 
     private static long spendReserve(Store store) {
-        assertRefused(() -> {
-            while (true) {
-                finishOne(store, 200_000);
-            }
-        });
+        assertThatThrownBy(() -> {
+                    while (true) {
+                        finishOne(store, 200_000);
+                    }
+                })
+                .isInstanceOf(ResourceExhaustedException.class)
+                .hasMessageContainingAll("quota", "reserve");
         return store.statistics().space().usedBytes();
     }
 

@@ -114,6 +114,17 @@ public final class Quota {
         return ResourceExhaustedException.overQuota(usedBytes(), bytes);
     }
 
+    /// Returns the exception for a write that [#tryDraw] has refused.
+    ResourceExhaustedException refusalOfWorkers() {
+        ResourceExhaustedException plain = refusal();
+        return new ResourceExhaustedException(
+                plain.reason(),
+                plain.getMessage() + "; the reserve for leases and the workers of queues is used up too:"
+                        + " a short retention for a queue's prefix frees the space of its finished jobs",
+                plain.actual(),
+                plain.limit());
+    }
+
     private long bytesToReturn() {
         return bytes - bytes / HYSTERESIS;
     }

@@ -234,7 +234,16 @@ public final class SpaceGuard {
         if (reserve instanceof Reserve.Spent) {
             return refusal();
         }
-        return !quota.isExceeded() || quota.tryDraw(step.get(), bytes) ? Optional.empty() : refusal();
+        if (!quota.isExceeded()) {
+            return Optional.empty();
+        }
+        JobStep asked = step.get();
+        if (asked == JobStep.NONE) {
+            return refusal();
+        }
+        return quota.tryDraw(asked, bytes)
+                ? Optional.empty()
+                : Optional.of(explanation.apply(quota.refusalOfWorkers()));
     }
 
     /// The reason why deletes are refused now; empty when they are accepted.
