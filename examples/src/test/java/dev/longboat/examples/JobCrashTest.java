@@ -177,7 +177,8 @@ final class JobCrashTest {
                 } else if (job.value().equals("exit")) {
                     System.exit(CRASH);
                 } else if (job.value().equals("other thread")) {
-                    boolean isFirst = store.map("runs/", Codec.TEXT, Codec.DECIMAL).merge("all", 1L, Long::sum) == 1;
+                    boolean isFirst =
+                            store.map("runs/", Codec.TEXT, Codec.DECIMAL).merge("all", 1L, Long::sum) == 1;
                     Thread.Builder thread = isFirst ? Thread.ofPlatform() : Thread.ofVirtual();
                     thread.start(() -> System.exit(CRASH)).join();
                 } else if (isCrowded || job.value().equals("endless")) {

@@ -198,7 +198,8 @@ final class JobSearch<P, T> {
     private void leaveToOthers(Job job, JobState state, String reason) {
         long now = JobOrderDriver.nowMillis();
         long waitedMillis = state.refusedMillis() == 0 ? 0 : Math.max(0, now - state.refusedMillis());
-        boolean isDrained = policy.isPolling() && state.refusedMillis() == 0 && job.id().endsWith(JobOrderDriver.PROCESS);
+        boolean isDrained =
+                policy.isPolling() && state.refusedMillis() == 0 && job.id().endsWith(JobOrderDriver.PROCESS);
         if (isDrained || waitedMillis >= policy.decodeGraceMillis()) {
             setAside(job, state.tries(), reason);
             return;

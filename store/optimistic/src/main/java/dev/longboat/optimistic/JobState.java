@@ -63,7 +63,8 @@ record JobState(int loopTries, int tries, int crashes, int deferrals, int doubts
         byte[] plain = (loopTries + " " + reason).strip().getBytes(UTF_8);
         return decode(plain).equals(this)
                 ? plain
-                : (loopTries + " [" + tries + "," + crashes + "," + deferrals + "," + doubts + "," + refusedMillis + "] " + reason)
+                : (loopTries + " [" + tries + "," + crashes + "," + deferrals + "," + doubts + "," + refusedMillis
+                                + "] " + reason)
                         .strip()
                         .getBytes(UTF_8);
     }

@@ -148,7 +148,9 @@ final class LeasedJob<P, T> implements ClaimedJob<T> {
     /// another store, or from a request that can never succeed.
     private Optional<JobState> deferred(String reason) {
         JobState state = claim.before().deferred(reason);
-        return !claim.lease().isHeld() || queue.claims().refusesPuts(layout, id()) ? Optional.of(state) : state.doubted();
+        return !claim.lease().isHeld() || queue.claims().refusesPuts(layout, id())
+                ? Optional.of(state)
+                : state.doubted();
     }
 
     private void write(Attempt<P> attempt, Setback setback) {

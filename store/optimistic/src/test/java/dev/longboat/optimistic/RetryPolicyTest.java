@@ -49,8 +49,10 @@ final class RetryPolicyTest {
         assertThat(running.encode()).asString(UTF_8).isEqualTo("1");
         assertThat(running.failed("down").encode()).asString(UTF_8).isEqualTo("1 down");
         for (String reason : List.of("", " ", " a\nb ", "7", "[1,2,3,4,5] a", "é".repeat(2000))) {
-            for (JobState state :
-                    List.of(running.failed(reason), running.deferred(reason).doubted().orElseThrow(), running.refused(9, reason))) {
+            for (JobState state : List.of(
+                    running.failed(reason),
+                    running.deferred(reason).doubted().orElseThrow(),
+                    running.refused(9, reason))) {
                 assertThat(JobState.decode(state.encode())).isEqualTo(state);
             }
         }
