@@ -89,7 +89,7 @@ record EncryptedObjects(ObjectStore stored, BackupKey key) implements ObjectStor
         if (name.startsWith(BackupIndex.FOLDER) && begins(object, IndexCodec.TITLE)) {
             throw new BackupException(
                     this + "/" + place
-                            + " is not encrypted, and so is refused with --backup-key-file. Encryption starts in an empty place");
+                            + " is not encrypted, and so is refused with --backup-key-file (in Java, BackupPlan.keyFile). Encryption starts in an empty place");
         }
         if (!begins(object, IndexCodec.ENCRYPTED)) {
             throw new DamagedFileException(place, 0, "it is not encrypted, or its beginning has been changed");

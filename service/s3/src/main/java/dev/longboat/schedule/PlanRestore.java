@@ -40,7 +40,14 @@ final class PlanRestore {
                         place
                                 + " has the pieces of several backups, but no index. Bring its folder backups back, or name another destination");
             } else if (listing.isEmpty()) {
-                BackupLog.LOGGER.log(Level.INFO, place + " has no backup yet, so the store begins empty");
+                String name = place.path()
+                        .map(path -> path.toAbsolutePath().toString())
+                        .orElseGet(place::toString);
+                BackupLog.LOGGER.log(
+                        Level.WARNING,
+                        name + " has no backup, so the store begins empty."
+                                + " Unless this is its first start, stop the program, check that name and its mount,"
+                                + " and move the new store away");
             }
             return !listing.isEmpty();
         } catch (IOException e) {
@@ -56,7 +63,10 @@ final class PlanRestore {
             throw new BackupException(place + " has a backup that no schedule has taken: use StoreRestore.restore");
         }
         try (BackupReader reader = new BackupReader(
-                place, place.openMounted(plan.s3), Optional.empty(), (_, name) -> "BackupPlan.to(\"" + name + "\")")) {
+                place,
+                place.openMounted(plan.s3),
+                Optional.empty(),
+                (_, name) -> "ScheduledBackups.restore(BackupPlan.to(\"" + name + "\"), data)")) {
             return reader.restore(
                     BackupMoment.of(time),
                     (backup, moment) -> restore(backup, data, moment),

@@ -65,7 +65,8 @@ public final class ScheduledBackups implements AutoCloseable {
                         "a store in memory has no scheduled backups: open one in a directory"));
         checkOutside(plan, data);
         if (plan.location().number().isPresent()) {
-            throw new IllegalArgumentException(plan.location() + " names one backup; leave out its last two parts");
+            throw new IllegalArgumentException(plan.location()
+                    + " names one backup, which only a restore can use; to take backups, leave out its last two parts");
         }
         plan.key.ifPresent(BackupKey::read);
         plan.policy.warning("keep").ifPresent(warning -> BackupLog.LOGGER.log(Level.WARNING, warning));
@@ -101,13 +102,15 @@ public final class ScheduledBackups implements AutoCloseable {
                 .findFirst();
     }
 
-    /// Says why backups cannot be taken, pruned or checked now, or that one is damaged. After the
-    /// close, it says why the last one was not taken. Empty if all is well.
+    /// Says why backups cannot be taken, pruned or checked now, that one is damaged, or that
+    /// [#restoreIfEmpty] could not choose one. After the close, it says why the last one was not
+    /// taken. Empty if all is well.
     public Optional<String> failure() {
         BackupSchedule schedule = run.driver.schedule();
         return run.outcome
                 .getNow(schedule.failure())
                 .or(schedule.upkeep()::damage)
+                .or(schedule::overlap)
                 .or(() -> schedule.coverage()
                         .newest()
                         .filter(newest -> !newest.isSound())

@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -99,6 +100,35 @@ final class ScheduledBackupsTest {
     @Test
     void store_comesBackFromADirectory() throws IOException {
         liveThreeLives(plan);
+        assertThat(logged)
+                .filteredOn(line -> line.startsWith("WARNING " + place + " has no backup"))
+                .hasSize(1);
+    }
+
+    @Test
+    void historiesThatOverlap_areAFailure_atEveryStart_untilOneIsChosen() throws IOException {
+        Path copy = directory.resolve("copy");
+        Path chosen = directory.resolve("chosen");
+        assertThat(failureAfterAWrite(data)).isEmpty();
+        ScheduledBackups.restore(plan, copy);
+        assertThat(failureAfterAWrite(copy)).isEmpty();
+        for (int start = 0; start < 2; start++) {
+            assertThat(failureAfterAWrite(data).orElseThrow()).contains("overlap");
+        }
+        assertThatThrownBy(() -> ScheduledBackups.restoreIfEmpty(plan, chosen))
+                .hasMessageContainingAll("overlap", "ScheduledBackups.restore(");
+        ScheduledBackups.restore(BackupPlan.to(place.resolve("backups/0000000001")), chosen);
+        assertThat(failureAfterAWrite(chosen)).isEmpty();
+    }
+
+    private Optional<String> failureAfterAWrite(Path path) {
+        ScheduledBackups backups;
+        try (Store store =
+                Store.open(path, StoreOptions.builder().ballastBytes(0).build())) {
+            store.increment("runs", 1);
+            backups = ScheduledBackups.start(store, plan);
+        }
+        return backups.failure();
     }
 
     @Test

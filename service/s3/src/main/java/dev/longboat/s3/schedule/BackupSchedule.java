@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
 /// Takes the backups of `--backup-to` when they are due and the store has changed. The repository
 /// alone says when the last one was taken, so that a restart or another sender keeps the rhythm,
 /// and every node knows the age. Confined to one thread, but for [#upkeep], [#guard], [#coverage],
-/// [#failure], [#beginStop] and [#stop].
+/// [#failure], [#overlap], [#beginStop] and [#stop].
 public final class BackupSchedule {
     /// How long a server at most goes without a look at its store, and how old a listing may be
     /// while a backup is due.
@@ -93,6 +93,7 @@ public final class BackupSchedule {
 
     private volatile BackupCoverage coverage = BackupCoverage.UNKNOWN;
     private volatile boolean isStopping;
+    private volatile boolean hasOverlap;
     private volatile Optional<String> lastFailure = Optional.empty();
 
     /// The barrier that a step waits for.
@@ -271,6 +272,7 @@ public final class BackupSchedule {
     }
 
     private void reportAge() throws IOException {
+        hasOverlap = listing.lines().current().size() > 1;
         coverage = BackupCoverage.of(listing.lines().of(lineage.series()), choice::continues)
                 .spoiltUpTo(spoiltNumber);
         log.protectedUntil(coverage.sound().stream()
@@ -383,6 +385,14 @@ public final class BackupSchedule {
     /// Says why backups cannot be taken, pruned or checked now, or that a rival writes them too.
     public Optional<String> failure() {
         return place.stall().or(() -> lastFailure).or(upkeep::failure).or(lineage::rival);
+    }
+
+    /// Says that a restore would fail without a person's choice.
+    public Optional<String> overlap() {
+        return hasOverlap
+                ? Optional.of(place + " has histories that overlap, as after a rollback, so a restore needs a choice."
+                        + " Delete the line that is not wanted; lbclient backups " + place + " lists them")
+                : Optional.empty();
     }
 
     public BackupCoverage coverage() {

@@ -99,7 +99,7 @@ final class Lineage {
 
     private String conflict(IndexHeader other, String fault) {
         return "in " + place + ", " + other.describe() + " " + fault
-                + ". Stop the store that is not wanted there, or give it another --backup-to."
+                + ". Stop the store that is not wanted there, or give it another --backup-to (in Java, BackupPlan.to)."
                 + " Then delete its line; lbclient backups " + place + " lists them";
     }
 

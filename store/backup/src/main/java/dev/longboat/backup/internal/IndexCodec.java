@@ -150,7 +150,8 @@ public final class IndexCodec {
         String place = BackupIndex.placeOf(number);
         byte[] bytes = objects.read(place);
         if (new String(bytes, StandardCharsets.ISO_8859_1).startsWith(ENCRYPTED)) {
-            throw new BackupException(objects + "/" + place + " is encrypted: give its key with --backup-key-file");
+            throw new BackupException(objects + "/" + place
+                    + " is encrypted: give its key with --backup-key-file (in Java, BackupPlan.keyFile)");
         }
         return SealedText.bodyOf(bytes)
                 .orElseThrow(() ->
