@@ -48,6 +48,15 @@ final class QueueVerbTest {
     }
 
     @Test
+    void list_showsALongReasonWithItsCause() throws InterruptedException {
+        JobQueue<String> other = it.store.queue("other/", Codec.TEXT).withTries(1);
+        String reason = "x".repeat(100) + ", caused by a jam";
+        other.add("a");
+        other.claim(Duration.ZERO).orElseThrow().fail(reason);
+        assertThat(it.run(0, "queue list other/ -o table")).contains(reason);
+    }
+
+    @Test
     void countAndList_showEveryState_withTheReasons_alsoOfABackup() {
         it.backUp();
         for (String source : List.of("", " --backup BACKUP --context unknown")) {

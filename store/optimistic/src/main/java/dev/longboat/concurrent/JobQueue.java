@@ -67,7 +67,8 @@ public interface JobQueue<T> {
     /// Counts the jobs that wait, pause or run.
     long size();
 
-    /// Counts the jobs by their status. It reads the state of each, so [#size] is cheaper.
+    /// Counts the jobs by their status. It reads the state of each, so [#size] is cheaper. A job
+    /// that is set aside meanwhile may count twice.
     default JobCounts counts() {
         throw new UnsupportedOperationException(getClass().getName() + " cannot count by status");
     }

@@ -162,7 +162,7 @@ final class WorkersDriver<P, T> implements JobWorkers {
         boolean isLate = !isAborted;
         String reason = isLate
                 ? "it has run longer than its time limit of "
-                        + options.timeLimit().orElseThrow()
+                        + TimeUnit.MILLISECONDS.convert(options.timeLimit().orElseThrow()) + " ms"
                 : "its workers are stopped";
         job.revoke(reason);
         task.cancel(true);

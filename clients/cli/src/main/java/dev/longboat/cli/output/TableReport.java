@@ -140,6 +140,7 @@ public final class TableReport implements Report {
             case Boolean truth -> words.told(truth ? "yes" : "no");
             case Long time when column.endsWith("_ms") -> StatFields.shown(Duration.ofMillis(time));
             case Duration time -> Records.shown(time) + " ms";
+            case String _ when column.equals("reason") -> Records.shown(cell); // Its cause comes last.
             default -> cut(Records.shown(cell));
         };
     }
