@@ -12,9 +12,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -47,6 +50,59 @@ final class KubeUndoSuiteTest {
     @Test
     void onAFollowedEtcdWithEncryption_threeAccidents_areTakenBack() throws Exception {
         threeAccidents(Product.ETCD, UndoCluster.aesgcm("a"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"LONGBOAT", "ETCD"})
+    void namespace_comesBackAfterItsLeasesAndEventsAreForgotten(Product product) throws Exception {
+        try (UndoCluster cluster = new UndoCluster(
+                product,
+                directory,
+                "identity: {}",
+                "--retention-for=/registry/events/=1m",
+                "--retention-for=/registry/leases/=1m",
+                "--retention-for=/registry/masterleases/=1m")) {
+            cluster.kubectl("create namespace shop");
+            cluster.kubectl("create deployment web --image=none --replicas=2 -n shop");
+            cluster.kubectl("create secret generic db --from-literal=password=secret -n shop");
+            cluster.create(
+                    "{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: leader, namespace: shop}}");
+            awaitPods(cluster, 2);
+            eventually(
+                    "the Events",
+                    () -> !cluster.api()
+                            .get("/api/v1/namespaces/shop/events")
+                            .path("items")
+                            .isEmpty());
+            String identities = "get deploy,rs,secret -n shop -o jsonpath={..metadata.uid}{..password}";
+            String before = cluster.kubectl(identities);
+            long then = cluster.revision();
+            assertThat(cluster.lbclient("keys /registry/ --rev " + then))
+                    .contains("events/shop/", "leases/shop/leader");
+
+            cluster.kubectl("delete namespace shop");
+            long gone = cluster.revision();
+            Awaitility.await("the horizons")
+                    .atMost(Duration.ofMinutes(5))
+                    .pollInterval(Duration.ofSeconds(15))
+                    .untilAsserted(() -> assertThat(JsonMapper.shared()
+                                    .readTree(cluster.lbclient("stat -o json"))
+                                    .path("retention_for"))
+                            .hasSize(3)
+                            .allMatch(rule -> rule.path("oldest_revision").asLong() > gone));
+            cluster.lbclient("vacuum");
+
+            assertThat(cluster.lbclient("keys /registry/ --skip-forgotten --rev " + then))
+                    .contains("secrets/shop/db")
+                    .doesNotContain("events/shop/", "leases/shop/");
+            assertThat(cluster.read("changes")).containsPattern("deleted +namespace +shop");
+            assertThat(cluster.takeBack("restore namespace shop"))
+                    .contains("left out: /registry/events/, /registry/leases/");
+            awaitPods(cluster, 2);
+            assertThat(cluster.kubectl(identities)).isEqualTo(before);
+            assertThat(cluster.exists("/apis/coordination.k8s.io/v1/namespaces/shop/leases/leader"))
+                    .isFalse();
+        }
     }
 
     private void threeAccidents(Product product, String provider) throws Exception {

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 /// takes only small transactions. Confined to one thread.
 final class UndoCluster implements Closeable {
     private final Path directory;
+    private final String compactionInterval;
     private final Deque<Closeable> parts = new ArrayDeque<>();
     private final Servers longboat;
     private final Servers store;
@@ -28,10 +29,12 @@ final class UndoCluster implements Closeable {
     private KubernetesClient api;
 
     /// @param provider how the API server encrypts Secrets
-    UndoCluster(Product product, Path directory, String provider) throws IOException {
+    /// @param rules Longboat's options for shorter histories. With any, Kubernetes compacts often
+    UndoCluster(Product product, Path directory, String provider, String... rules) throws IOException {
         this.directory = directory;
+        this.compactionInterval = rules.length == 0 ? "5m" : "15s";
         try {
-            longboat = kept(Servers.start(Product.LONGBOAT, directory.resolve("longboat"), 1));
+            longboat = kept(Servers.start(Product.LONGBOAT, directory.resolve("longboat"), 1, rules));
             boolean isCopy = product != Product.LONGBOAT;
             store = isCopy ? kept(Servers.start(product, directory.resolve("etcd"), 1, "--max-txn-ops=32")) : longboat;
             kube = Program.ours("lbclient").with("--port=" + longboat.first().nativePort(), "--timeout=2m", "kube");
@@ -60,7 +63,10 @@ final class UndoCluster implements Closeable {
     }
 
     private KubernetesClient startApiServer(String provider) throws IOException {
-        return plane.startApiServer("--etcd-servers=" + store.urls(), plane.encryption(provider));
+        return plane.startApiServer(
+                "--etcd-servers=" + store.urls(),
+                "--etcd-compaction-interval=" + compactionInterval,
+                plane.encryption(provider));
     }
 
     /// Starts the API server again with other keys, and without the controllers.
@@ -110,6 +116,13 @@ final class UndoCluster implements Closeable {
     long revision() throws IOException {
         awaitCopied();
         return Migration.revision(longboat.first());
+    }
+
+    /// Runs `lbclient`.
+    String lbclient(String line) throws IOException {
+        return Program.ours("lbclient")
+                .with("--port=" + longboat.first().nativePort(), "--timeout=2m")
+                .run(line.split(" "));
     }
 
     /// Runs an action of `lbclient kube` that only reads.
