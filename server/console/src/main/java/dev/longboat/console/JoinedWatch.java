@@ -1,16 +1,20 @@
 package dev.longboat.console;
 
 import dev.longboat.access.GuardedStore;
+import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.PrefixHorizons;
 import dev.longboat.api.WatchBatch;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
 import dev.longboat.calls.ConnectionBudget;
 import dev.longboat.engine.Watch;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
@@ -90,20 +94,43 @@ final class JoinedWatch implements AutoCloseable {
     /// Begins to follow ranges that the caller may read.
     ///
     /// @param from the first revision to tell
+    /// @param horizons a prefix among them that has forgotten that revision begins later
     /// @param budget counts the events that wait to be told
     /// @throws dev.longboat.api.RevisionException when the revision is too old to begin with
-    static JoinedWatch open(GuardedStore store, List<KeyRange> ranges, long from, ConnectionBudget budget) {
+    static JoinedWatch open(
+            GuardedStore store, List<KeyRange> ranges, long from, PrefixHorizons horizons, ConnectionBudget budget) {
         JoinedWatch joined = new JoinedWatch();
         try {
             for (KeyRange range : ranges) {
-                WatchQuery query = WatchQuery.of(range).from(from).withPrevious();
-                joined.parts.add(new Part(store.watch(query, joined.signals::release), budget));
+                for (KeyRange part : cut(range, horizons.forgottenAt(range, from))) {
+                    long horizon = horizons.oldestRevision(part);
+                    WatchQuery query = WatchQuery.of(part)
+                            .from(from < horizon ? horizon + 1 : from)
+                            .withPrevious();
+                    joined.parts.add(new Part(store.watch(query, joined.signals::release), budget));
+                }
             }
             return joined;
         } catch (RuntimeException e) {
             joined.close();
             throw e;
         }
+    }
+
+    /// Cuts a range at both ends of some prefixes.
+    private static List<KeyRange> cut(KeyRange range, List<Key> prefixes) {
+        TreeSet<byte[]> ends = new TreeSet<>(Arrays::compareUnsigned);
+        prefixes.stream()
+                .map(prefix -> KeyRange.prefix(prefix.bytes()))
+                .forEach(keys -> ends.addAll(List.of(keys.storedFrom(), keys.storedTo())));
+        ends.add(range.storedTo());
+        List<KeyRange> parts = new ArrayList<>();
+        byte[] from = range.storedFrom();
+        for (byte[] to : ends.subSet(from, false, range.storedTo(), true)) {
+            parts.add(KeyRange.ofStored(from, to));
+            from = to;
+        }
+        return parts;
     }
 
     /// Returns the next event; empty if there is none now. May block on disk, but does not wait for

@@ -148,7 +148,15 @@ record Question(Request request, Map<String, String> parameters) {
             Map.entry("GET /slow", List.of("over_ms")),
             Map.entry("GET /audit", List.of("at", "before")),
             Map.entry(
-                    "GET /watch", List.of("key", "key_base64", "prefix", "prefix_base64", "from_revision", "recent")));
+                    "GET /watch",
+                    List.of(
+                            "key",
+                            "key_base64",
+                            "prefix",
+                            "prefix_base64",
+                            "from_revision",
+                            "recent",
+                            "skip_forgotten")));
 
     static Question of(Request request) {
         String route = request.method() + " " + request.path();

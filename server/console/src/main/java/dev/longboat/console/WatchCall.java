@@ -5,6 +5,7 @@ import dev.longboat.access.GuardedSnapshot;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.PrefixHorizons;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.View;
 import dev.longboat.api.WatchEvent;
@@ -85,9 +86,13 @@ record WatchCall(CallResources resources) {
             // This stream has never given such an id. It may be of a store that was wiped since.
             throw RevisionException.future(begin.revision() - 1, store.revision());
         }
+        boolean isFirstOfRecent = from == 0
+                && recent > 0
+                && question.request().header("last-event-id").orElse("").isEmpty();
+        boolean skips = isFirstOfRecent || question.flag("skip_forgotten");
         return new Answer.Events(sink -> {
-            if (!tell(question, ranges, begin, sink)) {
-                var _ = tell(question, ranges, Place.before(begin.revision()), sink);
+            if (!tell(question, ranges, begin, skips, sink)) {
+                var _ = tell(question, ranges, Place.before(begin.revision()), skips, sink);
             }
         });
     }
@@ -118,13 +123,15 @@ record WatchCall(CallResources resources) {
     /// Tells events until the client leaves or may not read these keys any more, or until the store
     /// needs the room of the files that keep them.
     ///
+    /// @param skips whether a prefix that has forgotten the place begins at its horizon
     /// @return false if the place is not in its revision any more; no event has been told then
-    private boolean tell(Question question, List<KeyRange> ranges, Place begin, Answer.Sink sink)
+    private boolean tell(Question question, List<KeyRange> ranges, Place begin, boolean skips, Answer.Sink sink)
             throws InterruptedException {
         Visitor visitor = question.request().visitor();
+        PrefixHorizons horizons = skips ? question.store().prefixHorizons() : PrefixHorizons.NONE;
         resources.statistics().watches().increment();
         try (JoinedWatch watch =
-                JoinedWatch.open(question.store(), ranges, begin.revision(), visitor.connectionBudget())) {
+                JoinedWatch.open(question.store(), ranges, begin.revision(), horizons, visitor.connectionBudget())) {
             Lines lines = new Lines(watch, begin);
             sink.endWhen(watch::isInTheWay);
             if (!sink.beginAt(begin.id())) {

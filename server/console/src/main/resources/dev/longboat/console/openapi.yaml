@@ -898,6 +898,10 @@ paths:
           in: query
           description: With so many of the newest revisions before that, if there is no `from_revision`.
           schema: {type: integer, minimum: 0, maximum: 1000, default: 0}
+        - name: skip_forgotten
+          in: query
+          description: A prefix whose history begins later is told from its horizon on, as it is with `recent`.
+          schema: {type: boolean}
       responses:
         '200':
           description: the changes with the beginnings of their values

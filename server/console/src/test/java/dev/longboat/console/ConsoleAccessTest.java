@@ -12,6 +12,7 @@ import dev.longboat.access.Role;
 import dev.longboat.access.UnauthenticatedException;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Operation;
+import dev.longboat.api.PrefixHorizons;
 import dev.longboat.api.Transaction;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.testkit.SimClock;
@@ -243,7 +244,7 @@ final class ConsoleAccessTest {
 
         GuardedStore store = new GuardedStore(console.store, eva.principal());
         List<KeyRange> ranges = new ArrayList<>(List.of(KeyRange.prefix("dev/"), KeyRange.prefix("prod/")));
-        assertThatThrownBy(() -> JoinedWatch.open(store, ranges, 0, eva.connectionBudget()))
+        assertThatThrownBy(() -> JoinedWatch.open(store, ranges, 0, PrefixHorizons.NONE, eva.connectionBudget()))
                 .isInstanceOf(DeniedException.class);
         WeakReference<KeyRange> allowed = new WeakReference<>(ranges.removeFirst());
         System.gc();

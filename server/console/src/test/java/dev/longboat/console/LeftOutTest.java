@@ -71,6 +71,19 @@ final class LeftOutTest {
     }
 
     @Test
+    void watch_tellsItFromItsHorizonOn() throws Exception {
+        console.store.put(LEASES + "shop/new", "renewed");
+
+        assertThat(page.follow("/watch", 5, "recent", 50))
+                .extracting(Event::id)
+                .containsExactly("2", "4", "5", "7", "9");
+        assertThat(page.follow("/watch", 2, "from_revision", 6, "skip_forgotten", true))
+                .extracting(Event::id)
+                .containsExactly("7", "9");
+        assertThatThrownBy(() -> page.follow("/watch", 1, "from_revision", 6)).hasMessageContaining(LEASES);
+    }
+
+    @Test
     void export_leavesItOutIfAsked() {
         assertIsRefused(() -> page.get("/export/preview", "at", "r4"));
         assertThat(page.get("/export/preview", "at", "r4", "skip_forgotten", true)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.PrefixHorizons;
 import dev.longboat.api.WatchBatch;
 import dev.longboat.api.WatchQuery;
 import dev.longboat.calls.CallStatistics;
@@ -84,8 +85,8 @@ final class WatchCostTest {
         page.connectionBudget().take(page.connectionBudget().room()); // So each watch stops after one event.
         List<KeyRange> ranges =
                 IntStream.range(0, 10).mapToObj(_ -> KeyRange.all()).toList();
-        try (JoinedWatch many =
-                JoinedWatch.open(console.access.withoutCredentials(), ranges, 2, page.connectionBudget())) {
+        try (JoinedWatch many = JoinedWatch.open(
+                console.access.withoutCredentials(), ranges, 2, PrefixHorizons.NONE, page.connectionBudget())) {
             assertThat(many.next()).isPresent();
             try (Watch other = console.store.watch(WatchQuery.of(KeyRange.all()).from(2));
                     WatchBatch batch = other.poll()) {

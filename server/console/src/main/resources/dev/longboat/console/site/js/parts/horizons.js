@@ -5,7 +5,7 @@ import { text } from '../strings.js';
 import * as format from '../format.js';
 
 /** @typedef {{ prefix: string, age_ms?: number, oldest: number }} Horizon */
-/** @typedef {{ revision: number, horizons?: Horizon[] }} Moment */
+/** @typedef {{ revision: number, oldest: number, horizons?: Horizon[] }} Moment */
 
 const units = Object.entries({ d: 86_400_000, h: 3_600_000, m: 60_000 });
 
@@ -14,6 +14,12 @@ function ageOf(/** @type {number} */ millis) {
   const [unit, size] = units.find(([, each]) => millis % each === 0) ?? ['s', 1000];
   return `${millis / size}${unit}`;
 }
+
+/** The oldest revision at which a key can be read. */
+export const oldestOf = (/** @type {Moment | undefined} */ moment, /** @type {string} */ key) =>
+  (moment?.horizons ?? [])
+    .filter(({ prefix }) => key.startsWith(prefix))
+    .reduce((highest, { oldest }) => Math.max(highest, oldest), moment?.oldest ?? 1);
 
 /** What lbclient needs to leave out the same prefixes as an answer. */
 export const skipWords = (/** @type {{ left_out?: object[] } | undefined} */ answer) =>

@@ -8,6 +8,7 @@ import { Command, keyCommand } from '../parts/command.js';
 import { Conflicts } from '../parts/conflicts.js';
 import { CopyNotice, copyOf, EtcdPlan } from '../parts/copy.js';
 import { Gaps } from '../parts/gaps.js';
+import { oldestOf } from '../parts/horizons.js';
 import { attempt, tell } from '../parts/receipt.js';
 import { stepTo } from '../parts/track.js';
 import { Diff } from '../parts/value.js';
@@ -28,8 +29,9 @@ export function History({ address, moment }) {
   const events = answer.data?.events ?? [];
   const now = newest.data?.events[0];
   const found = events.findIndex((event) => event.revision <= shown);
-  const chosen = found < 0 ? events.length : found; // behind all if the key did not exist yet
-  const placeOf = ({ revision }) => `r${Math.max(revision, moment?.oldest ?? 1)}`; // older ones cannot be read
+  const chosen = found < 0 ? events.length : found; // behind all if the key did not exist yet, or that is forgotten
+  const oldest = oldestOf(moment, key);
+  const placeOf = ({ revision }) => `r${Math.max(revision, oldest)}`; // older ones cannot be read
   const choose = (event) =>
     event && go({ at: event.revision === now.revision ? '' : placeOf(event) }, { soft: true });
 
@@ -72,7 +74,7 @@ export function History({ address, moment }) {
           ? html`
             <${Compared} moment=${moment} event=${events[chosen]} before=${events[chosen + 1]} now=${now} address=${address}
               place=${placeOf(events[chosen])} seen=${newest.data.at_revision} />`
-          : html`<${Empty} title=${text.failures[404]} />`}
+          : html`<${Empty} title=${text.failures[shown < oldest ? 'REVISION_TRIMMED' : 404]} />`}
       </div>
       <${Conflicts} of=${key} />`}</>`;
 }
