@@ -34,7 +34,7 @@ final class Catalog {
             return switch (this) {
                 case COPY -> join(List.of(new LiveCopyUse("/"), new BackupsUse()), applications());
                 case SITE -> List.of(new SiteUse(), new BackupsUse(), new KubeUse());
-                case DAMAGED -> List.of(new DamageUse());
+                case DAMAGED -> List.of(new RetentionUse(), new DamageUse());
             };
         }
     }
@@ -49,8 +49,9 @@ final class Catalog {
                     List.of(new LiveCopyUse(""), new KubeUse()),
                     some(List.of(new UsersUse(), new BackupsUse()), random));
         }
-        List<Use> first =
-                role == 1 ? List.of(new LiveCopyUse("/")) : role == 2 ? List.of(new SiteUse()) : List.of(new PastUse());
+        List<Use> first = role == 1
+                ? List.of(new LiveCopyUse("/"))
+                : role == 2 ? List.of(new SiteUse()) : List.of(new RetentionUse(), new PastUse());
         Use care = random.nextInt(3) == 0 ? new DamageUse() : new BackupsUse();
         return join(first, some(join(List.of(care), applications()), random));
     }

@@ -91,6 +91,15 @@ final class Deployment implements Closeable {
         options.put(option, value.toString());
     }
 
+    void unset(String option) {
+        options.remove(option);
+    }
+
+    /// Returns whether the installed program has an option.
+    boolean knows(String option) {
+        return !unknownOptions.contains(option);
+    }
+
     Optional<String> option(String name) {
         return Optional.ofNullable(options.get(name));
     }
