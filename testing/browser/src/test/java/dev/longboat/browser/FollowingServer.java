@@ -26,6 +26,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// A real etcd with the key `/app/first`, and a server with users that follows it. Confined to one
@@ -71,8 +72,14 @@ final class FollowingServer implements AutoCloseable {
     }
 
     void restart(String... options) throws IOException {
+        restartAfter(_ -> {}, options);
+    }
+
+    /// @param meanwhile gets the directory of the stopped store
+    void restartAfter(Consumer<Path> meanwhile, String... options) throws IOException {
         client.close();
         server.close();
+        meanwhile.accept(directory.resolve("data"));
         server = start(options);
         client = server.client(token);
     }

@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 import com.google.protobuf.ByteString;
 import dev.longboat.client.Operation;
 import dev.longboat.client.Transaction;
+import dev.longboat.engine.Store;
+import dev.longboat.engine.StoreOptions;
 import dev.longboat.etcdproto.KVGrpc;
 import dev.longboat.etcdproto.TxnRequest;
 import dev.longboat.etcdproto.internal.connection.EtcdConnection;
@@ -217,6 +219,65 @@ final class UndoInEtcdTest {
             page.open("history?key=/c/a&at=r" + before);
             page.click("Take back in etcd");
             confirm(page, "/c/a old /c/b old");
+        }
+    }
+
+    @Test
+    void forgottenPrefix_isLeftOutByLbclientAndTheConsole(@TempDir Path directory) throws IOException {
+        try (FollowingServer own = new FollowingServer(directory, "--retention-for=/f/jobs/=1h");
+                Browser browser = new Browser()) {
+            own.etcdctl("put", "/f/jobs/done", "old");
+            own.etcdctl("put", "/f/setting", "old");
+            long before = own.caughtUp();
+            own.etcdctl("del", "--prefix", "/f/");
+            own.etcdctl("put", "/f/jobs/open", "new");
+            long deletion = own.lastChange("/f/setting");
+            own.restartAfter(
+                    data -> {
+                        try (Store store = Store.open(data, StoreOptions.defaults())) {
+                            store.trimTo(dev.longboat.api.Key.of("/f/jobs/"), store.revision());
+                            store.backup(directory.resolve("backup"));
+                        }
+                    },
+                    "--follow-write");
+            String expected = "/f/jobs/open new /f/setting old";
+            String revert = "revert --prefix /f/ --rev " + before;
+            for (String line :
+                    List.of("undo " + deletion, revert, revert + " --backup " + directory.resolve("backup"))) {
+                own.caughtUp();
+                assertThat(own.lbclient(4, line + " --in-etcd --yes")).contains("/f/jobs/", "--skip-forgotten");
+                assertThat(own.lbclient(0, line + " --in-etcd --yes --skip-forgotten"))
+                        .contains("only in part");
+                assertThat(own.inEtcd("/f/")).isEqualTo(expected);
+                own.etcdctl("del", "/f/setting");
+            }
+
+            ConsolePage page = new ConsolePage(browser, own.server().page());
+            page.open("storage");
+            page.signIn("root", FollowingServer.PASSWORD);
+            page.sees(".horizons", "/f/jobs/");
+            browser.picture("horizons");
+            page.open("browse?prefix=/f/&at=r" + before);
+            page.sees(".left-out", "/f/jobs/");
+            page.sees(".folder", "setting");
+            browser.picture("left-out");
+            page.click("Bring this folder back");
+            page.sees("dialog .left-out", "only in part");
+            page.click("Take back in etcd");
+            page.sees("dialog button:enabled", "Write 1 key to etcd");
+            page.click("Write 1 key to etcd");
+            page.sees(".receipt", "Written to etcd: 1 key");
+            assertThat(own.inEtcd("/f/")).isEqualTo(expected);
+            page.open("browse?prefix=/f/&dialog=export&at=r" + before);
+            page.sees("dialog", "--skip-forgotten");
+            page.open("history?key=/f/jobs/open&at=r" + before);
+            page.sees("main", "The store has forgotten this moment");
+            page.open("watch?prefix=/f/&at=r" + before);
+            page.sees("main", "setting");
+            page.open("browse");
+            page.click("Undo revisions");
+            page.type("input[name=revisions]", Long.toString(deletion));
+            page.sees("dialog .left-out", "only in part");
         }
     }
 
