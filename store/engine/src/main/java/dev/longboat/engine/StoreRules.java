@@ -6,6 +6,7 @@ import dev.longboat.api.RetentionRule;
 import dev.longboat.engine.internal.commit.Committer;
 import dev.longboat.engine.internal.commit.TrimChange;
 import java.lang.System.Logger.Level;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -17,7 +18,9 @@ final class StoreRules {
 
     /// Does what [Store#configureRetentionRules] says.
     static void configure(Store store, List<RetentionRule> rules) {
+        List<RetentionRule> before = store.prefixHorizons().rules();
         store.intake.change(new TrimChange.Rules(rules));
+        warnings(before, rules).forEach(warning -> LOGGER.log(Level.WARNING, warning));
         if (!rules.isEmpty() && !store.trimSettings().dropsDeletedKeys()) {
             LOGGER.log(
                     Level.WARNING,
@@ -25,6 +28,23 @@ final class StoreRules {
                             + rules.stream().map(RetentionRule::prefix).toList()
                             + ": to free their space, set --deleted-keys drop, or dropsDeletedKeys in Java");
         }
+    }
+
+    /// Returns what may be a mistake in a change of the rules, such as an old file at one node.
+    static List<String> warnings(List<RetentionRule> before, List<RetentionRule> rules) {
+        List<String> warnings = new ArrayList<>();
+        for (RetentionRule old : before) {
+            if (rules.stream()
+                    .noneMatch(
+                            it -> it.prefix().equals(old.prefix()) && it.age().compareTo(old.age()) >= 0)) {
+                warnings.add("the rule " + old + " is shortened or removed: the store's rules are now " + rules);
+            }
+        }
+        rules.stream()
+                .filter(it -> it.prefix().text().endsWith("*"))
+                .forEach(it ->
+                        warnings.add("the rule " + it + " is only for keys that have this *: a prefix is no pattern"));
+        return warnings;
     }
 
     /// Does what [Store#trimTo(Key, long)] says.

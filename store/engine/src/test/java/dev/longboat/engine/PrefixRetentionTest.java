@@ -284,6 +284,17 @@ final class PrefixRetentionTest {
     }
 
     @Test
+    void shorterRule_removedRule_andPattern_areWarnedOf() {
+        List<RetentionRule> day = List.of(RetentionRule.of("tmp/", Duration.ofDays(1)));
+
+        assertThat(StoreRules.warnings(List.of(RULE), day)).isEmpty();
+        assertThat(StoreRules.warnings(day, List.of(RULE)).getFirst()).contains("tmp/=86400s", "tmp/=60s");
+        assertThat(StoreRules.warnings(day, List.of(RetentionRule.of("tmp/*", MINUTE)))
+                        .toString())
+                .contains("removed", "no pattern");
+    }
+
+    @Test
     void site_takesNoRule() {
         SiteStore.begin(store, "harbour");
         assertThatThrownBy(() -> store.configureRetentionRules(List.of(RULE))).hasMessageContaining("a site cannot");
