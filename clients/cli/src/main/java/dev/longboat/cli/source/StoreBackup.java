@@ -128,8 +128,8 @@ public final class StoreBackup implements Backup {
     }
 
     /// Makes sure that the backup knows what some keys were at a revision. A plain read would take
-    /// a key that was purged afterwards for one that did not exist. Prefixes below their horizon are
-    /// passed over, because every read of them is refused anyway.
+    /// a key that was purged afterwards for one that did not exist. Prefixes below their horizon
+    /// are passed over, because every read of them is refused anyway.
     ///
     /// @throws BackupException with the cause by which a `BackupReader` looks for an earlier backup
     public void requireWhole(KeyRange keys, long revision) {

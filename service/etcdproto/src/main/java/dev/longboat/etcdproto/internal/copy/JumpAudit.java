@@ -109,8 +109,8 @@ final class JumpAudit {
         }
     }
 
-    /// Excuses the keys that are as they were when this checkpoint was first put. Those whose prefix
-    /// has forgotten that moment since are left to the repair.
+    /// Excuses the keys that are as they were when this checkpoint was first put. Those whose
+    /// prefix has forgotten that moment since are left to the repair.
     private void excuseRewind(StoredKey putBack) {
         Checkpoint then = Checkpoint.parse(putBack.text()).orElseThrow(() -> CopyGuard.changed(checkpointKey));
         scan(checkpointKey, then.checked(), putBack.revision(), changes -> {
