@@ -111,6 +111,31 @@ final class ForgottenPrefixTest {
     }
 
     @Test
+    void undoOfAForgottenChange_isExplained_andNoSuccess() {
+        store.delete(JOBS + "open");
+        store.put("app/a", "newest");
+        forget(JOBS);
+
+        assertThat(server.run(4, "undo 4" + SKIP)).contains("all these keys are left out");
+        assertThat(server.run(4, "undo 5")).contains("may have changed", "--prefix");
+        server.run(0, "undo 5 --prefix app/a");
+        assertThat(server.run(5, "undo 5" + SKIP)).contains("changed since");
+    }
+
+    @Test
+    void history_saysWhereItBegins() {
+        store.put("app/a", "newest");
+        forget(JOBS);
+        server.backUp();
+        String note = "'app/jobs/' begins with revision 4";
+
+        assertThat(server.run(ExitCode.NOT_FOUND.number(), "history app/jobs/done"))
+                .contains(note);
+        assertThat(server.run(0, "history app/jobs/open --backup BACKUP")).contains(note);
+        assertThat(server.run(0, "history app/a")).doesNotContain(JOBS);
+    }
+
+    @Test
     void statAndTimeline_nameTheHorizon() {
         assertThat(server.run(0, "stat -o table")).containsPattern("retention for +app/jobs/=1h, oldest revision 3");
         assertThat(server.run(0, "stat -o ndjson"))

@@ -17,7 +17,7 @@ public final class SkippingCalls {
     private final CallDriver calls;
     private final List<ByteString> skipped;
 
-    SkippingCalls(CallDriver calls, List<PrefixRetention> skipped) {
+    SkippingCalls(CallDriver calls, List<PrefixHorizon> skipped) {
         this.calls = calls;
         this.skipped = skipped.stream().map(it -> it.prefix().wire()).toList();
     }

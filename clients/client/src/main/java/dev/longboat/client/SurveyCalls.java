@@ -59,14 +59,14 @@ public final class SurveyCalls {
 
     /// Returns the prefixes whose history is shorter than that of the store. A server of a release
     /// before 1.4.0 has none.
-    public List<PrefixRetention> prefixRetentions() {
+    public List<PrefixHorizon> prefixHorizons() {
         try {
             return calls.run(new UnaryCall<>(
                     LongboatGrpc.getListHorizonsMethod(),
                     Effect.READ,
                     ListHorizonsRequest.getDefaultInstance(),
                     wire -> wire.getHorizonsList().stream()
-                            .map(PrefixRetention::of)
+                            .map(PrefixHorizon::of)
                             .toList()));
         } catch (LongboatException.ServerFault e) {
             if (Status.fromThrowable(e).getCode() != Status.Code.UNIMPLEMENTED) {
@@ -77,8 +77,8 @@ public final class SurveyCalls {
     }
 
     /// Returns the prefixes because of which a read of some keys at a revision is refused.
-    public List<PrefixRetention> forgottenAt(KeyRange keys, long revision) {
-        return prefixRetentions().stream()
+    public List<PrefixHorizon> forgottenAt(KeyRange keys, long revision) {
+        return prefixHorizons().stream()
                 .filter(it -> it.hasForgotten(keys, revision))
                 .toList();
     }
@@ -86,7 +86,7 @@ public final class SurveyCalls {
     /// Returns calls about the past that leave out some prefixes.
     ///
     /// @param skipped as this server has listed them
-    public SkippingCalls without(List<PrefixRetention> skipped) {
+    public SkippingCalls without(List<PrefixHorizon> skipped) {
         return new SkippingCalls(calls, skipped);
     }
 }

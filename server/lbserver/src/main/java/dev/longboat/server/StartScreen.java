@@ -87,7 +87,7 @@ final class StartScreen {
         }
         List<RetentionRule> rules = server.store().prefixHorizons().rules();
         if (!rules.isEmpty()) {
-            lines.add("  prefixes    " + RetentionText.told(rules)
+            lines.add("  prefixes    as an exception, " + RetentionText.told(rules)
                     + (trim.dropsDeletedKeys() ? "" : "; the names of deleted keys stay without --deleted-keys drop"));
         }
         server.text()

@@ -3,7 +3,7 @@ package dev.longboat.cli.output;
 import dev.longboat.client.Key;
 import dev.longboat.client.KeyValue;
 import dev.longboat.client.KeyVersion;
-import dev.longboat.client.PrefixRetention;
+import dev.longboat.client.PrefixHorizon;
 import dev.longboat.client.ServerStat;
 import dev.longboat.client.WatchEvent;
 import java.io.IOException;
@@ -72,7 +72,7 @@ public final class ClassicReport implements Report {
     }
 
     @Override
-    public void stat(ServerStat stat, List<PrefixRetention> rules) throws IOException {
+    public void stat(ServerStat stat, List<PrefixHorizon> rules) throws IOException {
         ServerStat.Totals totals = stat.totals();
         stdout.line(words.statistics);
         stdout.line(words.keys + stat.keys());

@@ -4,7 +4,7 @@ import dev.longboat.client.Key;
 import dev.longboat.client.KeyEvent;
 import dev.longboat.client.KeyValue;
 import dev.longboat.client.KeyVersion;
-import dev.longboat.client.PrefixRetention;
+import dev.longboat.client.PrefixHorizon;
 import dev.longboat.client.ServerStat;
 import dev.longboat.client.Value;
 import dev.longboat.client.WatchEvent;
@@ -97,7 +97,7 @@ public final class JsonReport implements Report {
     }
 
     @Override
-    public void stat(ServerStat stat, List<PrefixRetention> rules) throws IOException {
+    public void stat(ServerStat stat, List<PrefixHorizon> rules) throws IOException {
         Records rows = new Records("retention_for", "prefix", "age_ms", "oldest_revision");
         rules.forEach(it ->
                 rows.row(it.prefix(), it.age().<Object>map(Duration::toMillis).orElse(""), it.oldestRevision()));

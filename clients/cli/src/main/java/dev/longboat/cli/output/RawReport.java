@@ -3,7 +3,7 @@ package dev.longboat.cli.output;
 import dev.longboat.client.Key;
 import dev.longboat.client.KeyValue;
 import dev.longboat.client.KeyVersion;
-import dev.longboat.client.PrefixRetention;
+import dev.longboat.client.PrefixHorizon;
 import dev.longboat.client.ServerStat;
 import dev.longboat.client.Value;
 import dev.longboat.client.WatchEvent;
@@ -70,7 +70,7 @@ public final class RawReport implements Report {
     }
 
     @Override
-    public void stat(ServerStat stat, List<PrefixRetention> rules) throws IOException {
+    public void stat(ServerStat stat, List<PrefixHorizon> rules) throws IOException {
         fields(StatFields.of(stat, rules, zone));
     }
 

@@ -4,7 +4,7 @@ import dev.longboat.client.Key;
 import dev.longboat.client.KeyEvent;
 import dev.longboat.client.KeyValue;
 import dev.longboat.client.KeyVersion;
-import dev.longboat.client.PrefixRetention;
+import dev.longboat.client.PrefixHorizon;
 import dev.longboat.client.ServerStat;
 import dev.longboat.client.WatchEvent;
 import java.io.IOException;
@@ -44,7 +44,7 @@ public sealed interface Report permits TableReport, JsonReport, CsvReport, RawRe
     void count(long keys) throws IOException;
 
     /// Writes the server's version and statistics.
-    void stat(ServerStat stat, List<PrefixRetention> rules) throws IOException;
+    void stat(ServerStat stat, List<PrefixHorizon> rules) throws IOException;
 
     /// Writes the result of an administrative verb.
     void facts(Facts facts) throws IOException;

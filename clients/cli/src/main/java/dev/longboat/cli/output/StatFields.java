@@ -2,7 +2,7 @@ package dev.longboat.cli.output;
 
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.client.NodeState;
-import dev.longboat.client.PrefixRetention;
+import dev.longboat.client.PrefixHorizon;
 import dev.longboat.client.ServerStat;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -24,7 +24,7 @@ public final class StatFields {
 
     private StatFields() {}
 
-    static List<Field> of(ServerStat stat, List<PrefixRetention> rules, ZoneId zone) {
+    static List<Field> of(ServerStat stat, List<PrefixHorizon> rules, ZoneId zone) {
         return Stream.of(
                         ofServer(stat, zone),
                         rules.stream().map(StatFields::rule).toList(),
@@ -33,7 +33,7 @@ public final class StatFields {
                 .toList();
     }
 
-    private static Field rule(PrefixRetention rule) {
+    private static Field rule(PrefixHorizon rule) {
         String prefix = ShownText.of(rule.prefix());
         Phrase shown = rule.age()
                 .map(age -> Phrase.of("%s=%s, oldest revision %d", prefix, shown(age), rule.oldestRevision()))

@@ -6,7 +6,7 @@ import dev.longboat.client.Key;
 import dev.longboat.client.KeyEvent;
 import dev.longboat.client.KeyValue;
 import dev.longboat.client.KeyVersion;
-import dev.longboat.client.PrefixRetention;
+import dev.longboat.client.PrefixHorizon;
 import dev.longboat.client.ServerStat;
 import dev.longboat.client.WatchEvent;
 import java.io.IOException;
@@ -83,7 +83,7 @@ public final class TableReport implements Report {
     }
 
     @Override
-    public void stat(ServerStat stat, List<PrefixRetention> rules) throws IOException {
+    public void stat(ServerStat stat, List<PrefixHorizon> rules) throws IOException {
         fields(StatFields.of(stat, rules, zone));
     }
 

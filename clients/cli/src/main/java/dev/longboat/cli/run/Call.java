@@ -17,7 +17,7 @@ import dev.longboat.client.Freshness;
 import dev.longboat.client.Key;
 import dev.longboat.client.KeyRange;
 import dev.longboat.client.LongboatClient;
-import dev.longboat.client.PrefixRetention;
+import dev.longboat.client.PrefixHorizon;
 import dev.longboat.client.Progress;
 import dev.longboat.client.SkippingCalls;
 import dev.longboat.client.Value;
@@ -49,7 +49,7 @@ public record Call(
         GlobalOptions options,
         ProcessEnvironment here,
         Optional<Backup> backup,
-        List<PrefixRetention> skipped) {
+        List<PrefixHorizon> skipped) {
     /// Returns whether a value ends with a newline even where it is raw by default, because the
     /// answers to other lines of a shell follow it.
     public boolean linesFollow() {
@@ -68,7 +68,7 @@ public record Call(
     }
 
     /// Returns this call without some prefixes.
-    public Call skipping(List<PrefixRetention> prefixes) {
+    public Call skipping(List<PrefixHorizon> prefixes) {
         return new Call(client, target, stdout, report, format, inShell, options, here, backup, prefixes);
     }
 
@@ -78,7 +78,7 @@ public record Call(
     }
 
     /// Returns the server's calls about the past, without what is left out.
-    public SkippingCalls past() {
+    public SkippingCalls skippingCalls() {
         return client.survey().without(skipped);
     }
 

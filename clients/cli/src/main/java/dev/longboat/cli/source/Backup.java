@@ -7,7 +7,7 @@ import dev.longboat.client.KeyEvent;
 import dev.longboat.client.KeyRange;
 import dev.longboat.client.KeyValue;
 import dev.longboat.client.KeyVersion;
-import dev.longboat.client.PrefixRetention;
+import dev.longboat.client.PrefixHorizon;
 import dev.longboat.client.Progress;
 import dev.longboat.client.RangeQuery;
 import dev.longboat.client.View;
@@ -48,7 +48,7 @@ public interface Backup extends KeySource, AutoCloseable {
     }
 
     @Override
-    default FolderPage folder(Key prefix, long revision, int limit, List<PrefixRetention> skipped) {
+    default FolderPage folder(Key prefix, long revision, int limit, List<PrefixHorizon> skipped) {
         return BackupFolder.firstPage(this, FolderQuery.of(prefix).at(revision).limit(limit), skipped);
     }
 

@@ -7,7 +7,7 @@ import dev.longboat.client.Key;
 import dev.longboat.client.KeyEvent;
 import dev.longboat.client.KeyRange;
 import dev.longboat.client.KeyValue;
-import dev.longboat.client.PrefixRetention;
+import dev.longboat.client.PrefixHorizon;
 import dev.longboat.client.RangeQuery;
 import dev.longboat.client.Tally;
 import dev.longboat.client.View;
@@ -32,7 +32,7 @@ final class BackupFolder {
         this.query = query;
     }
 
-    static FolderPage firstPage(Backup backup, FolderQuery query, List<PrefixRetention> skipped) {
+    static FolderPage firstPage(Backup backup, FolderQuery query, List<PrefixHorizon> skipped) {
         BackupFolder folder = new BackupFolder(query);
         RangeQuery keys = RangeQuery.of(new KeyRange.Prefix(query.prefix())).in(View.at(query.revision()));
         try (Stream<KeyValue> pairs = backup.without(skipped).range(keys.withoutValues())) {

@@ -7,7 +7,7 @@ import dev.longboat.client.Key;
 import dev.longboat.client.KeyRange;
 import dev.longboat.client.KeyValue;
 import dev.longboat.client.KeyVersion;
-import dev.longboat.client.PrefixRetention;
+import dev.longboat.client.PrefixHorizon;
 import dev.longboat.client.Progress;
 import dev.longboat.client.RangeQuery;
 import dev.longboat.client.View;
@@ -39,16 +39,16 @@ public interface KeySource {
     HistoryPage history(HistoryQuery query);
 
     /// Returns the first page of a folder, without deleted keys.
-    FolderPage folder(Key prefix, long revision, int limit, List<PrefixRetention> skipped);
+    FolderPage folder(Key prefix, long revision, int limit, List<PrefixHorizon> skipped);
 
-    default List<PrefixRetention> prefixRetentions() {
+    default List<PrefixHorizon> prefixHorizons() {
         return List.of();
     }
 
-    default List<PrefixRetention> forgottenAt(KeyRange keys, long revision) {
+    default List<PrefixHorizon> forgottenAt(KeyRange keys, long revision) {
         return revision == 0
                 ? List.of()
-                : prefixRetentions().stream()
+                : prefixHorizons().stream()
                         .filter(it -> it.hasForgotten(keys, revision))
                         .toList();
     }
@@ -59,12 +59,12 @@ public interface KeySource {
     }
 
     /// Returns this source with ranges and counts that leave out some prefixes.
-    default KeySource without(List<PrefixRetention> skipped) {
+    default KeySource without(List<PrefixHorizon> skipped) {
         return skipped.isEmpty() ? this : new SkippingSource(this, prefixes(skipped));
     }
 
-    static List<Key> prefixes(List<PrefixRetention> retentions) {
-        return retentions.stream().map(PrefixRetention::prefix).toList();
+    static List<Key> prefixes(List<PrefixHorizon> retentions) {
+        return retentions.stream().map(PrefixHorizon::prefix).toList();
     }
 
     /// Returns a queue whose jobs are not decoded; empty for a snapshot of etcd, which has none.

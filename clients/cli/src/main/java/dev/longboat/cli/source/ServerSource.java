@@ -8,7 +8,7 @@ import dev.longboat.client.Key;
 import dev.longboat.client.KeyValue;
 import dev.longboat.client.KeyVersion;
 import dev.longboat.client.LongboatClient;
-import dev.longboat.client.PrefixRetention;
+import dev.longboat.client.PrefixHorizon;
 import dev.longboat.client.Progress;
 import dev.longboat.client.RangeQuery;
 import dev.longboat.client.View;
@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 /// The keys of a running server. Safe for concurrent use.
 public record ServerSource(LongboatClient client) implements KeySource {
     @Override
-    public List<PrefixRetention> prefixRetentions() {
-        return client.survey().prefixRetentions();
+    public List<PrefixHorizon> prefixHorizons() {
+        return client.survey().prefixHorizons();
     }
 
     @Override
@@ -54,7 +54,7 @@ public record ServerSource(LongboatClient client) implements KeySource {
     }
 
     @Override
-    public FolderPage folder(Key prefix, long revision, int limit, List<PrefixRetention> skipped) {
+    public FolderPage folder(Key prefix, long revision, int limit, List<PrefixHorizon> skipped) {
         return client.survey()
                 .without(skipped)
                 .folder(FolderQuery.of(prefix).at(revision).limit(limit));

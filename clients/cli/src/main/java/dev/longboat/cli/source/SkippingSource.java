@@ -7,7 +7,7 @@ import dev.longboat.client.Key;
 import dev.longboat.client.KeyRange;
 import dev.longboat.client.KeyValue;
 import dev.longboat.client.KeyVersion;
-import dev.longboat.client.PrefixRetention;
+import dev.longboat.client.PrefixHorizon;
 import dev.longboat.client.Progress;
 import dev.longboat.client.RangeQuery;
 import dev.longboat.client.View;
@@ -53,8 +53,8 @@ record SkippingSource(KeySource whole, List<Key> skipped) implements KeySource {
     }
 
     @Override
-    public List<PrefixRetention> prefixRetentions() {
-        return whole.prefixRetentions();
+    public List<PrefixHorizon> prefixHorizons() {
+        return whole.prefixHorizons();
     }
 
     @Override
@@ -78,7 +78,7 @@ record SkippingSource(KeySource whole, List<Key> skipped) implements KeySource {
     }
 
     @Override
-    public FolderPage folder(Key prefix, long revision, int limit, List<PrefixRetention> leftOut) {
+    public FolderPage folder(Key prefix, long revision, int limit, List<PrefixHorizon> leftOut) {
         return whole.folder(prefix, revision, limit, leftOut);
     }
 

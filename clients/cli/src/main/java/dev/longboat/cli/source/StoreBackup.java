@@ -16,7 +16,7 @@ import dev.longboat.client.Key;
 import dev.longboat.client.KeyEvent;
 import dev.longboat.client.KeyRange;
 import dev.longboat.client.KeyValue;
-import dev.longboat.client.PrefixRetention;
+import dev.longboat.client.PrefixHorizon;
 import dev.longboat.client.Progress;
 import dev.longboat.client.RangeQuery;
 import dev.longboat.client.View;
@@ -179,9 +179,9 @@ public final class StoreBackup implements Backup {
     }
 
     @Override
-    public List<PrefixRetention> prefixRetentions() {
+    public List<PrefixHorizon> prefixHorizons() {
         return store.prefixHorizons().all().stream()
-                .map(it -> new PrefixRetention(Key.of(it.prefix().bytes()), it.age(), it.oldestRevision()))
+                .map(it -> new PrefixHorizon(Key.of(it.prefix().bytes()), it.age(), it.oldestRevision()))
                 .toList();
     }
 

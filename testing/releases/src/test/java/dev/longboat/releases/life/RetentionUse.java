@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.api.Key;
 import dev.longboat.client.Operation;
-import dev.longboat.client.PrefixRetention;
+import dev.longboat.client.PrefixHorizon;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import java.io.IOException;
@@ -79,7 +79,7 @@ final class RetentionUse implements Use {
     }
 
     private void checkForgotten(Deployment store, Cell cell) {
-        List<PrefixRetention> rules = store.client().survey().prefixRetentions();
+        List<PrefixHorizon> rules = store.client().survey().prefixHorizons();
         assertThat(rules).hasSize(1);
         assertThat(rules.getFirst().age()).contains(Duration.ofHours(12));
         assertThat(rules.getFirst().oldestRevision()).isGreaterThanOrEqualTo(horizon);

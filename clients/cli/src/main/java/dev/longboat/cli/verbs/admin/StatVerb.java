@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
 public final class StatVerb implements Verb {
     @Override
     public ExitCode run(Call call) throws IOException {
-        call.report().stat(call.client().stat(), call.client().survey().prefixRetentions());
+        call.report().stat(call.client().stat(), call.client().survey().prefixHorizons());
         try {
             var _ = ClockVerb.warnIfAhead(call, call.client().clock().read());
         } catch (LongboatException _) {

@@ -52,7 +52,7 @@ record ClientRevert(Call call, Revert revert, boolean onlyMissing, int limit, bo
     /// Takes the keys from the server's own past. A read of it passes over what was purged, so the
     /// server is asked for that.
     ExitCode fromHistory() throws IOException {
-        Reverted whole = call.past().foreseeRevert(revert, 0).counts();
+        Reverted whole = call.skippingCalls().foreseeRevert(revert, 0).counts();
         if (whole.keys() + whole.unchanged() + whole.unknown() == 0) {
             return RevertVerb.noKeys(call);
         }

@@ -105,7 +105,7 @@ final class EtcdPlan {
         if (!whole.equals(asked)) {
             call.say("a transaction of etcd has taken several revisions here, so this is about %s", whole.toString());
         }
-        addPages(keys -> call.past().foreseeUndo(new Undo(whole, keys), PAGE_KEYS), whole.first() - 1, false);
+        addPages(keys -> call.skippingCalls().foreseeUndo(new Undo(whole, keys), PAGE_KEYS), whole.first() - 1, false);
     }
 
     /// @param asked has a revision of the call's source
@@ -117,7 +117,10 @@ final class EtcdPlan {
                 addFromBackup(within.apply(range(keys)), onlyMissing);
             }
         } else {
-            addPages(keys -> page(call.past().foreseeRevert(within.apply(keys), PAGE_KEYS)), moment, onlyMissing);
+            addPages(
+                    keys -> page(call.skippingCalls().foreseeRevert(within.apply(keys), PAGE_KEYS)),
+                    moment,
+                    onlyMissing);
         }
     }
 

@@ -75,6 +75,7 @@ public final class HistoryVerb implements Verb {
         HistoryQuery query = HistoryQuery.of(asked).in(view).limit(by.isEmpty() ? limit : 0);
         query = keysOnly ? query.withoutValues() : query;
         HistoryPage page = call.source().history(query);
+        call.source().forgottenAt(KeyRange.only(asked), 1).forEach(it -> TimelineVerb.sayWhereHistoryBegins(call, it));
         if (page.events().isEmpty()) {
             new GapNotice(call).across(KeyRange.only(asked), 0, view.revision());
             return call.notFound(asked);

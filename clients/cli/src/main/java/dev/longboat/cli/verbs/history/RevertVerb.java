@@ -171,7 +171,7 @@ public final class RevertVerb implements Verb {
 
     private ExitCode byServer(Call call, Revert revert) throws IOException {
         if (dryRun) {
-            RevertPreview preview = call.past().foreseeRevert(revert, limit);
+            RevertPreview preview = call.skippingCalls().foreseeRevert(revert, limit);
             ExitCode code = told(call, revert, preview.counts(), items(preview.items()));
             sayWhatIsLeftOut(call, preview.items());
             if (preview.counts().keys() > 0) {
@@ -181,7 +181,7 @@ public final class RevertVerb implements Verb {
             }
             return code;
         }
-        Reverted reverted = call.past().revert(revert);
+        Reverted reverted = call.skippingCalls().revert(revert);
         Records left = new Records("left", "key");
         reverted.unknownKeys().forEach(left::row);
         return told(call, revert, reverted, left);

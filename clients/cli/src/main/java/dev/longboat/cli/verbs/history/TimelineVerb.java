@@ -14,7 +14,7 @@ import dev.longboat.cli.verbs.options.PastTime;
 import dev.longboat.client.Activity;
 import dev.longboat.client.KeyRange;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.PrefixRetention;
+import dev.longboat.client.PrefixHorizon;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -93,13 +93,15 @@ public final class TimelineVerb implements Verb {
     }
 
     private static void nameForgotten(Call call, KeyRange keys, Instant begin) {
-        List<PrefixRetention> shorter = call.source().forgottenAt(keys, 1);
+        List<PrefixHorizon> shorter = call.source().forgottenAt(keys, 1);
         long first = shorter.isEmpty() ? 0 : firstRevision(call, begin);
-        shorter.stream()
-                .filter(it -> it.hasForgotten(keys, first))
-                .forEach(it -> call.say(
-                        "the history of '%s' begins with revision %d; its earlier changes cannot be undone, and may be left out here",
-                        ShownText.of(it.prefix()), it.oldestRevision()));
+        shorter.stream().filter(it -> it.hasForgotten(keys, first)).forEach(it -> sayWhereHistoryBegins(call, it));
+    }
+
+    static void sayWhereHistoryBegins(Call call, PrefixHorizon horizon) {
+        call.say(
+                "the history of '%s' begins with revision %d; its earlier changes cannot be undone, and may be left out here",
+                ShownText.of(horizon.prefix()), horizon.oldestRevision());
     }
 
     /// Returns the revision of a time, or the next one that the store still has.

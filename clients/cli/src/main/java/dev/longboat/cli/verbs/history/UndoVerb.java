@@ -107,11 +107,17 @@ public final class UndoVerb implements Verb {
             call.say(
                     "the server has an earlier release: it takes whole revisions back, one by one, and no key goes back more than one step");
             return dryRun || !prefix.isEmpty() ? ExitCode.REFUSED : report(call, undo, oneByOne(call, asked));
+        } catch (LongboatException e) {
+            if (SkipOption.avoids(e)) {
+                call.say(
+                        "what is undone may have changed keys whose past is forgotten; --prefix limits the undo to other keys");
+            }
+            throw e;
         }
     }
 
     private ExitCode preview(Call call, Undo undo) throws IOException {
-        UndoPreview preview = call.past().foreseeUndo(undo, limit);
+        UndoPreview preview = call.skippingCalls().foreseeUndo(undo, limit);
         call.report().records(counts(preview.counts()), RevertVerb.items(preview.items()), left(preview.counts()));
         preview.counts().leftKeys().forEach(key -> call.say("would be left alone: %s", ShownText.of(key)));
         RevertVerb.sayWhatIsLeftOut(call, preview.items());
@@ -120,13 +126,13 @@ public final class UndoVerb implements Verb {
     }
 
     private static Undone inBatches(Call call, Undo undo) {
-        UndoBatch batch = call.past().undoBatch(undo);
+        UndoBatch batch = call.skippingCalls().undoBatch(undo);
         Undone sum = batch.undone();
         while (batch.next().isPresent()) {
             if (batch.undone().keys() > 0) {
                 call.say("too many keys for one revision; %d are back with revision %d", sum.keys(), sum.revision());
             }
-            batch = call.past().undoBatch(undo.from(batch.next().get()));
+            batch = call.skippingCalls().undoBatch(undo.from(batch.next().get()));
             sum = sum.plus(batch.undone());
         }
         return sum;
@@ -171,6 +177,8 @@ public final class UndoVerb implements Verb {
         if (undone.left() > 0) {
             call.say(
                     "keys that were changed since, that had a lease, or whose past is no longer kept, were left alone");
+        } else if (undone.keys() + undone.unchanged() == 0 && !call.skipped().isEmpty()) {
+            return SkipOption.refuse(call);
         } else if (undone.keys() == 0 && !call.skipped().isEmpty()) {
             call.say("nothing to do for the keys that are not left out");
         } else if (undone.keys() == 0) {

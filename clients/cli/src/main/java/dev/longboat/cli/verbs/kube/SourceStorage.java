@@ -9,7 +9,7 @@ import dev.longboat.client.KeyEvent;
 import dev.longboat.client.KeyRange;
 import dev.longboat.client.KeyValue;
 import dev.longboat.client.KeyVersion;
-import dev.longboat.client.PrefixRetention;
+import dev.longboat.client.PrefixHorizon;
 import dev.longboat.client.RangeQuery;
 import dev.longboat.client.View;
 import dev.longboat.kube.Storage;
@@ -47,7 +47,7 @@ abstract class SourceStorage implements Storage {
     /// Returns the horizon of a rule that covers all keys, or 1.
     long commonHorizon() {
         return source.forgottenAt(KeyRange.only(Key.of(prefix)), 1).stream()
-                .mapToLong(PrefixRetention::oldestRevision)
+                .mapToLong(PrefixHorizon::oldestRevision)
                 .max()
                 .orElse(1);
     }

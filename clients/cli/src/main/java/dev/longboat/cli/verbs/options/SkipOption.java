@@ -6,7 +6,7 @@ import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
 import dev.longboat.client.KeyRange;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.PrefixRetention;
+import dev.longboat.client.PrefixHorizon;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -41,7 +41,7 @@ public final class SkipOption {
     ///
     /// @param revision 0 for the newest
     public ExitCode read(Call call, KeyRange keys, long revision, BackupOptions.Reading work) throws IOException {
-        List<PrefixRetention> forgotten = isGiven ? call.source().forgottenAt(keys, revision) : List.of();
+        List<PrefixHorizon> forgotten = isGiven ? call.source().forgottenAt(keys, revision) : List.of();
         forgotten.forEach(it -> call.say(
                 "'%s' is left out, because its history begins with revision %d",
                 ShownText.of(it.prefix()), it.oldestRevision()));

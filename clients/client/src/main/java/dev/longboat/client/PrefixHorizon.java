@@ -9,9 +9,9 @@ import java.util.Optional;
 /// @param prefix what its keys start with
 /// @param age for how long its history is kept; empty if its rule has been removed
 /// @param oldestRevision its horizon: the oldest revision at which its keys can be read
-public record PrefixRetention(Key prefix, Optional<Duration> age, long oldestRevision) {
-    static PrefixRetention of(ListHorizonsResponse.Entry wire) {
-        return new PrefixRetention(
+public record PrefixHorizon(Key prefix, Optional<Duration> age, long oldestRevision) {
+    static PrefixHorizon of(ListHorizonsResponse.Entry wire) {
+        return new PrefixHorizon(
                 Key.of(wire.getPrefix()),
                 Optional.of(Duration.ofMillis(wire.getAgeMs())).filter(Duration::isPositive),
                 wire.getOldestRevision());
