@@ -164,10 +164,10 @@ final class Raft implements Transport {
     }
 
     /// Ends the lead where no voter can catch up to be handed it. The others miss their leader, and
-    /// are given time to elect one of them.
+    /// are given time to elect one of them, even one that stands back.
     void fallSilent() {
         silentTerm = term();
-        standBack();
+        patientUntil = sender.millis() + 2 * MessageSender.PATIENCE_MILLIS;
     }
 
     /// Leaves the next election to the others for a while.

@@ -8,6 +8,7 @@ import dev.longboat.api.Transaction;
 import dev.longboat.engine.internal.base.Stalls;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
@@ -102,7 +103,7 @@ record Liveness(Simulation simulation, World world, Nemesis nemesis) {
         while (!isServedInTime(put(world.anyOf(core), 8), core) || !isServedInTime(read(world.anyOf(core)), core)) {
             if (world.millis() > end) {
                 world.require(
-                        !simulation.operator().canSpareOne() || isExcused(core),
+                        !simulation.operator().canSpareOne() || isExcused(core) || isHiddenFromLeader(core),
                         () -> "the majority " + core + " does not serve");
                 world.note("majorities with faults of their own", core);
                 return;
@@ -121,6 +122,18 @@ record Liveness(Simulation simulation, World world, Nemesis nemesis) {
                 .flatMap(machine -> machine.node().stream())
                 .anyMatch(node ->
                         node.repairState().isUnsound() || !node.hasWholeLog() || (node.isSetBack() && !hasLeader));
+    }
+
+    /// Whether a leader says that it refuses writes, and cannot see that the core could take over.
+    private boolean isHiddenFromLeader(List<Machine> core) {
+        return simulation
+                .members()
+                .filter(member ->
+                        core.stream().anyMatch(each -> simulation.network().isCutEitherWay(member, each)))
+                .flatMap(member -> member.node().stream())
+                .filter(node -> node.status().leader().equals(Optional.of(node.id())))
+                .anyMatch(
+                        node -> node.writeRefusal().isPresent() || node.status().room() != NodeStatus.Room.ENOUGH);
     }
 
     /// Does what the owner of a node does.

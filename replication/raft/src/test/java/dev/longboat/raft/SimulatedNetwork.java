@@ -53,6 +53,10 @@ final class SimulatedNetwork {
         cut.add(List.of(from, to));
     }
 
+    boolean isCutEitherWay(Machine one, Machine other) {
+        return cut.contains(List.of(one, other)) || cut.contains(List.of(other, one));
+    }
+
     void storm(int oneIn) {
         odds = oneIn;
     }

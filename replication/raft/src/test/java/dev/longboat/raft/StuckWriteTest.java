@@ -103,6 +103,24 @@ final class StuckWriteTest {
         assertThat(trio.text(fourth, "new")).contains("value");
     }
 
+    /// A voter with a large entry leaves the election to those without it, but they are too few.
+    @Test
+    void largeValue_thatTheLeaderCannotRead_isCommittedByTheVoterThatHasIt() throws IOException {
+        NodeId fourth = trio.addLearner(false);
+        trio.pass(Duration.ofSeconds(2));
+        trio.await(trio.node(leader).reform(new Reform.Promote(fourth)));
+        trio.cutOnly(one, other);
+        var _ = trio.putAsync(leader, "new", Damage.value(100));
+        trio.pass(Duration.ofMillis(500));
+        damage.ofValue(leader, 100);
+        trio.cutOnly();
+
+        trio.pass(Duration.ofSeconds(20));
+
+        assertThat(trio.leads(fourth)).isTrue();
+        assertThat(trio.text(one, "new")).contains(Damage.value(100));
+    }
+
     @Test
     void writesAtAFollower_areToldWhy_andOnlyTheUnknownOneHappens() {
         loseEntries();
