@@ -10,13 +10,17 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
+import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.Transaction;
+import dev.longboat.backup.Image;
+import dev.longboat.backup.ImageFile;
 import dev.longboat.engine.Caller;
 import dev.longboat.raft.internal.DamageReport;
 import dev.longboat.testkit.CallKind;
 import dev.longboat.testkit.Fault;
 import dev.longboat.testkit.FaultEffect;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -156,6 +160,24 @@ final class ValueRepairTest {
         trio.cutOnly();
         damage.assertHeals(Damage.KEYS + 12);
         assertThat(trio.store(trio.leader()).get("new")).isEmpty();
+    }
+
+    @Test
+    void backup_ofAStoreThatASnapshotReplaces_isNotCalledDamaged() {
+        try (Image image = trio.store(one).image()) {
+            ImageFile segment = image.files().stream()
+                    .filter(file -> file.kind() == ImageFile.Kind.SEGMENT)
+                    .findFirst()
+                    .orElseThrow();
+            leaveBehind(one);
+            trio.cutOnly();
+            trio.await(trio.node(one).exchanged());
+
+            assertThatThrownBy(() -> image.read(segment, 0, ByteBuffer.allocate(1)))
+                    .isInstanceOf(StoreClosedException.class);
+            assertThatThrownBy(() -> image.damageIn(segment, 0, segment.bytes()))
+                    .isInstanceOf(StoreClosedException.class);
+        }
     }
 
     @Test

@@ -485,7 +485,7 @@ final class ReplicaWriter implements Writer, Replicator, Leader {
         return host.barrier().thenRun(this::checkOpen);
     }
 
-    private void checkOpen() {
+    void checkOpen() {
         if (closed) {
             throw new StoreClosedException("the store is closed");
         }

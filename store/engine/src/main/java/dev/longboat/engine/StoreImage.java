@@ -453,6 +453,9 @@ final class StoreImage implements MarkedImage.Source {
     }
 
     private ScrubFinding found(ImageFile file, IOException met) {
+        if (store.replicator() instanceof ReplicaWriter replica) {
+            replica.checkOpen(); // The files of a store that a snapshot has replaced are gone.
+        }
         String keys = file.kind() == ImageFile.Kind.TABLE
                 ? tableOf(file).keys()
                 : "some whose values lie there; a search for damage names them";
