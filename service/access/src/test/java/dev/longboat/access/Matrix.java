@@ -277,6 +277,17 @@ final class Matrix {
                     keys + "",
                     on(Right.READ, keys),
                     store -> store.foreseeRevert(Revert.to(keys.keys(), store.revision()), _ -> {})));
+            List<Key> leftOut = List.of(Key.of("b"));
+            uses.add(new Use(
+                    "revert/2",
+                    keys + "",
+                    on(Right.WRITE, keys),
+                    store -> store.revert(Revert.to(keys.keys(), store.revision()), leftOut)));
+            uses.add(new Use(
+                    "foreseeRevert/3",
+                    keys + "",
+                    on(Right.READ, keys),
+                    store -> store.foreseeRevert(Revert.to(keys.keys(), store.revision()), leftOut, _ -> {})));
         }
         // The newest revision has put these two keys: see MatrixTest.
         Predicate<GrantedSpans> both = on(Right.WRITE, Span.key("ba")).and(on(Right.WRITE, Span.key("c")));
@@ -380,6 +391,7 @@ final class Matrix {
         uses.add(new Use("locally/1", "", somewhere(Right.READ), store -> store.locally(store::snapshot)));
         uses.add(new Use("revision/0", "", somewhere(Right.READ), GuardedStore::revision));
         uses.add(new Use("oldestRevision/0", "", somewhere(Right.READ), GuardedStore::oldestRevision));
+        uses.add(new Use("prefixHorizons/0", "", somewhere(Right.READ), GuardedStore::prefixHorizons));
         uses.add(new Use("revisionAt/1", "", somewhere(Right.READ), store -> store.revisionAt(Instant.MAX)));
         uses.add(new Use("clock/0", "", somewhere(Right.READ), GuardedStore::clock));
         uses.add(new Use("correctClock/0", "", onAll(Right.ADMIN), GuardedStore::correctClock));
@@ -412,6 +424,7 @@ final class Matrix {
                 "snapshot/1", "then", somewhere(Right.READ), store -> store.snapshot(View.at(store.revision()))));
         snapshot(uses, "revision/0", "", somewhere(Right.READ), GuardedSnapshot::revision);
         snapshot(uses, "isInTheWay/0", "", somewhere(Right.READ), GuardedSnapshot::isInTheWay);
+        snapshot(uses, "prefixHorizons/0", "", somewhere(Right.READ), GuardedSnapshot::prefixHorizons);
         snapshot(uses, "close/0", "", somewhere(Right.READ), _ -> "");
         for (Span key : KEYS) {
             Predicate<GrantedSpans> rule = on(Right.READ, key);

@@ -10,6 +10,7 @@ import dev.longboat.concurrent.JobLostException;
 import dev.longboat.concurrent.JobQueue;
 import dev.longboat.concurrent.StoreMap;
 import dev.longboat.concurrent.TypedStore;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -137,7 +138,9 @@ final class WaitersTest {
             assertThatThrownBy(job::finish).hasMessage("no response");
             assertThatThrownBy(job::finish).isInstanceOf(JobLostException.class);
         }
-        assertThat(port.count(port.prefix(new byte[] {'q'}), 0)).isZero();
+        // The worker's probe is left, because no key of this port expires.
+        assertThat(port.count(port.prefix(new byte[] {'q'}), 0))
+                .isEqualTo(port.count(port.prefix("q/probe/".getBytes(StandardCharsets.UTF_8)), 0));
     }
 
     @Test
