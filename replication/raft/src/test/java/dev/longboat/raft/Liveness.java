@@ -5,7 +5,6 @@ import dev.longboat.api.NewValue;
 import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
-import dev.longboat.engine.internal.base.Stalls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -79,7 +78,7 @@ record Liveness(Simulation simulation, World world, Nemesis nemesis) {
         boolean isServed = isServedInTime(write, core);
         if (mishap == Mishap.DAMAGED_OPEN_ENTRY || mishap == Mishap.DAMAGED_SNAPSHOT) {
             demandService(core);
-        } else if (!isServed && Stalls.includes(write.exceptionNow())) {
+        } else if (!isServed && write.exceptionNow().toString().contains("no majority takes")) {
             world.note("writes stalled", leader);
             world.pass(world.samples().below(8000));
             world.require(
