@@ -127,8 +127,8 @@ final class FaultMatrixTest {
         CompletableFuture<Commit> write = writeDuring(faults);
 
         assertThat(write).isDone();
-        trio.store(trio.leader()).put("next", "value");
-        if (faults.leader() == LeaderDamage.OPEN_LARGE_VALUE) { // Another leader has taken it back.
+        if (faults.leader() == LeaderDamage.OPEN_LARGE_VALUE) { // Another leader takes it back.
+            trio.runUntil(() -> trio.leads(follower) || trio.leads(third));
             assertThat(write).isCompletedExceptionally();
             assertThat(trio.text(trio.leader(), "new")).isEmpty();
         } else {
@@ -136,6 +136,7 @@ final class FaultMatrixTest {
             NodeId confirmer = faults.isThirdAway() ? follower : third;
             assertThat(trio.text(confirmer, "new")).contains(Damage.mark(OPEN));
         }
+        trio.store(trio.leader()).put("next", "value");
     }
 
     @ParameterizedTest

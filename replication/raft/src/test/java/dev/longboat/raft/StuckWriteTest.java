@@ -1,6 +1,7 @@
 package dev.longboat.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.api.Commit;
 import dev.longboat.api.Key;
@@ -18,6 +19,7 @@ import dev.longboat.testkit.AtRest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -119,6 +121,22 @@ final class StuckWriteTest {
 
         assertThat(trio.leads(fourth)).isTrue();
         assertThat(trio.text(one, "new")).contains(Damage.value(100));
+    }
+
+    @Test
+    void largeWrite_isAnswered_whenAnErrorEndsItsNodeWhileItIsRead() {
+        List<Envelope> held = new ArrayList<>();
+        trio.lose(envelope -> envelope.message() instanceof Message.SessionOpened && held.add(envelope));
+        CompletableFuture<Commit> write = trio.putAsync(one, "new", Damage.value(100));
+        trio.runUntil(() -> !held.isEmpty());
+        trio.cutOnly(one);
+        trio.stepWithoutTime(2);
+
+        trio.deliver(held.getFirst());
+        trio.disk(one).cutPower();
+        assertThatThrownBy(() -> trio.stepWithoutTime(1)).hasMessageContaining("has ended");
+
+        assertThat(write).isCompletedExceptionally();
     }
 
     @Test

@@ -208,6 +208,9 @@ public final class Errand {
             fail(e);
         } catch (RuntimeException e) {
             fail(Failures.ofEvaluation(e));
+        } catch (Error e) { // The node ends, and refuses all errands that wait.
+            putBack();
+            throw e;
         }
         return Optional.empty();
     }
