@@ -96,10 +96,12 @@ record Liveness(Simulation simulation, World world, Nemesis nemesis) {
                 .collect(Collectors.toCollection(ArrayList::new));
     }
 
-    /// The core must take a write and answer a read, unless it has faults of its own.
+    /// The core must take a write and answer a read, unless it has faults of its own. Each node is
+    /// tried, as clients do, because some may not reach a leader in the minority.
     private void demandService(List<Machine> core) {
         long end = world.millis() + 60_000;
-        while (!isServedInTime(put(world.anyOf(core), 8), core) || !isServedInTime(read(world.anyOf(core)), core)) {
+        while (core.stream()
+                .noneMatch(each -> isServedInTime(put(each, 8), core) && isServedInTime(read(each), core))) {
             if (world.millis() > end) {
                 world.require(
                         !simulation.operator().canSpareOne() || isExcused(core) || isHiddenFromLeader(core),
@@ -107,7 +109,7 @@ record Liveness(Simulation simulation, World world, Nemesis nemesis) {
                 world.note("majorities with faults of their own", core);
                 return;
             }
-            handOverIfFull(world.anyOf(core));
+            core.forEach(this::handOverIfFull);
             world.pass(1000);
         }
         world.note("majorities that serve beside faults", core);
