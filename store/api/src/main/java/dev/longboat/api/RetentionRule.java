@@ -25,7 +25,7 @@ public record RetentionRule(Key prefix, Duration age) {
             throw new IllegalArgumentException(
                     "the prefix " + prefix + " covers keys of the store itself, which need its whole history");
         }
-        if (age.compareTo(AGE_MIN) < 0 || age.getNano() != 0) {
+        if (age.compareTo(AGE_MIN) < 0 || age.toNanosPart() != 0) {
             throw new IllegalArgumentException(
                     "the age for " + prefix + " must be at least a minute, in whole seconds");
         }

@@ -33,7 +33,7 @@ final class GarbageRows {
             }
         }
         double ofStore = shadowing * share(entry, written.horizon(), reach.horizon());
-        return (long) Math.min(shadowing, Math.max(ofStore, ofPrefixes));
+        return (long) Math.min((double) shadowing, Math.max(ofStore, ofPrefixes));
     }
 
     /// Returns which share of a table's revisions after one horizon is not above a later one.
