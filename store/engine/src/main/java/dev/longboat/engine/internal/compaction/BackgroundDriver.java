@@ -28,7 +28,6 @@ public final class BackgroundDriver implements Background {
     private final WorkerDriver flush;
     private final WorkerDriver compaction;
     private final WorkerDriver cache;
-    private final SlowStart merges;
 
     @GuardedBy("this")
     private boolean closing;
@@ -37,9 +36,8 @@ public final class BackgroundDriver implements Background {
     public BackgroundDriver(
             Flush flush, Compactor compactor, SlabCache values, Clock clock, StoreHealth health, long bytesPerSecond) {
         this.health = health;
-        this.merges = new SlowStart(compactor, compactor::needsRoom, clock, bytesPerSecond);
         this.compaction = new WorkerDriver(
-                "store-compaction", merges, clock, health, this::signal, COMPACT_EVERY_MILLIS, bytesPerSecond);
+                "store-compaction", compactor, clock, health, this::signal, COMPACT_EVERY_MILLIS, bytesPerSecond);
         this.flush = new WorkerDriver("store-flush", flush, clock, health, this::flushed, 0, Long.MAX_VALUE);
         WorkerDriver.Work releasing = _ -> {
             values.releaseIfIdle();
@@ -61,7 +59,6 @@ public final class BackgroundDriver implements Background {
     }
 
     private void flushed() {
-        merges.noteFlush();
         signal();
         compaction.wake();
     }

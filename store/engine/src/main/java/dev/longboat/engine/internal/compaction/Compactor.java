@@ -189,10 +189,6 @@ public final class Compactor implements WorkerDriver.Work {
         return reclaimer.hasWork();
     }
 
-    boolean needsRoom() {
-        return space.isPressed() || space.isTight();
-    }
-
     private ReclaimPass.Merges merges(TableSet set, Reach reach, Pace pace) {
         return new ReclaimPass.Merges() {
             @Override
