@@ -61,6 +61,9 @@ final class Notices {
                 throw new IOException(declared + ", has no license file; add it to supplements.txt in packaging/dist");
             }
             lines.addFirst(declared);
+            if (JarSignatures.isSigned(jar)) {
+                lines.add("The signature of this jar has been removed. No class is changed.");
+            }
         }
         if (!lines.isEmpty()) {
             index.append("\n" + name(jar) + "\n    " + String.join("\n    ", lines) + "\n");

@@ -4,8 +4,9 @@
 ///
 /// **Nouns.** [Documents] is the program. [Manual] copies the pages and corrects their links.
 /// [ManPage] describes a command line in roff. [Notices] lists the licenses of the jars, from what
-/// each contains, what its [Pom] declares, and `supplements.txt`. [Training] is a second program,
-/// with which `scripts/preload` keeps a server busy.
+/// each contains, what its [Pom] declares, and `supplements.txt`. Three more programs serve the
+/// build: `scripts/preload` keeps servers busy with [Training], [JarSignatures] makes the jars
+/// quicker to open, and [Sbom] says so in the SBOM.
 ///
 /// **Files.** Reads the checkout and the local Maven repository, and writes into one directory.
 ///
