@@ -40,6 +40,10 @@ final class Plan {
 
     private static final Part CORRECTNESS = new Part("correctness --rounds=50 --operations=10000", 480);
 
+    /// The basic API sends a prefix as one message, of at most 256 MiB.
+    private static final Part GET_PREFIX =
+            new Part("prefix --pairs=32000 --rounds=9 --systems=longboat,longboat/basic,etcd", 45);
+
     /// A first impression of the three experiments.
     static final List<Part> BRIEF = List.of(
             new Part("latency --pairs=10000 --value-bytes=4k" + SHORT, 70),
@@ -55,17 +59,18 @@ final class Plan {
             new Part("engine --pairs=100000" + FULL, 600),
             new Part("overwrite", 360),
             new Part("prefix", 70),
+            GET_PREFIX,
             new Part("restart --pairs=100000,1000000 --systems=longboat,etcd,redis", 1300, 12),
             new Part("restart --pairs=10000000 --systems=longboat", 600, 50),
             CORRECTNESS);
 
     /// The same figures with slices of a second, and smaller stores except in experiment 2.
     static final List<Part> REPORT = List.of(
-            new Part("latency --reuse --data-bytes=16m --settle=120" + THREE_SLICES, 650),
+            new Part("latency --reuse --data-bytes=16m --settle=120" + THREE_SLICES, 750),
             new Part(
-                    "scale --systems=longboat,longboat/unary,longboat/session,etcd,redis,echo --pairs=10000"
-                            + " --clients=1,2,4,8,16,32,64 --settle=45" + THREE_SLICES,
-                    500),
+                    "scale --systems=longboat,longboat/unary,longboat/basic,longboat/session,etcd,redis,echo"
+                            + " --pairs=10000 --clients=1,2,4,8,16,32,64 --settle=45" + THREE_SLICES,
+                    580),
             new Part("restart --pairs=100000 --times=2" + BESIDE_PEERS, 135),
             // Ten million would exceed etcd's quota of 8 GiB, and Redis keeps all pairs in memory.
             new Part("restart --pairs=1000000 --times=1" + BESIDE_PEERS, 440, 12),
@@ -73,7 +78,8 @@ final class Plan {
             new Part("engine --pairs=10000 --settle=6" + THREE_SLICES, 190),
             new Part("engine --pairs=100000 --reads=100 --systems=store,rocksdb --settle=0" + THREE_SLICES, 25),
             new Part("overwrite --pairs=32000 --rounds=6", 55),
-            new Part("prefix --pairs=64000 --rounds=3", 60),
+            new Part("prefix --pairs=64000 --rounds=9", 70),
+            GET_PREFIX,
             CORRECTNESS);
 
     /// The figures of docs/performance.md that are not in the report.
@@ -97,7 +103,7 @@ final class Plan {
                             + " --pairs=10000 --clients=1 --settle=6" + FIVE_SLICES,
                     60),
             new Part("quiet --seconds=60 --days=1 --warm-up=15", 590),
-            new Part("kubernetes --nodes=5000 --seconds=30 --warm-up=30", 480, 5),
+            new Part("kubernetes --nodes=5000 --seconds=30 --warm-up=30 --scenes=filled,list,list,list,kill", 600, 5),
             new Part("growth --changes=100000,1000000", 170),
             new Part("aged --days=1 --seconds=4 --warm-up=3 --ignore-aims", 530, 6));
 

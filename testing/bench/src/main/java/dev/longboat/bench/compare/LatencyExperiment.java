@@ -31,8 +31,8 @@ public final class LatencyExperiment implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        Experiment experiment =
-                new Experiment(ExperimentNames.LATENCY, stores, load, "longboat", "etcd", "redis", "echo", "disk");
+        Experiment experiment = new Experiment(
+                ExperimentNames.LATENCY, stores, load, "longboat", "longboat/basic", "etcd", "redis", "echo", "disk");
         List<List<Workload>> lengths = new ArrayList<>();
         for (Workload store : stores.workloads("512", "4k", "512k", "1m", "4m")) {
             List<Workload> workloads = load.clients(1).stream()

@@ -1,5 +1,6 @@
 package dev.longboat.bench.compare;
 
+import dev.longboat.bench.load.Dataset;
 import dev.longboat.bench.load.ResidentMemory;
 import dev.longboat.bench.load.Usage;
 import dev.longboat.bench.load.Workload;
@@ -47,6 +48,12 @@ public final class PrefixExperiment implements Callable<Integer> {
             description = "How often each system is read (default ${DEFAULT-VALUE}).")
     private int rounds = 9;
 
+    @Option(
+            names = "--batch",
+            paramLabel = "N",
+            description = "Load the servers in transactions of N pairs (default ${DEFAULT-VALUE}).")
+    private int batch = 1;
+
     /// Deprecated. This experiment makes no load, so only the thresholds count.
     @Mixin
     private LoadOptions load = new LoadOptions();
@@ -72,6 +79,7 @@ public final class PrefixExperiment implements Callable<Integer> {
                     .filter(each -> known.where(
                                     row -> row.has(Results.cell(ExperimentNames.PREFIX, each.name(), workload)))
                             .isEmpty())
+                    .map(each -> new Contestant(each.product().loadedIn(batch), each.door()))
                     .toList();
             if (!open.isEmpty()) {
                 read(experiment, open, workload);
@@ -108,10 +116,12 @@ public final class PrefixExperiment implements Callable<Integer> {
         ResidentMemory.forgetPeak(target.pid());
         ResidentMemory before = ResidentMemory.of(target.pid());
         Usage used = Usage.of(target.pid());
+        Dataset dataset = workload.dataset();
         AtomicLong pairs = new AtomicLong();
         AtomicLong bytes = new AtomicLong();
         long started = System.nanoTime();
-        connection.scan(workload.dataset().prefix(), (_, value) -> {
+        connection.scan(dataset.prefix(), (key, value) -> {
+            dataset.check(key, value);
             pairs.incrementAndGet();
             bytes.addAndGet(value.size());
         });

@@ -1,6 +1,12 @@
 package dev.longboat.bench.compare;
 
+import dev.longboat.bench.load.Clients;
+import dev.longboat.bench.load.LiveLine;
+import dev.longboat.bench.load.Workload;
 import dev.longboat.bench.results.Results;
+import dev.longboat.bench.results.Row;
+import dev.longboat.bench.results.Sheet;
+import dev.longboat.bench.systems.Contestant;
 import dev.longboat.client.Key;
 import dev.longboat.rig.Scratch;
 import dev.longboat.rig.ServerProcess;
@@ -11,6 +17,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -27,7 +34,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {
-            "This build beside another: quiet, busy and just restarted, in about 14 minutes.",
+            "This build beside another: quiet, busy and just restarted, in about 16 minutes.",
             "The exit code is 1 if a figure is worse by more than the noise."
         })
 public final class RegressionExperiment implements Callable<Integer> {
@@ -131,11 +138,14 @@ public final class RegressionExperiment implements Callable<Integer> {
                         + " --pairs=100 --clients=1 --rate=50 --reads=50 --settle=0 --slices=2 --warm-up=" + 10 * scale
                         + " --seconds=" + 3 * scale);
         busy(builds, directory);
+        for (String build : builds) {
+            equalWork(build, new Results(directory));
+        }
         run(
                 new RestartExperiment(),
                 directory,
                 systems(builds, ""),
-                "--times=1 --pairs=" + Math.round(20_000 * scale) + " --gets=" + Math.round(300 * scale));
+                "--times=1 --uncached=0 --pairs=" + Math.round(20_000 * scale) + " --gets=" + Math.round(300 * scale));
     }
 
     private void busy(List<String> builds, Path directory) throws Exception {
@@ -143,17 +153,41 @@ public final class RegressionExperiment implements Callable<Integer> {
                 new ScaleExperiment(),
                 directory,
                 systems(builds, "", "/session"),
-                "--as=busy --clients=1,32 --reads=100,50 --slices=2 --pairs=" + Math.round(10_000 * scale)
+                "--as=" + RegressionReport.BUSY + " --clients=1,32 --reads=100,50 --slices=2 --pairs="
+                        + Math.round(10_000 * scale)
                         + " --settle=0 --traffic=" + 15 * scale + " --warm-up=" + 0.3 * scale + " --seconds="
                         + 0.6 * scale);
+    }
+
+    /// Makes a fixed number of calls at a new server, as fast as it takes them. In a fixed time, the
+    /// faster build would write more, and so need more memory.
+    private void equalWork(String build, Results results) throws IOException, InterruptedException {
+        Contestant server = Contestant.parse(build + "/session=" + launcher(build));
+        Workload workload = Workload.of(Math.round(10_000 * scale), 512)
+                .withReadPercent(50)
+                .withClients(8)
+                .withInFlight(32)
+                .withOperations(Math.round(200_000 * scale));
+        LiveLine line = LiveLine.here();
+        try (StoresUnderTest started = StoresUnderTest.open(List.of(server), workload, line);
+                Clients clients = new Clients(started.target(server), server.door(), workload)) {
+            line.begin("equal work for " + build);
+            Row cell = Results.cell(RegressionReport.EQUAL_WORK, build, workload);
+            results.forget(Sheet.FIGURES, row -> row.has(cell));
+            results.add(cell, List.of(clients.run(Duration.ofHours(1), line)));
+        }
+        line.end();
+    }
+
+    private Path launcher(String build) {
+        return build.equals(RegressionReport.OLD) ? baseline : candidate;
     }
 
     private List<String> systems(List<String> builds, String... doors) {
         List<String> options = new ArrayList<>();
         for (String door : doors) {
             for (String build : builds) {
-                options.add("--systems=" + build + door + "="
-                        + (build.equals(RegressionReport.OLD) ? baseline : candidate));
+                options.add("--systems=" + build + door + "=" + launcher(build));
             }
         }
         return options;

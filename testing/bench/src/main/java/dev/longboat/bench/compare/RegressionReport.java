@@ -22,6 +22,8 @@ final class RegressionReport {
     static final String OLD = "old";
     static final String NEW = "new";
     static final String QUIET = "quiet";
+    static final String BUSY = "busy";
+    static final String EQUAL_WORK = "equal-work";
 
     /// The 99.5th percentile of Student's t, for 2, 3, ... rounds. With thirty figures, a lower
     /// one would often find a build worse than itself.
@@ -77,13 +79,14 @@ final class RegressionReport {
         add(QUIET, "median, us", quiet, row -> row.number("p50_us"));
         add(QUIET, "p99, us", quiet, row -> row.number("p99_us"));
         add(QUIET, MEMORY, quiet, row -> row.number("server_rss_bytes") / MIB);
-        Rows busy = round.merged().where(row -> !row.has("experiment", QUIET));
+        Rows busy = round.merged().where("experiment", BUSY);
         busy.by(row -> "busy, " + Tables.workload(row) + (row.text("system").endsWith("/session") ? ", pipelined" : ""))
                 .forEach((scene, rows) -> {
                     add(scene, RATE, rows, row -> row.number("per_second"));
                     add(scene, "p99, us", rows, row -> row.number("p99_us"));
                 });
-        add("busy", MEMORY, busy, row -> row.number("server_rss_bytes") / MIB);
+        Rows equalWork = round.merged().where("experiment", EQUAL_WORK);
+        add(BUSY, MEMORY, equalWork, row -> row.number("server_rss_bytes") / MIB);
         round.rows(Sheet.RESTARTS).by(row -> "after a " + row.text("end")).forEach((scene, rows) -> {
             add(scene, "first read, s", rows, row -> row.number("first_read_s"));
             add(scene, RATE, rows, row -> 1e6 / row.number("cold_mean_us"));

@@ -3,6 +3,7 @@ package dev.longboat.bench.compare;
 import dev.longboat.bench.load.Dataset;
 import dev.longboat.bench.load.LiveLine;
 import dev.longboat.bench.load.Measured;
+import dev.longboat.bench.load.PageCache;
 import dev.longboat.bench.load.Pair;
 import dev.longboat.bench.load.ResidentMemory;
 import dev.longboat.bench.load.Usage;
@@ -26,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -46,6 +48,7 @@ public final class RestartExperiment implements Callable<Integer> {
     /// About how many bytes the journal holds for a pair besides its key and value.
     private static final int ENTRY_BYTES = 100;
 
+    private static final int WARM_UP_PAIRS = 200_000;
     private static final int WARM_PASSES = 5;
     private static final String STOP = "stop";
     private static final String KILL = "kill";
@@ -69,13 +72,20 @@ public final class RestartExperiment implements Callable<Integer> {
             names = "--batch",
             paramLabel = "N",
             description =
-                    "Load etcd and Redis in transactions of N pairs; etcd takes up to 128 (default ${DEFAULT-VALUE}).")
+                    "Load the servers in transactions of N pairs; etcd takes up to 128 (default ${DEFAULT-VALUE}).")
     private int batch = 1;
 
     @Option(
             names = "--drop-caches",
             description = "Empty the system's file caches before each start; needs root, hurts other programs.")
     private boolean dropCaches;
+
+    @Option(
+            names = "--uncached",
+            paramLabel = "N",
+            description = "Further starts with none of the store's files in the page cache; needs no root"
+                    + " (default ${DEFAULT-VALUE}).")
+    private int uncachedTimes = 1;
 
     @Override
     public Integer call() throws Exception {
@@ -91,12 +101,14 @@ public final class RestartExperiment implements Callable<Integer> {
                         .rows(Sheet.RESTARTS)
                         .where(row -> row.has(store))
                         .isEmpty()) {
-                    measure(contestant.product().loadedIn(batch), workload, experiment);
+                    Product product = contestant.product().loadedIn(batch);
+                    warmUpClient(product, workload, experiment.line());
+                    measure(product, workload, experiment);
                 }
             }
         }
         String batches = batch > 1
-                ? "; peers loaded in transactions of " + batch + " pairs, etcd's --snapshot-count divided by that"
+                ? "; loaded in transactions of " + batch + " pairs, etcd's --snapshot-count divided by that"
                 : "";
         return experiment.end(times + " starts after each kind of end" + batches);
     }
@@ -107,6 +119,18 @@ public final class RestartExperiment implements Callable<Integer> {
                 .with("pairs", workload.pairs())
                 .with("key_bytes", workload.keyBytes())
                 .with("value_bytes", workload.valueBytes());
+    }
+
+    /// Loads a part of a large store into a server that is then thrown away. Otherwise the JIT of
+    /// this program would take a core from the measured server, the longer the larger its client is.
+    private static void warmUpClient(Product product, Workload workload, LiveLine line)
+            throws IOException, InterruptedException {
+        if (workload.pairs() > 2 * WARM_UP_PAIRS) {
+            try (Scratch scratch = new Scratch();
+                    Target target = product.starter().start(scratch.directory().resolve(product.name()), workload)) {
+                Measured _ = StoresUnderTest.load(product, target, workload, WARM_UP_PAIRS, line);
+            }
+        }
     }
 
     private void measure(Product product, Workload workload, Experiment experiment)
@@ -138,9 +162,22 @@ public final class RestartExperiment implements Callable<Integer> {
                         .with("trial", trial % times + 1)
                         .with(start(product, directory, workload, trial, next, experiment.line())));
             }
+            List<Row> uncached = new ArrayList<>();
+            for (int trial = 0; trial < uncachedTimes; trial++) {
+                experiment.line().begin("starting " + product.name() + " without the page cache");
+                PageCache.evict(directory);
+                uncached.add(store(product, workload)
+                        .with("end", STOP)
+                        .with("cache_dropped", true)
+                        .with("trial", trial + 1)
+                        .with(start(product, directory, workload, ends.size() + trial, STOP, experiment.line())));
+            }
+            experiment.results().append(Sheet.UNCACHED, uncached);
             experiment.results().append(Sheet.RESTARTS, rows);
             experiment.line().end();
-            Tables.restarts(new Rows(rows)).print();
+            Tables.restarts(new Rows(
+                            Stream.concat(rows.stream(), uncached.stream()).toList()))
+                    .print();
         }
     }
 

@@ -50,6 +50,7 @@ public final class ScaleExperiment implements Callable<Integer> {
                 load,
                 "longboat",
                 "longboat/unary",
+                "longboat/basic",
                 "longboat/shared",
                 "longboat/session",
                 "etcd",

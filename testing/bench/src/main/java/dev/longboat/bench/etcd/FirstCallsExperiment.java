@@ -46,7 +46,8 @@ public final class FirstCallsExperiment implements Callable<Integer> {
     enum Moment {
         START,
         LATER,
-        LEADER
+        LEADER,
+        DRAINED
     }
 
     @Option(
@@ -54,7 +55,8 @@ public final class FirstCallsExperiment implements Callable<Integer> {
             split = ",",
             paramLabel = "NAME",
             description =
-                    "start (at once), later (after --wait), leader (at a new one). Each may be repeated (default all, once).")
+                    "start (at once), later (after --wait), leader (at a new one), drained (lock and queue, at once)."
+                            + " Each may be repeated (default all, once).")
     private List<Moment> moments = List.of(Moment.values());
 
     @Option(
@@ -169,7 +171,11 @@ public final class FirstCallsExperiment implements Callable<Integer> {
                 Thread.sleep(Duration.ofSeconds(waitSeconds));
                 measureDrained(system, server.port(), when);
             }
-            measure(system, server.port(), AgedJob.ALL_PAGES, listed, "full list, " + when);
+            if (moment == Moment.DRAINED) {
+                measureDrained(system, server.port(), when);
+            } else {
+                measure(system, server.port(), AgedJob.ALL_PAGES, listed, "full list, " + when);
+            }
             server.stop();
         }
     }
@@ -210,11 +216,16 @@ public final class FirstCallsExperiment implements Callable<Integer> {
                 throw new IllegalStateException(
                         system + ": " + name + ": " + (isRight ? times.refusals() : "a wrong response"));
             }
-            String millis = Tables.number(times.first().millis(100));
-            System.err.println(system + ": " + name + ": " + millis + " ms");
-            cells.computeIfAbsent(name, _ -> new LinkedHashMap<>())
-                    .merge(system, millis, (earlier, next) -> earlier + "; " + next);
+            note(system, name, times.first());
+            note(system, name + ": writer's longest wait", times.writer());
         }
+    }
+
+    private void note(String system, String name, CallTimes times) {
+        String millis = Tables.number(times.millis(100));
+        System.err.println(system + ": " + name + ": " + millis + " ms");
+        cells.computeIfAbsent(name, _ -> new LinkedHashMap<>())
+                .merge(system, millis, (earlier, next) -> earlier + "; " + next);
     }
 
     private AgedKeys keys(AgedScene scene) {

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -181,6 +182,7 @@ public final class KubernetesExperiment implements Callable<Integer> {
     private List<Row> measure(EtcdSystem system, FilledDirectory directory) throws IOException, InterruptedException {
         boolean isReused = directory.isFilled();
         List<Row> rows = new ArrayList<>();
+        long killNanos = System.nanoTime();
         ServerProcess server = system.start(directory.path());
         try {
             if (!isReused) {
@@ -189,18 +191,17 @@ public final class KubernetesExperiment implements Callable<Integer> {
             for (Scene scene : scenes) {
                 boolean isJustStarted = isReused && rows.isEmpty(); // Every run ends with a kill.
                 if (scene == Scene.KILL && !isJustStarted) {
+                    killNanos = System.nanoTime();
                     server.close();
                     server = system.start(directory.path());
                 }
                 System.err.println(system.name() + ", process " + server.pid() + ": " + scene.title(isReused));
-                Row row = play(scene, server)
+                boolean isAfterKill = scene == Scene.KILL || isJustStarted;
+                Row row = play(scene, server, isAfterKill ? OptionalLong.of(killNanos) : OptionalLong.empty())
                         .with("experiment", NAME)
                         .with("system", system.name())
                         .with("scene", scene.title(isReused));
-                rows.add(
-                        scene == Scene.KILL || isJustStarted
-                                ? row.with("start_ms", server.startup().toMillis())
-                                : row);
+                rows.add(isAfterKill ? row.with("start_ms", server.startup().toMillis()) : row);
             }
             return rows;
         } finally {
@@ -208,11 +209,13 @@ public final class KubernetesExperiment implements Callable<Integer> {
         }
     }
 
-    private Row play(Scene scene, ServerProcess server) throws IOException, InterruptedException {
+    private Row play(Scene scene, ServerProcess server, OptionalLong killNanos)
+            throws IOException, InterruptedException {
         long self = ProcessHandle.current().pid();
         Usage clientBefore = Usage.of(self);
         Usage serverBefore = Usage.of(server.pid());
-        Row times = new Traffic(new SteadyWrites(nodes, rate, seconds), scene != Scene.FILLED).run(server.port());
+        Row times = new Traffic(new SteadyWrites(nodes, rate, seconds), scene != Scene.FILLED, killNanos)
+                .run(server.port());
         Usage used = Usage.of(server.pid()).since(serverBefore);
         System.err.println("  the longest write of each second, ms: " + times.text("longest_ms_by_second"));
         return times.with("server_cpu_s", used.cpuSeconds())
@@ -229,6 +232,7 @@ public final class KubernetesExperiment implements Callable<Integer> {
                 new SceneTable.Column("p99 ms", "p99_ms", 1),
                 new SceneTable.Column("list s", "list_s", 1),
                 new SceneTable.Column("start s", "start_ms", 1000),
+                new SceneTable.Column("kill to no backlog, s", "recovered_s", 1),
                 new SceneTable.Column("resident MiB", "server_rss_bytes", MIB),
                 new SceneTable.Column("disk MiB", "directory_bytes", MIB),
                 new SceneTable.Column("CPU s", "server_cpu_s", 1),

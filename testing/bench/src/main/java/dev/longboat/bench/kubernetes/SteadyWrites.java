@@ -19,11 +19,28 @@ import java.util.function.Function;
 /// know the exact one, the client would have to read a restarted server, and so warm it up.
 record SteadyWrites(int nodes, int perSecond, double seconds) {
     private static final int POD_EVERY = 16;
+    private static final long PROMPT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     /// An acknowledged write. Immutable.
     ///
-    /// @param nanos the time from when it was due
-    record Written(CheckedWatch.Change change, long nanos) {}
+    /// @param dueNanos when it was due, by the monotonic clock
+    /// @param nanos the time from then
+    record Written(CheckedWatch.Change change, long dueNanos, long nanos) {}
+
+    /// Returns the seconds from a moment until no write waits for earlier ones any more: until the
+    /// first second in which each is answered promptly. Infinite if there is no such second.
+    double secondsUntilCalm(long fromNanos, List<Written> written) {
+        int enough = Math.min(perSecond, written.size());
+        int prompt = 0;
+        for (int i = 0; i < written.size(); i++) {
+            prompt = written.get(i).nanos() <= PROMPT_NANOS ? prompt + 1 : 0;
+            if (prompt == enough) {
+                Written first = written.get(i + 1 - enough);
+                return (first.dueNanos() + first.nanos() - fromNanos) / 1e9;
+            }
+        }
+        return Double.POSITIVE_INFINITY;
+    }
 
     /// Makes all writes, and throws if one has failed.
     ///
@@ -56,6 +73,7 @@ record SteadyWrites(int nodes, int perSecond, double seconds) {
                                 response.getHeader().getRevision(),
                                 key,
                                 put.getRequestPut().getValue()),
+                        dueNanos,
                         nanos);
             }));
         }

@@ -102,6 +102,16 @@ public final class Dataset {
                         && found.slice(found.limit() - tail, tail).equals(ByteBuffer.wrap(random, end - tail, tail)));
     }
 
+    /// Throws unless a listed value looks like that of its key.
+    public void check(String key, Value value) {
+        long scattered = HexFormat.fromHexDigitsToLong(key, prefix.length(), prefix.length() + DIGITS);
+        ByteBuffer found = value.buffer();
+        long i = found.remaining() == valueBytes ? found.getLong(found.position()) : 0;
+        if (scatter(i) != scattered || !looksLikeValue(i, found)) {
+            throw new IllegalStateException(key + " was listed with a wrong value");
+        }
+    }
+
     private static int windowOf(long i) {
         return (int) Math.floorMod(scatter(i), (long) RANDOM_BYTES);
     }

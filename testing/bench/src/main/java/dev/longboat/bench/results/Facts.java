@@ -40,6 +40,9 @@ public final class Facts {
                         + Files.getFileStore(results.directory()).type() + ", data on "
                         + Files.getFileStore(Scratch.parent()).type());
         facts.put("java", System.getProperty("java.vendor") + " " + System.getProperty("java.vm.version"));
+        facts.put(
+                "capabilities in " + experiment,
+                first("/proc/self/status", "CapEff").replaceFirst(".*\\s", ""));
         facts.put("measured, " + experiment, extent);
         facts.put("load average after " + experiment, first("/proc/loadavg", ""));
         contestants.forEach(contestant -> facts.put(

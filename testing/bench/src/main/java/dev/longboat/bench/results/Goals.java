@@ -88,8 +88,10 @@ final class Goals {
     }
 
     private void prefix() throws IOException {
-        Rows ours = results.rows(Sheet.PREFIXES).where("system", "longboat");
-        Rows theirs = results.rows(Sheet.PREFIXES).where("system", "etcd");
+        Rows all = results.rows(Sheet.PREFIXES);
+        Rows longest = all.where("pairs", all.largest("pairs").text("pairs"));
+        Rows ours = longest.where("system", "longboat");
+        Rows theirs = longest.where("system", "etcd");
         String place = Tables.pairs(ours.largest("pairs"));
         enter(
                 "a long prefix read, MB/s, against etcd",

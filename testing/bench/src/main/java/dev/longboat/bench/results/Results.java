@@ -4,6 +4,7 @@ import dev.longboat.bench.load.Measured;
 import dev.longboat.bench.load.Usage;
 import dev.longboat.bench.load.Workload;
 import dev.longboat.rig.Target;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -13,6 +14,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,15 +35,17 @@ public record Results(Path directory) {
 
     /// Returns all rows of a sheet; empty when there is no file.
     ///
-    /// @throws IOException when the file cannot be read, or has other columns
+    /// @throws IOException when the file cannot be read, or has other columns. Those that an earlier
+    ///     release did not write may be missing at the end
     public Rows rows(Sheet sheet) throws IOException {
         Path path = directory.resolve(sheet.file());
         if (!Files.exists(path)) {
             return new Rows(List.of());
         }
         List<String> lines = Files.readAllLines(path);
-        List<String> columns = sheet.columns();
-        if (lines.isEmpty() || !lines.getFirst().equals(String.join(",", columns))) {
+        List<String> columns =
+                lines.isEmpty() ? List.of() : List.of(lines.getFirst().split(",", -1));
+        if (lines.isEmpty() || Collections.indexOfSubList(sheet.columns(), columns) != 0) {
             throw new IOException(path + " has other columns than this build writes; choose another directory");
         }
         List<Row> rows = new ArrayList<>();
@@ -60,11 +64,23 @@ public record Results(Path directory) {
 
     public void append(Sheet sheet, List<Row> rows) throws IOException {
         Path path = Files.createDirectories(directory).resolve(sheet.file());
-        if (!Files.exists(path)) {
-            Files.writeString(path, String.join(",", sheet.columns()) + "\n");
+        String header = String.join(",", sheet.columns());
+        if (!beginsWith(path, header)) {
+            Files.writeString(path, header + "\n" + lines(sheet, rows(sheet).list()));
         }
-        String lines = rows.stream().map(row -> line(sheet, row)).collect(Collectors.joining());
-        Files.writeString(path, lines, StandardOpenOption.APPEND);
+        Files.writeString(path, lines(sheet, rows), StandardOpenOption.APPEND);
+    }
+
+    private static boolean beginsWith(Path file, String line) throws IOException {
+        try (BufferedReader lines = Files.newBufferedReader(file)) {
+            return line.equals(lines.readLine());
+        } catch (NoSuchFileException _) {
+            return false;
+        }
+    }
+
+    private static String lines(Sheet sheet, List<Row> rows) {
+        return rows.stream().map(row -> line(sheet, row)).collect(Collectors.joining());
     }
 
     private static String line(Sheet sheet, Row row) {
@@ -88,7 +104,7 @@ public record Results(Path directory) {
     /// Removes the earlier results of an experiment.
     public void forget(String experiment) throws IOException {
         for (Sheet sheet : Sheet.values()) {
-            boolean isOfRestarts = sheet == Sheet.RESTARTS || sheet == Sheet.LOADS;
+            boolean isOfRestarts = sheet == Sheet.RESTARTS || sheet == Sheet.UNCACHED || sheet == Sheet.LOADS;
             forget(
                     sheet,
                     row -> isOfRestarts

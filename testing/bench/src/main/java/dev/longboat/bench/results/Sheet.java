@@ -41,7 +41,7 @@ import java.util.stream.Stream;
 /// - `server_gc_s`: duration of these collections in seconds
 /// - `second`: seconds since the run began
 /// - `end`: how the server had ended before this start: `stop` (SIGTERM) or `kill` (SIGKILL)
-/// - `cache_dropped`: whether the system's file caches were emptied before
+/// - `cache_dropped`: whether the store's files were removed from the page cache before
 /// - `trial`: number of the start after an end of this kind, from 1
 /// - `first_read_s`: from the start of the process to its first answer
 /// - `cold_mean_us`: mean latency of the gets right after the start
@@ -69,6 +69,7 @@ import java.util.stream.Stream;
 /// - `list_s`: time of its list
 /// - `longest_ms_by_second`: the slowest of the writes that were due in each second
 /// - `start_ms`: time of the server's start
+/// - `recovered_s`: from the kill until writes are served without a backlog
 /// - `first_ms`: time of the job's first call
 /// - `writer_max_ms`: the longest wait of the writer beside it
 /// - `refused`: refused calls
@@ -84,9 +85,9 @@ public enum Sheet {
     /// A row has the figures of a short part of a slice.
     TIMELINE("timeline.csv", Sheet.CELL, "slice second per_second p50_us p99_us"),
     /// A row has the figures of one start of a server, and of the gets after it.
-    RESTARTS("restarts.csv", Sheet.LOAD, """
-            end cache_dropped trial first_read_s cold_mean_us cold_p50_us cold_p99_us cold_done_s warm_mean_us
-            warm_p50_us warm_p99_us rss_bytes"""),
+    RESTARTS("restarts.csv", Sheet.LOAD, Sheet.START),
+    /// The same for a start with none of the store's files in the page cache.
+    UNCACHED("uncached.csv", Sheet.LOAD, Sheet.START),
     /// A row has the costs of loading the pairs into a store.
     LOADS("loads.csv", Sheet.LOAD, """
             seconds per_second user_bytes written_bytes directory_bytes rss_bytes server_cpu_s"""),
@@ -105,7 +106,7 @@ public enum Sheet {
     /// A row has the figures of one system in one scene.
     KUBERNETES("kubernetes.csv", "experiment scene system", """
             p50_ms p99_ms list_s start_ms server_rss_bytes directory_bytes server_cpu_s client_cpu_s
-            longest_ms_by_second"""),
+            longest_ms_by_second recovered_s"""),
 
     /// A row names a part of a `Plan` that has ended well, and says how long it took.
     PARTS("parts.csv", "command", "seconds"),
@@ -117,6 +118,10 @@ public enum Sheet {
             "experiment system clients in_flight key_bytes value_bytes pairs read_percent distribution due_per_second seed";
     /// The columns that identify a load.
     private static final String LOAD = "system pairs key_bytes value_bytes";
+    /// The figures of a start.
+    private static final String START = """
+            end cache_dropped trial first_read_s cold_mean_us cold_p50_us cold_p99_us cold_done_s warm_mean_us
+            warm_p50_us warm_p99_us rss_bytes""";
 
     private final String file;
     private final String identity;

@@ -53,6 +53,7 @@ public final class Tables {
         all.put(ExperimentNames.PREFIX, prefixes(results));
         all.put("loads", loads(results.rows(Sheet.LOADS)));
         all.put("restarts", restarts(results.rows(Sheet.RESTARTS)));
+        all.put("restarts: uncached", restarts(results.rows(Sheet.UNCACHED)));
         all.putAll(Ratios.all(results));
         all.values().removeIf(grid -> grid.rows().isEmpty());
         if (!all.isEmpty()) {

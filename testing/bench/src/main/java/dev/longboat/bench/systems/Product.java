@@ -51,6 +51,10 @@ public record Product(
         Loading(String door, int clients, int inFlight) {
             this(door, clients, inFlight, 1);
         }
+
+        static Loading inBatches(int batch) {
+            return new Loading("", 4, 1, batch);
+        }
     }
 
     public interface Starter {
@@ -156,9 +160,12 @@ public record Product(
                 directory -> EmbeddedEngine.of(launcher).open(directory));
     }
 
-    /// Returns this product, loaded in transactions of so many pairs if it is the server of a peer.
-    /// Our own server is loaded as fast by its sessions.
+    /// Returns this product, loaded in transactions of so many pairs if it is a server. All servers
+    /// then get the same clients.
     public Product loadedIn(int batch) {
+        if (batch > 1 && doors.contains("session")) {
+            return new Product(name, doors, Loading.inBatches(batch), settings, missing, starter);
+        }
         return Stream.of(Peer.values())
                 .filter(peer -> peer.toString().equals(name))
                 .findFirst()
@@ -175,7 +182,7 @@ public record Product(
     }
 
     private static Product peer(Peer peer, int batch) {
-        Loading loading = batch > 1 ? new Loading("", 4, 1, batch) : Loading.BY_MANY;
+        Loading loading = batch > 1 ? Loading.inBatches(batch) : Loading.BY_MANY;
         return new Product(
                 peer.toString(), List.of(""), loading, peer::settings, peer::missing, (directory, workload) -> {
                     Path data = Files.createDirectories(directory.resolve("data"));

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,13 @@ final class RegressionReportTest {
         assertThat(report("p99_us", 1.2, 1.22, 1.18, 1.2).failures())
                 .containsExactly("quiet: p99, us", BUSY + "p99, us");
         assertThat(report("server_rss_bytes", 1.1, 1.1).failures()).containsExactly("busy: memory, MiB");
+    }
+
+    @Test
+    void busyMemory_countsOnlyAfterEqualWork() throws IOException {
+        assertThat(report("busy"::equals, "server_rss_bytes", 2, 2).failures()).isEmpty();
+        assertThat(report("equal-work"::equals, "server_rss_bytes", 2, 2).failures())
+                .containsExactly("busy: memory, MiB");
     }
 
     @Test
@@ -61,6 +69,10 @@ final class RegressionReportTest {
 
     /// Returns the report of rounds in which the builds differ in one column, by these ratios.
     private RegressionReport report(String column, double... ratios) throws IOException {
+        return report(_ -> true, column, ratios);
+    }
+
+    private RegressionReport report(Predicate<String> differ, String column, double... ratios) throws IOException {
         RegressionReport report = new RegressionReport(List.of("quiet: memory"));
         double amount = 1000;
         for (double ratio : ratios) {
@@ -76,13 +88,14 @@ final class RegressionReportTest {
                 row = row.with(figure, amount);
             }
             Results round = new Results(Files.createTempDirectory(directory, "round"));
-            for (String experiment : List.of("quiet", "busy")) {
+            for (String experiment : List.of("quiet", "busy", "equal-work")) {
                 Row cell = row.with("experiment", experiment);
                 round.append(
                         Sheet.FIGURES,
                         List.of(
                                 cell.with("system", "old"),
-                                cell.with("system", "new").with(column, amount * ratio)));
+                                cell.with("system", "new")
+                                        .with(column, amount * (differ.test(experiment) ? ratio : 1))));
             }
             report.add(round);
         }

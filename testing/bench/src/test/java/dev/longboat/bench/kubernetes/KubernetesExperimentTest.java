@@ -22,6 +22,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// The load of `lbbench kubernetes` at a small size, and what its checks notice.
 
@@ -105,6 +107,20 @@ final class KubernetesExperimentTest {
         int port = filled();
         assertThatThrownBy(() -> new Traffic(new SteadyWrites(2, 1000, 0.01), false).run(port))
                 .hasMessageContaining("did not find");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1 1 1 1, 3.001", "900 400 50 1, 4.05", "1 900 400 100 1 900, 4.6", "900 1 900 1, Infinity"})
+    void recovery_lastsFromTheKillToTheFirstSecondWithoutABacklog(String waitsMillis, double seconds) {
+        List<SteadyWrites.Written> written = new ArrayList<>();
+        CheckedWatch.Change change = CheckedWatch.Change.of(1, ByteString.EMPTY, ByteString.EMPTY);
+        for (String wait : waitsMillis.split(" ", -1)) {
+            long dueMillis = 10_000 + 500L * written.size();
+            written.add(new SteadyWrites.Written(change, dueMillis * 1_000_000, Long.parseLong(wait) * 1_000_000));
+        }
+
+        assertThat(new SteadyWrites(1, 2, 1).secondsUntilCalm(7_000_000_000L, written))
+                .isEqualTo(seconds);
     }
 
     @Test

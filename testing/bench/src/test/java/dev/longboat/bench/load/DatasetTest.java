@@ -2,7 +2,9 @@ package dev.longboat.bench.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longboat.client.Value;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.Set;
@@ -12,6 +14,14 @@ import org.junit.jupiter.api.Test;
 /// (B1).
 final class DatasetTest {
     private static final Dataset DATASET = new Dataset("d/", 10_000, 40, 100);
+
+    @Test
+    void listedValue_mustBeThatOfItsKey() {
+        Dataset pairs = new Dataset("p/", 10, 32, 100);
+        pairs.check(pairs.key(3), pairs.value(3));
+        assertThatThrownBy(() -> pairs.check(pairs.key(3), pairs.value(4))).hasMessageContaining("wrong value");
+        assertThatThrownBy(() -> pairs.check(pairs.key(0), Value.EMPTY)).hasMessageContaining("wrong value");
+    }
 
     @Test
     void pairs_haveTheLengthsAskedFor_andKeysOfTheirOwn() {

@@ -75,6 +75,17 @@ final class ResultsTest {
     }
 
     @Test
+    void tableOfAnEarlierRelease_isReadAndContinued() throws IOException {
+        Files.writeString(directory.resolve("kubernetes.csv"), "experiment,scene,system,p50_ms\nkubernetes,a,etcd,7\n");
+
+        results.append(Sheet.KUBERNETES, List.of(Row.EMPTY.with("p50_ms", 8).with("recovered_s", 9)));
+
+        assertThat(results.rows(Sheet.KUBERNETES))
+                .map(row -> row.text("p50_ms") + " " + row.text("recovered_s"))
+                .containsExactly("7 ", "8 9");
+    }
+
+    @Test
     void cellsOfNoColumn_areRefused() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> results.append(Sheet.NOT_RUN, List.of(Row.EMPTY.with("mean_us", 1))));
