@@ -177,11 +177,11 @@ final class PresentCostTest {
     }
 
     /// The backlog leaves more rows than a transaction may look at. Its puts lie in a table and its
-    /// deletes in the memtable, so no block can be skipped.
+    /// deletes in the memtable, so no block can be skipped. It is so long that the slices grow.
     @Test
-    void transactionOnAnEmptiedQueue_letsOthersGoFirst_andIsCheapFromThenOn() {
+    void transactionOnAnEmptiedQueue_letsAWriterGoOnThroughout_andIsCheapFromThenOn() {
         reopen(1 << 30);
-        List<Key> backlog = jobs(1, TransactionBudget.ROWS_MAX / 2 + 5000);
+        List<Key> backlog = jobs(1, TransactionBudget.ROWS_MAX * 3 / 4);
         put(backlog);
         reopen(1 << 30);
         delete(backlog);
@@ -191,15 +191,12 @@ final class PresentCostTest {
                 new Operation.Count(JOBS));
         CommitQueue waiting = new CommitQueue(new SimClock());
         CompletableFuture<Commit> taken = enqueue(take, waiting);
-        CompletableFuture<Commit> other =
-                enqueue(Transaction.of(new Operation.Put(Key.of("other"), NewValue.of(new byte[1]))), waiting);
-        long before = blocks();
-        CompletableFuture<Long> waited = other.thenApply(_ -> blocks() - before);
+        CompletableFuture<Long> longestWait = writeUntil(taken, waiting);
 
         long all = blocks(() -> ((InlineWriter) store.parts.writer()).carryOut(waiting));
 
         assertThat(taken.join().results().getLast()).isEqualTo(new OperationResult.Count(1));
-        assertThat(waited.join()).isLessThan(all / 10);
+        assertThat(longestWait.join()).isLessThan(all / 10);
         assertThat(blocks(() -> store.commit(take))).isZero();
     }
 
@@ -212,6 +209,18 @@ final class PresentCostTest {
         store.commit(Transaction.of(new Operation.Delete(JOBS)));
 
         assertThat(list(View.NEWEST, Order.ASCENDING)).isEmpty();
+    }
+
+    /// Makes one put after the other, and returns the most blocks that were fetched during one.
+    private CompletableFuture<Long> writeUntil(CompletableFuture<?> end, CommitQueue waiting) {
+        long before = blocks();
+        return enqueue(Transaction.of(new Operation.Put(Key.of("other"), NewValue.of(new byte[1]))), waiting)
+                .thenCompose(_ -> {
+                    long waited = blocks() - before;
+                    return end.isDone()
+                            ? CompletableFuture.completedFuture(waited)
+                            : writeUntil(end, waiting).thenApply(later -> Math.max(waited, later));
+                });
     }
 
     private static CompletableFuture<Commit> enqueue(Transaction transaction, CommitQueue waiting) {

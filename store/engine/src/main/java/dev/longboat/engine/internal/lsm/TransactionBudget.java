@@ -188,11 +188,12 @@ public final class TransactionBudget implements CountedRows.Meter, RangeCost {
         sliceRows = limit == Limit.SLIGHT ? SLIGHT_ROWS_MET_MAX : SLICE_ROWS << Math.min(yields / YIELDS_TO_DOUBLE, 32);
     }
 
-    /// Ends the transaction, whatever has become of it.
+    /// Ends the transaction, whatever has become of it. One slice never fills the batch, however
+    /// long it has grown. Otherwise nobody would get a turn between the slices.
     public void end() {
         batch.add(cost);
-        batch.rows += rowsScanned;
-        batch.rowsMet += rowsScanned;
+        batch.rows += Math.min(rowsScanned, SLICE_ROWS);
+        batch.rowsMet += Math.min(rowsScanned, SLICE_ROWS);
         batchReads += cost.writtenBytes == 0 ? 1 : 0;
     }
 
