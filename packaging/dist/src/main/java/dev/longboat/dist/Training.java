@@ -12,6 +12,8 @@ import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -30,8 +32,12 @@ public final class Training {
     /// Writes pairs, and then makes all common calls.
     ///
     /// @param arguments the server's port, its etcd port, the console's URL, and the number of
-    ///     pairs
+    ///     pairs. With `free-ports` and a number, it only prints so many ports for a cluster
     public static void main(String[] arguments) throws IOException {
+        if (arguments[0].equals("free-ports")) {
+            System.out.println(freePorts(Integer.parseInt(arguments[1])));
+            return;
+        }
         String endpoint = "127.0.0.1:" + arguments[0];
         int pairs = Integer.parseInt(arguments[3]);
         try (LongboatClient multiplexed =
@@ -53,6 +59,13 @@ public final class Training {
                     URI.create(arguments[2]).resolve(path).toURL().openStream()) {
                 var _ = page.readAllBytes();
             }
+        }
+    }
+
+    /// Keeps each port until the others are found, so that they differ.
+    private static String freePorts(int count) throws IOException {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return socket.getLocalPort() + (count > 1 ? " " + freePorts(count - 1) : "");
         }
     }
 

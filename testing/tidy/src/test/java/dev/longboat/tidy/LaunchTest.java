@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -179,6 +181,21 @@ final class LaunchTest {
         assertThat(shell.run(own, "bin/lbbench").output()).contains("LBBENCH_SERVER_OPTS=-Da -Db\n");
     }
 
+    @ParameterizedTest
+    @CsvSource({"all, 0, true", "kubernetes, 0, true", "power-cut, 0, false", "all, 1000, false"})
+    void measurements_giveUpThePrivilegesOfRoot(String command, int user, boolean givesUp) throws Exception {
+        shell.write("target/lib-bench/longboat-bench-1.jar", "");
+        shell.program("path/id", "#!/bin/sh\necho " + user + "\n");
+        shell.program("path/setpriv", "#!/bin/sh\n[ $3 = true ] || echo \"setpriv $2\"\nshift 2\nexec \"$@\"\n");
+        Map<String, String> variables = new HashMap<>(environment);
+        variables.put("PATH", shell.root() + "/path:" + System.getenv("PATH"));
+
+        String output = shell.run(variables, "bin/lbbench", command).output();
+
+        assertThat(output).endsWith("<" + command + ">");
+        assertThat(output.contains("setpriv --bounding-set=-all")).isEqualTo(givesUp);
+    }
+
     /// Points the copy of the launcher at files of the test, on a machine of 24 GiB.
     private void mockSystem(String groups) throws IOException {
         String launcher = Files.readString(shell.root().resolve("scripts/launch"));
@@ -243,6 +260,40 @@ final class LaunchTest {
         shell.write("target/lib/lbserver.aot", "");
         assertThat(shell.run(environment, "bin/lbserver").output())
                 .contains("<-XX:AOTCache=" + shell.root() + "/target/lib/lbserver.aot>");
+        Map<String, String> recording = new HashMap<>(environment);
+        recording.put("LB_JAVA_OPTS", "-XX:AOTCacheOutput=lbnode.aot");
+        assertThat(shell.run(recording, "bin/lbserver").output()).doesNotContain("AOTCache=");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "lbserver, LB_PORT, 1, --data nodes",
+        "lbserver, LB_CONFIG, single.yaml, --port 1",
+        "lbserver, LB_PORT, 1, --config missing.yaml",
+        "lbserver, LB_PORT, 1, --config",
+        "lbserver, LB_CONFIG, node.yaml, --config single.yaml",
+        "lbnode, LB_PORT, 1, --port 1 --node n1",
+        "lbnode, LB_PORT, 1, --join=db1:7001",
+        "lbnode, LB_NODE, n1, --port 1",
+        "lbnode, LB_CONFIG, node.yaml, --port 1",
+        "lbnode, LB_PORT, 1, --config node.yaml"
+    })
+    void node_startsFromItsOwnCache_orElseFromThatOfAServer(String cache, String variable, String value, String words)
+            throws Exception {
+        shell.write("target/lib/longboat-server-1.jar", "");
+        shell.write("target/lib/lbserver.aot", "");
+        shell.write("single.yaml", "#node: n1\n");
+        shell.write("node.yaml", "secure: true\r\nnode: n1\r\n");
+        Map<String, String> variables = new HashMap<>(environment);
+        variables.put(variable, value.endsWith(".yaml") ? shell.root() + "/" + value : value);
+        String[] arguments = Stream.of(words.split(" "))
+                .map(word -> word.endsWith(".yaml") ? shell.root() + "/" + word : word)
+                .toArray(String[]::new);
+        assertThat(shell.run(variables, "bin/lbserver", arguments).output()).contains("/lbserver.aot>");
+        shell.write("target/lib/lbnode.aot", "");
+        assertThat(shell.run(variables, "bin/lbserver", arguments).output())
+                .startsWith("pid=")
+                .contains("/" + cache + ".aot>");
     }
 
     /// Java gets the errors of the system as text, and `disk` has to recognize one of them.
