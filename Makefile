@@ -19,7 +19,7 @@ history = ROOM=server TEST=ServerHistoryTest COUNT='$(ROUNDS)' SEED='$(SEED)' BA
 # What the runnable files are made from. Directories are among them, so that a deletion counts too.
 sources := $(shell find pom.xml .mvn */*/pom.xml */*/src/main examples/pom.xml examples/src/main packaging/alias/src scripts/build -not -name '.*.sw?' 2>/dev/null)
 
-.PHONY: build run test test-ci test-docs lint test-long release-check test-etcd console-test bench report jmh sim mutants museum fuzz demo demo-cluster demo-sites demo-kubernetes bench-etcd check lab races stress golden fmt dist test-packages test-containers install uninstall artifacts install-maven compat clean help
+.PHONY: build run test test-ci test-docs lint test-long release-check test-etcd console-test bench report jmh sim mutants museum fuzz demo demo-cluster demo-sites demo-kubernetes bench-etcd check lab races stress golden fmt dist test-packages test-containers test-hosts install uninstall artifacts install-maven compat clean help
 .DEFAULT_GOAL := build
 
 ##@ Start
@@ -153,6 +153,9 @@ test-packages: dist ## try each package outside the checkout, without Java on th
 
 test-containers: dist ## run the Dockerfile's commands, the Compose file and the Helm chart in namespaces, without Docker
 	@scripts/test-containers $(ARGS)
+
+test-hosts: dist ## take a store to a server on an emulated ARM and back, and compare every value
+	@scripts/test-hosts
 
 release-check: ## run every suite that .ci/run does not, for hours, and print one table; it resumes; ROWS='soak etcd' runs these, ARGS=--fresh all
 	@scripts/release-check $(ARGS) $(ROWS)
