@@ -109,11 +109,11 @@ public final class TransactionBudget implements CountedRows.Meter, RangeCost {
     public static final int ROWS_MAX = 250_000;
 
     /// The rows of the first slices of a transaction.
-    private static final long SLICE_ROWS = 8192;
+    private static final long SLICE_ROWS = 2048;
 
     /// The slice doubles after this many, so that a transaction ends even if the index is too small
     /// to keep what it has found.
-    private static final int YIELDS_TO_DOUBLE = 32;
+    private static final int YIELDS_TO_DOUBLE = 256;
 
     /// Each live key makes the slice this much longer, because each evaluation reads it again.
     private static final int SLICE_ROWS_FOR_A_KEY = 16;
