@@ -38,7 +38,6 @@ public final class LbServer {
     /// Runs the server until a signal stops it.
     public static void main(String[] arguments) {
         Logging.begin();
-        CompilerPriority.start();
         HeapTrim.start();
         int status;
         try {

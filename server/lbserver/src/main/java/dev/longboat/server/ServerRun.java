@@ -94,7 +94,9 @@ final class ServerRun {
 
     private ExitCode runAlone(String version) throws ConfigException, IOException {
         try (RunningServer server = RunningServer.start(config, version, end)) {
-            return serve(server, StartScreen.lines(config, server, version, secondsSinceStart()));
+            List<String> screen = StartScreen.lines(config, server, version, secondsSinceStart());
+            CompilerPriority.start(); // Not earlier, because it would lengthen the start by a tenth.
+            return serve(server, screen);
         } catch (CancellationException _) {
             LOGGER.log(System.Logger.Level.INFO, "{0}: stopped", end.join());
             return ExitCode.STOPPED;
@@ -102,6 +104,7 @@ final class ServerRun {
     }
 
     private ExitCode runNode(String version) throws ConfigException, IOException {
+        CompilerPriority.start(); // A node works for the others before it is ready.
         NodeOpening.shortenNameCache();
         Optional<RunningNode> started = RunningNode.start(config, version, end);
         if (started.isEmpty()) {
