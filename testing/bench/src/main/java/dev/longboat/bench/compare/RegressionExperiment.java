@@ -159,8 +159,8 @@ public final class RegressionExperiment implements Callable<Integer> {
                         + 0.6 * scale);
     }
 
-    /// Makes a fixed number of calls at a new server, as fast as it takes them. In a fixed time, the
-    /// faster build would write more, and so need more memory.
+    /// Makes a fixed number of calls at a new server, as fast as it takes them. In a fixed time,
+    /// the faster build would write more, and so need more memory.
     private void equalWork(String build, Results results) throws IOException, InterruptedException {
         Contestant server = Contestant.parse(build + "/session=" + launcher(build));
         Workload workload = Workload.of(Math.round(10_000 * scale), 512)

@@ -122,7 +122,7 @@ public final class RestartExperiment implements Callable<Integer> {
     }
 
     /// Loads a part of a large store into a server that is then thrown away. Otherwise the JIT of
-    /// this program would take a core from the measured server, the longer the larger its client is.
+    /// this program would take a core from the measured server while it compiles that client.
     private static void warmUpClient(Product product, Workload workload, LiveLine line)
             throws IOException, InterruptedException {
         if (workload.pairs() > 2 * WARM_UP_PAIRS) {

@@ -19,7 +19,9 @@ import java.util.function.Function;
 /// know the exact one, the client would have to read a restarted server, and so warm it up.
 record SteadyWrites(int nodes, int perSecond, double seconds) {
     private static final int POD_EVERY = 16;
-    private static final long PROMPT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /// A disk that is busy with a list may hold a single write for half of this time.
+    private static final long PROMPT_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
     /// An acknowledged write. Immutable.
     ///

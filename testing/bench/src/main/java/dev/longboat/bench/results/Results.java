@@ -35,8 +35,8 @@ public record Results(Path directory) {
 
     /// Returns all rows of a sheet; empty when there is no file.
     ///
-    /// @throws IOException when the file cannot be read, or has other columns. Those that an earlier
-    ///     release did not write may be missing at the end
+    /// @throws IOException when the file cannot be read, or has other columns. Those that an
+    ///     earlier release did not write may be missing at the end
     public Rows rows(Sheet sheet) throws IOException {
         Path path = directory.resolve(sheet.file());
         if (!Files.exists(path)) {

@@ -110,7 +110,7 @@ final class KubernetesExperimentTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1 1 1 1, 3.001", "900 400 50 1, 4.05", "1 900 400 100 1 900, 4.6", "900 1 900 1, Infinity"})
+    @CsvSource({"1 1 1 1, 3.001", "900 400 50 1, 4.05", "1 900 400 200 1 900, 4.7", "900 1 900 1, Infinity"})
     void recovery_lastsFromTheKillToTheFirstSecondWithoutABacklog(String waitsMillis, double seconds) {
         List<SteadyWrites.Written> written = new ArrayList<>();
         CheckedWatch.Change change = CheckedWatch.Change.of(1, ByteString.EMPTY, ByteString.EMPTY);
