@@ -1,12 +1,12 @@
 package dev.longboat.transport;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -17,17 +17,22 @@ import java.util.function.Supplier;
 
 /// Hands bytes to a connection in chunks, and blocks while several have not left yet. Confined to
 /// one thread, which must not be an event loop.
+///
+/// Lifetime: must be closed, which drops what has not been handed over.
 public final class PacedOutput extends OutputStream {
-    private static final int CHUNK_BYTES = 64 << 10;
-    private static final int UNSENT_CHUNKS_MAX = 8;
+    private static final int CHUNK_BYTES = 256 << 10;
+    private static final int UNSENT_CHUNKS_MAX = 3;
 
     private final Channel connection;
-    private final Function<byte[], ChannelFuture> sink;
+    private final Function<ByteBuf, ChannelFuture> sink;
     private final Queue<Future<?>> unsent = new ArrayDeque<>();
-    private ByteBuffer chunk = ByteBuffer.allocate(CHUNK_BYTES);
 
-    /// @param sink writes and flushes a chunk; called on the connection's event loop
-    public PacedOutput(Channel connection, Function<byte[], ChannelFuture> sink) {
+    /// A buffer of the network, so that the event loop need not copy it. Empty until bytes come.
+    private ByteBuf chunk = Unpooled.EMPTY_BUFFER;
+
+    /// @param sink writes and flushes a chunk, which is only lent to it; called on the connection's
+    ///     event loop
+    public PacedOutput(Channel connection, Function<ByteBuf, ChannelFuture> sink) {
         this.connection = connection;
         this.sink = sink;
     }
@@ -40,12 +45,23 @@ public final class PacedOutput extends OutputStream {
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
         for (int done = 0; done < length; ) {
-            int part = Math.min(length - done, chunk.remaining());
-            chunk.put(bytes, offset + done, part);
+            if (!chunk.isWritable()) {
+                chunk = allocate();
+            }
+            int part = Math.min(length - done, chunk.writableBytes());
+            chunk.writeBytes(bytes, offset + done, part);
             done += part;
-            if (!chunk.hasRemaining()) {
+            if (!chunk.isWritable()) {
                 sendChunk();
             }
+        }
+    }
+
+    private ByteBuf allocate() throws IOException {
+        try {
+            return connection.alloc().ioBuffer(CHUNK_BYTES, CHUNK_BYTES);
+        } catch (OutOfMemoryError e) {
+            throw new IOException("the buffers of the network are used up", e);
         }
     }
 
@@ -53,7 +69,7 @@ public final class PacedOutput extends OutputStream {
     ///
     /// @param end called on the connection's event loop
     public void finish(Supplier<ChannelFuture> end) throws IOException {
-        if (chunk.position() > 0) {
+        if (chunk.isReadable()) {
             sendChunk();
         }
         submit(end);
@@ -61,10 +77,22 @@ public final class PacedOutput extends OutputStream {
     }
 
     private void sendChunk() throws IOException {
-        byte[] bytes = chunk.hasRemaining() ? Arrays.copyOf(chunk.array(), chunk.position()) : chunk.array();
-        chunk = ByteBuffer.allocate(CHUNK_BYTES);
-        submit(() -> sink.apply(bytes));
+        ByteBuf full = chunk;
+        submit(() -> {
+            try {
+                return sink.apply(full);
+            } finally {
+                full.release();
+            }
+        });
+        chunk = Unpooled.EMPTY_BUFFER;
         awaitAllBut(UNSENT_CHUNKS_MAX);
+    }
+
+    @Override
+    public void close() {
+        chunk.release();
+        chunk = Unpooled.EMPTY_BUFFER;
     }
 
     private void submit(Supplier<ChannelFuture> write) throws IOException {

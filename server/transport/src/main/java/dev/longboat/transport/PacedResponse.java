@@ -2,7 +2,7 @@ package dev.longboat.transport;
 
 import dev.longboat.calls.Reply;
 import io.grpc.Status;
-import io.netty.buffer.Unpooled;
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
@@ -22,11 +22,12 @@ import java.util.function.Supplier;
 record PacedResponse(ChannelHandlerContext context, Http2ConnectionHandler handler, int stream) {
     /// Blocks until the response has left.
     void send(Reply reply) throws IOException {
-        PacedOutput body = new PacedOutput(context.channel(), chunk -> whileOpen(() -> data(chunk)));
-        body.write(0); // The message is not compressed.
-        new DataOutputStream(body).writeInt(reply.bytes());
-        reply.writeTo(body);
-        body.finish(() -> whileOpen(() -> headers(new DefaultHttp2Headers().set("grpc-status", "0"), true)));
+        try (PacedOutput body = new PacedOutput(context.channel(), chunk -> whileOpen(() -> data(chunk)))) {
+            body.write(0); // The message is not compressed.
+            new DataOutputStream(body).writeInt(reply.bytes());
+            reply.writeTo(body);
+            body.finish(() -> whileOpen(() -> headers(new DefaultHttp2Headers().set("grpc-status", "0"), true)));
+        }
     }
 
     /// Ends the response with an error, even after half a message. Blocks until that has left.
@@ -56,8 +57,7 @@ record PacedResponse(ChannelHandlerContext context, Http2ConnectionHandler handl
         return handler.encoder().writeHeaders(context, stream, headers, 0, isLast, context.newPromise());
     }
 
-    private ChannelFuture data(byte[] chunk) {
-        return handler.encoder()
-                .writeData(context, stream, Unpooled.wrappedBuffer(chunk), 0, false, context.newPromise());
+    private ChannelFuture data(ByteBuf chunk) {
+        return handler.encoder().writeData(context, stream, chunk.retain(), 0, false, context.newPromise());
     }
 }

@@ -13,6 +13,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.io.ByteArrayInputStream;
@@ -162,15 +163,16 @@ final class GatewayCall<Q, A> extends ServerCall<Q, A> {
         if (isClosed.getAndSet(true)) {
             throw new IOException("the call has ended");
         }
-        PacedOutput body = new PacedOutput(connection, chunk -> {
+        try (PacedOutput body = new PacedOutput(connection, chunk -> {
             response.beginStream(HttpResponseStatus.OK);
-            return response.sendChunk(chunk);
-        });
-        JsonMessage.write(message, replyType, body);
-        body.finish(() -> {
-            response.endStream();
-            return connection.newSucceededFuture();
-        });
+            return response.sendChunk(ByteBufUtil.getBytes(chunk));
+        })) {
+            JsonMessage.write(message, replyType, body);
+            body.finish(() -> {
+                response.endStream();
+                return connection.newSucceededFuture();
+            });
+        }
     }
 
     private void send(byte[] json) {
