@@ -16,7 +16,8 @@ record GatheredRead(int segment, int generation, int offset, int length, List<In
     /// The largest gap that is read and thrown away, instead of beginning another read.
     private static final int GAP_BYTES_MAX = 8 << 10;
 
-    private static final int BYTES_MAX = 1 << 20;
+    /// A longer buffer would leave the processor's cache before its values are copied out.
+    private static final int BYTES_MAX = 256 << 10;
 
     GatheredRead {
         members = List.copyOf(members);

@@ -5,8 +5,8 @@ import dev.longboat.disk.Disk;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
+import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 
@@ -62,17 +62,21 @@ final class SegmentReaders implements Closeable {
     List<byte[]> readAll(List<Pointer> pointers, Position durable) throws IOException {
         byte[][] found = new byte[pointers.size()][];
         List<GatheredRead> reads = GatheredRead.plan(pointers);
-        ByteBuffer buffer = ByteBuffer.allocate(
-                reads.stream().mapToInt(GatheredRead::length).max().orElse(0));
-        for (GatheredRead read : reads) {
-            Pointer first = pointers.get(read.members().getFirst());
-            boolean isCached = isFarBehind(first, read.length(), durable);
-            readUnverified(first, buffer.slice(0, read.length()), isCached);
-            for (int place : read.members()) {
-                Pointer pointer = pointers.get(place);
-                int start = pointer.offset() - read.offset();
-                found[place] = verified(
-                        pointer, Arrays.copyOfRange(buffer.array(), start, start + pointer.length()), isCached);
+        try (Arena arena = Arena.ofConfined()) {
+            // The JDK would copy into a buffer on the heap through one of its own.
+            ByteBuffer buffer = arena.allocate(
+                            reads.stream().mapToInt(GatheredRead::length).max().orElse(0))
+                    .asByteBuffer();
+            for (GatheredRead read : reads) {
+                Pointer first = pointers.get(read.members().getFirst());
+                boolean isCached = isFarBehind(first, read.length(), durable);
+                readUnverified(first, buffer.slice(0, read.length()), isCached);
+                for (int place : read.members()) {
+                    Pointer pointer = pointers.get(place);
+                    byte[] bytes = new byte[pointer.length()];
+                    buffer.get(pointer.offset() - read.offset(), bytes);
+                    found[place] = verified(pointer, bytes, isCached);
+                }
             }
         }
         return List.of(found);

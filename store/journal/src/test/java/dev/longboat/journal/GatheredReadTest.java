@@ -24,12 +24,12 @@ final class GatheredReadTest {
     }
 
     @Test
-    void longRuns_areCutAtOneMebibyte() {
+    void longRuns_areCutAt256Kibibytes() {
         List<Pointer> pointers = IntStream.range(0, 40)
                 .mapToObj(i -> pointer(1, 4096 + i * 100_000, 100_000))
                 .toList();
         List<GatheredRead> reads = GatheredRead.plan(pointers);
-        assertThat(reads).hasSize(4).allMatch(read -> read.length() <= 1 << 20);
+        assertThat(reads).hasSize(20).allMatch(read -> read.length() <= 256 << 10);
         assertThat(reads.stream().mapToInt(read -> read.members().size()).sum()).isEqualTo(40);
     }
 
