@@ -74,7 +74,7 @@ final class Plan {
             new Part("restart --pairs=100000 --times=2" + BESIDE_PEERS, 135),
             // Ten million would exceed etcd's quota of 8 GiB, and Redis keeps all pairs in memory.
             new Part("restart --pairs=1000000 --times=1" + BESIDE_PEERS, 440, 12),
-            new Part("restart --pairs=10000000 --times=2 --gets=1000 --systems=longboat", 870, 50),
+            new Part("restart --pairs=10000000 --times=2 --batch=100 --gets=1000 --systems=longboat", 870, 50),
             new Part("engine --pairs=10000 --settle=6" + THREE_SLICES, 190),
             new Part("engine --pairs=100000 --reads=100 --systems=store,rocksdb --settle=0" + THREE_SLICES, 25),
             new Part("overwrite --pairs=32000 --rounds=6", 55),

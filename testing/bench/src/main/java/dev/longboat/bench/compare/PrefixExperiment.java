@@ -48,12 +48,6 @@ public final class PrefixExperiment implements Callable<Integer> {
             description = "How often each system is read (default ${DEFAULT-VALUE}).")
     private int rounds = 9;
 
-    @Option(
-            names = "--batch",
-            paramLabel = "N",
-            description = "Load the servers in transactions of N pairs (default ${DEFAULT-VALUE}).")
-    private int batch = 1;
-
     /// Deprecated. This experiment makes no load, so only the thresholds count.
     @Mixin
     private LoadOptions load = new LoadOptions();
@@ -79,7 +73,6 @@ public final class PrefixExperiment implements Callable<Integer> {
                     .filter(each -> known.where(
                                     row -> row.has(Results.cell(ExperimentNames.PREFIX, each.name(), workload)))
                             .isEmpty())
-                    .map(each -> new Contestant(each.product().loadedIn(batch), each.door()))
                     .toList();
             if (!open.isEmpty()) {
                 read(experiment, open, workload);
