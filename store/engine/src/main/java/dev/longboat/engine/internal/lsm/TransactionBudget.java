@@ -109,11 +109,11 @@ public final class TransactionBudget implements CountedRows.Meter, RangeCost {
     public static final int ROWS_MAX = 250_000;
 
     /// The rows of the first slices of a transaction.
-    private static final long SLICE_ROWS = 2048;
+    private static final long SLICE_ROWS = 8192;
 
     /// The slice doubles after this many, so that a transaction ends even if the index is too small
     /// to keep what it has found.
-    private static final int YIELDS_TO_DOUBLE = 256;
+    private static final int YIELDS_TO_DOUBLE = 32;
 
     /// Each live key makes the slice this much longer, because each evaluation reads it again.
     private static final int SLICE_ROWS_FOR_A_KEY = 16;
@@ -165,6 +165,7 @@ public final class TransactionBudget implements CountedRows.Meter, RangeCost {
     private long rowsSearched;
     private long rowsScanned;
     private long sliceRows = Long.MAX_VALUE;
+    private boolean hasYielded;
     private Cost cost = new Cost();
 
     /// @param pulse is run now and then while the work goes on
@@ -177,6 +178,7 @@ public final class TransactionBudget implements CountedRows.Meter, RangeCost {
         limit = next;
         rowsMax = ROWS_MAX;
         rowsScanned = 0;
+        hasYielded = false;
         sliceRows = Long.MAX_VALUE;
         cost = new Cost();
     }
@@ -188,12 +190,17 @@ public final class TransactionBudget implements CountedRows.Meter, RangeCost {
         sliceRows = limit == Limit.SLIGHT ? SLIGHT_ROWS_MET_MAX : SLICE_ROWS << Math.min(yields / YIELDS_TO_DOUBLE, 32);
     }
 
-    /// Ends the transaction, whatever has become of it. One slice never fills the batch, however
-    /// long it has grown. Otherwise nobody would get a turn between the slices.
+    /// Ends the transaction, whatever has become of it. One that has yielded never fills the batch
+    /// alone, however long its slice was. Otherwise nobody would get a turn between the slices.
     public void end() {
-        batch.add(cost);
-        batch.rows += Math.min(rowsScanned, SLICE_ROWS);
-        batch.rowsMet += Math.min(rowsScanned, SLICE_ROWS);
+        long scanned = rowsScanned;
+        if (hasYielded) {
+            scanned = Math.min(scanned, SLICE_ROWS);
+        } else {
+            batch.add(cost);
+        }
+        batch.rows += scanned;
+        batch.rowsMet += scanned;
         batchReads += cost.writtenBytes == 0 ? 1 : 0;
     }
 
@@ -237,6 +244,7 @@ public final class TransactionBudget implements CountedRows.Meter, RangeCost {
         rowsScanned += rows;
         pass(0);
         if (rowsScanned - SLICE_ROWS_FOR_A_KEY * cost.rowsMet > sliceRows) {
+            hasYielded = true;
             throw new YieldException();
         }
     }
