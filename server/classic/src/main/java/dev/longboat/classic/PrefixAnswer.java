@@ -51,37 +51,27 @@ record PrefixAnswer(GuardedSnapshot moment, KeyRange keys, long count, List<KeyV
 
     private static PrefixAnswer measure(GuardedSnapshot now, KeyRange keys, long limit, int bytesMax) {
         List<KeyValue> held = new ArrayList<>();
-        int bytes = 0;
+        long count = 0;
+        long bytes = 0;
         try (KeyCursor cursor = now.range(keys, Order.ASCENDING)) {
-            while (held.size() <= HELD_MAX && bytes <= BasicService.COMMON_ANSWER_BYTES_MAX) {
-                if (held.size() == limit || !cursor.next()) {
-                    return new PrefixAnswer(now, keys, held.size(), List.copyOf(held), bytes);
-                }
-                held.add(cursor.current());
-                bytes = plus(bytes, cursor.current(), bytesMax);
-            }
-        }
-        long count = held.size();
-        // The other values are read only once, while they are sent.
-        try (KeyCursor cursor = now.keys(keys.after(held.getLast().key()), Order.ASCENDING)) {
-            for (; count < limit && cursor.next(); count++) {
-                bytes = plus(bytes, cursor.current(), bytesMax);
-            }
-        }
-        return new PrefixAnswer(now, keys, count, List.of(), bytes);
-    }
-
-    /// Returns the length of an answer with one more pair, or refuses that answer.
-    private static int plus(long bytes, KeyValue pair, int bytesMax) {
-        requireText(pair.key().bytes());
-        long sum = bytes
-                + (pair.value().size() > bytesMax
+            while (count < limit && cursor.next()) {
+                KeyValue pair = cursor.current();
+                requireText(pair.key().bytes());
+                count++;
+                bytes += pair.value().size() > bytesMax
                         ? pair.value().size()
-                        : part(pair, false).bytes());
-        if (sum > bytesMax) {
-            throw new RefusedException(AnswerSender.tooLarge(sum, bytesMax));
+                        : part(pair, false).bytes();
+                if (bytes > bytesMax) {
+                    throw new RefusedException(AnswerSender.tooLarge(bytes, bytesMax));
+                }
+                if (count <= HELD_MAX && bytes <= BasicService.COMMON_ANSWER_BYTES_MAX) {
+                    held.add(pair);
+                } else {
+                    held.clear();
+                }
+            }
         }
-        return (int) sum;
+        return new PrefixAnswer(now, keys, count, List.copyOf(held), (int) bytes);
     }
 
     /// Refuses a key that is not text. Another API may have written it, but this interface cannot

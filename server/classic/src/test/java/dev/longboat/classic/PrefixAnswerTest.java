@@ -56,7 +56,8 @@ final class PrefixAnswerTest {
     @ParameterizedTest
     @CsvSource({"10000, 10000", "10001, 10001", "10002, 10002", "20000, 10050"})
     void manyPairs_areSentInOrder_upToTheLimit(int limit, int expected) throws IOException {
-        List<String> keys = IntStream.range(100_000, 110_050).mapToObj(i -> "k" + i).toList();
+        List<String> keys =
+                IntStream.range(100_000, 110_050).mapToObj(i -> "k" + i).toList();
         keys.stream()
                 .map(key -> new Operation.Put(Key.of(key), NewValue.of(new byte[3])))
                 .gather(Gatherers.windowFixed(1000))
@@ -64,8 +65,8 @@ final class PrefixAnswerTest {
         server.store.put("other", "");
         ByteArrayOutputStream sent = new ByteArrayOutputStream();
 
-        try (PrefixAnswer answer = PrefixAnswer.read(
-                server.resources.access().withoutCredentials(), new byte[] {'k'}, limit, 32 << 20)) {
+        try (PrefixAnswer answer =
+                PrefixAnswer.read(server.resources.access().withoutCredentials(), new byte[] {'k'}, limit, 32 << 20)) {
             answer.reply().writeTo(sent);
             assertThat(sent.size()).isEqualTo(answer.bytes());
         }
