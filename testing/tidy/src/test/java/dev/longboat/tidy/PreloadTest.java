@@ -58,6 +58,7 @@ final class PreloadTest {
         "lbserver*, exit 1, 300, lbserver",
         "java*, exit 1, 300, lbserver",
         "*lbnode.aot*, exit 1, 300, lbnode",
+        "*transfer*, kill $(cat $TMPDIR/*/n2.pid); exit 1, 3000, lbnode",
         "lbserver*, exec sleep 600, 1, lbserver",
         "java*, exec sleep 600, 1, lbserver",
         "lbclient*, exec sleep 600, 1, lbserver"
@@ -74,7 +75,15 @@ final class PreloadTest {
     private Shell.Ended preload(String fault, int seconds) throws Exception {
         Path processes = shell.root().resolve("processes");
         Shell.Ended ended = shell.run(
-                Map.of("FAULT", fault, "PROCESSES", processes.toString(), "TRAINING_SECONDS", "" + seconds),
+                Map.of(
+                        "TMPDIR",
+                        shell.root().toString(),
+                        "FAULT",
+                        fault,
+                        "PROCESSES",
+                        processes.toString(),
+                        "TRAINING_SECONDS",
+                        "" + seconds),
                 "scripts/preload",
                 shell.root() + "/package");
         assertThat(ended.code()).as(ended.output()).isZero();

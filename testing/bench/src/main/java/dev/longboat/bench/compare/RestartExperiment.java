@@ -162,6 +162,7 @@ public final class RestartExperiment implements Callable<Integer> {
                         .with("trial", trial % times + 1)
                         .with(start(product, directory, workload, trial, next, experiment.line())));
             }
+            experiment.results().append(Sheet.RESTARTS, rows);
             List<Row> uncached = new ArrayList<>();
             for (int trial = 0; trial < uncachedTimes; trial++) {
                 experiment.line().begin("starting " + product.name() + " without the page cache");
@@ -173,7 +174,6 @@ public final class RestartExperiment implements Callable<Integer> {
                         .with(start(product, directory, workload, ends.size() + trial, STOP, experiment.line())));
             }
             experiment.results().append(Sheet.UNCACHED, uncached);
-            experiment.results().append(Sheet.RESTARTS, rows);
             experiment.line().end();
             Tables.restarts(new Rows(
                             Stream.concat(rows.stream(), uncached.stream()).toList()))
