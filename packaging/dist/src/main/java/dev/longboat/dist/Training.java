@@ -15,6 +15,8 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
@@ -23,6 +25,7 @@ import java.util.stream.IntStream;
 public final class Training {
     private static final int FOLDER_KEYS = 100;
     private static final int ROUNDS = 20;
+    private static final int NODES = 3;
 
     /// Values of the last length lie in the journal, and the others in their rows.
     private static final int[] VALUE_BYTES = {20, 100, 600, 2000};
@@ -32,10 +35,10 @@ public final class Training {
     /// Writes pairs, and then makes all common calls.
     ///
     /// @param arguments the server's port, its etcd port, the console's URL, and the number of
-    ///     pairs. With `free-ports` and a number, it only prints so many ports for a cluster
+    ///     pairs. With `free-ports` and a file, it only writes the ports for a cluster there
     public static void main(String[] arguments) throws IOException {
         if (arguments[0].equals("free-ports")) {
-            System.out.println(freePorts(Integer.parseInt(arguments[1])));
+            Files.writeString(Path.of(arguments[1]), freePorts(NODES) + "\n");
             return;
         }
         String endpoint = "127.0.0.1:" + arguments[0];

@@ -34,7 +34,7 @@ final class PreloadTest {
     void layOutATree() throws IOException {
         shell.copy("scripts/preload");
         shell.program("scripts/jdk", "#!/bin/sh\necho " + shell.root() + "/jdk\n");
-        shell.program("jdk/bin/java", BEGINNING + "echo 7001 7002 7003\n");
+        shell.program("jdk/bin/java", BEGINNING + "[ $6 != free-ports ] || echo 7001 7002 7003 >$7\n");
         shell.program("package/bin/lbclient", BEGINNING + "record\n");
         shell.program("package/bin/lbserver", BEGINNING + """
             trap 'record; exit 0' TERM
