@@ -13,6 +13,8 @@ import java.util.stream.Stream;
 /// Copies the documentation of a checkout into a package. Links follow the files to their new
 /// places, and a link to what is not shipped, such as source code, becomes plain text. Immutable.
 record Manual(Path checkout) {
+    private static final String PLOTS = "testing/bench/results/report/plots";
+
     /// Files and directories of the checkout, and their places in a package.
     private static final Map<String, String> PLACES = Map.ofEntries(
             Map.entry("packaging/dist/README.md", "README.md"),
@@ -30,7 +32,7 @@ record Manual(Path checkout) {
             Map.entry("packaging/debian/longboat.service", "systemd/longboat.service"),
             Map.entry("packaging/debian/longboat.yaml", "systemd/longboat.yaml"),
             Map.entry("service/proto/src/main/protobuf", "proto"),
-            Map.entry("testing/bench/results/report/plots", "docs/plots"));
+            Map.entry(PLOTS, "docs/plots"));
 
     /// A link or an image to a file. Its text may have one level of brackets.
     private static final Pattern LINK = Pattern.compile(
@@ -41,11 +43,18 @@ record Manual(Path checkout) {
             if (Files.exists(checkout.resolve(source))) {
                 try (Stream<Path> files = Files.walk(checkout.resolve(source))) {
                     for (Path file : files.filter(Files::isRegularFile).toList()) {
-                        copy(checkout.relativize(file), target);
+                        if (!source.equals(PLOTS) || isInReport(file)) {
+                            copy(checkout.relativize(file), target);
+                        }
                     }
                 }
             }
         }
+    }
+
+    /// `make report` draws more plots than the report shows, and git ignores those.
+    private boolean isInReport(Path plot) throws IOException {
+        return Files.readString(checkout.resolve("docs/report.md")).contains("/" + plot.getFileName() + ")");
     }
 
     private void copy(Path file, Path target) throws IOException {
