@@ -4,6 +4,8 @@ import dev.longboat.bench.load.Bytes;
 import java.awt.Color;
 import java.awt.Font;
 import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -11,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.knowm.xchart.AnnotationText;
 import org.knowm.xchart.BitmapEncoder;
 import org.knowm.xchart.BitmapEncoder.BitmapFormat;
 import org.knowm.xchart.CategoryChart;
@@ -28,7 +31,7 @@ public final class Charts {
     private static final int DOTS_PER_INCH = 144;
     private static final int DENSE = 40;
     private static final int TIMELINE_SYSTEMS_MAX = 6;
-    private static final String MEAN = "mean latency, us";
+    private static final String MEAN = "mean latency, ms";
     private static final String RATE = "operations per second";
 
     /// The colour of each system, which is the same in all charts.
@@ -86,7 +89,7 @@ public final class Charts {
                     "Experiment 1: one client, " + share.getKey(),
                     share.getValue(),
                     row -> log2(row.number("value_bytes")),
-                    row -> row.number("mean_us"));
+                    Charts::meanMillis);
             axes(chart, "length of a value", MEAN);
             chart.setCustomXAxisTickLabelsFormatter(powers(Bytes::text));
             save("latency-" + percent(share.getValue()), chart);
@@ -100,8 +103,9 @@ public final class Charts {
                     title + ", more and more clients",
                     share.getValue(),
                     row -> row.number("per_second"),
-                    row -> row.number("mean_us"));
-            axes(latency, RATE, MEAN);
+                    Charts::meanMillis);
+            axes(latency, RATE + "; each point has its number of clients", MEAN);
+            numberClients(latency, share.getValue());
             latency.getStyler().setXAxisLogarithmic(true);
             latency.setCustomXAxisTickLabelsFormatter(Charts::round);
             save("scale-" + percent(share.getValue()), latency);
@@ -114,6 +118,19 @@ public final class Charts {
             throughput.setCustomXAxisTickLabelsFormatter(powers(clients -> Long.toString(clients)));
             save("clients-" + percent(share.getValue()), throughput);
         }
+    }
+
+    /// Writes the number of clients to the upper left of each point.
+    private static void numberClients(XYChart chart, Rows rows) {
+        chart.getStyler().setAnnotationTextFont(new Font(Font.SANS_SERIF, Font.PLAIN, 10));
+        for (Row row : rows.where(each -> meanMillis(each) > 0).list()) {
+            chart.addAnnotation(new AnnotationText(
+                    row.text("clients"), row.number("per_second") * 0.965, meanMillis(row) * 1.1, false));
+        }
+    }
+
+    private static double meanMillis(Row row) {
+        return row.number("mean_us") / 1000;
     }
 
     private void restarts(Rows restarts) throws IOException {
@@ -255,11 +272,15 @@ public final class Charts {
         }
     }
 
-    /// Returns the label of a value on a logarithmic axis: `1 k`, `2 k`, `5 k`, and nothing for
-    /// values between them.
+    /// Returns the label of a value on a logarithmic axis, such as `0.5`, `1` or `2 k`. Only values
+    /// that begin with 1, 2 or 5 get one.
     private static String round(double value) {
-        long digit = Math.round(value / Math.pow(10, Math.floor(Math.log10(value))));
-        return digit == 1 || digit == 2 || digit == 5 ? Tables.count(Math.round(value)) : "";
+        BigDecimal rounded = BigDecimal.valueOf(value).round(new MathContext(1));
+        int digit = rounded.unscaledValue().intValue();
+        if (digit != 1 && digit != 2 && digit != 5) {
+            return "";
+        }
+        return rounded.scale() > 0 ? rounded.toPlainString() : Tables.count(rounded.longValue());
     }
 
     private static double log2(double value) {

@@ -118,7 +118,8 @@ public final class Tables {
     /// number of pairs, such as `…, 40 k pairs`, because it matters whether all of them fit into
     /// the caches.
     public static String workload(Row row) {
-        return Bytes.text(row.whole("value_bytes")) + ", " + row.text("read_percent") + " % reads, "
+        return Bytes.text(row.whole("value_bytes")) + ", "
+                + (row.has("read_percent", 0) ? "puts" : row.text("read_percent") + " % reads") + ", "
                 + clients(row)
                 + (row.has("distribution", Distribution.UNIFORM) ? "" : ", " + row.text("distribution"))
                 + (row.has("experiment", ExperimentNames.ENGINE) ? ", " + count(row.whole("pairs")) + " pairs" : "");
