@@ -19,6 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -69,6 +70,30 @@ final class FiguresTest {
                             "On disk " + bytes(stat.path("disk_bytes").asLong()) + " "));
         });
         page.sees("td", "eva deleted 26 keys");
+    }
+
+    /// The load lasts long enough to fill the charts of the manual's picture.
+    @Test
+    void overview_hasMoreReadsThanWrites_underSuchALoad() throws IOException {
+        workplace.browser().look(1280, 800, false);
+        page.open("overview");
+        try (LongboatClient client = workplace.server().client(store.token())) {
+            await().pollInSameThread().during(Duration.ofSeconds(30)).until(() -> readMuchAndWriteOnce(client));
+            soon(() -> {
+                readMuchAndWriteOnce(client);
+                List<Long> rates = page.texts(".chart .value").stream()
+                        .filter(shown -> shown.endsWith("/s"))
+                        .map(shown -> Long.parseLong(shown.replaceAll("\\D", "")))
+                        .toList();
+                assertThat(rates.get(1)).isPositive().isLessThan(rates.get(0));
+            });
+            workplace.browser().picture("overview-busy");
+        }
+    }
+
+    private static boolean readMuchAndWriteOnce(LongboatClient client) {
+        client.put("stock/rope", "12");
+        return IntStream.range(0, 50).allMatch(_ -> client.get(KEY).isPresent());
     }
 
     @Test
