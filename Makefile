@@ -154,8 +154,8 @@ test-packages: dist ## try each package outside the checkout, without Java on th
 test-containers: dist ## run the Dockerfile's commands, the Compose file and the Helm chart in namespaces, without Docker
 	@scripts/test-containers $(ARGS)
 
-test-hosts: dist ## take a store to a server on an emulated ARM and back, and compare every value
-	@scripts/test-hosts
+test-hosts: dist ## follow the guide to installation in an emulated Debian, and take a store to ARM and back; ARGS=debian or ARGS=arm does one
+	@scripts/test-hosts $(ARGS)
 
 release-check: ## run every suite that .ci/run does not, for hours, and print one table; it resumes; ROWS='soak etcd' runs these, ARGS=--fresh all
 	@scripts/release-check $(ARGS) $(ROWS)
