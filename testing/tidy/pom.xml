@@ -68,8 +68,10 @@
               <testIncludes>
                 <include>**/BuildTest.java</include>
                 <include>**/DocsTest.java</include>
+                <include>**/NamedVerbsTest.java</include>
                 <include>**/PagesTest.java</include>
                 <include>**/TextTest.java</include>
+                <include>**/TranscriptsTest.java</include>
               </testIncludes>
             </configuration>
           </plugin>

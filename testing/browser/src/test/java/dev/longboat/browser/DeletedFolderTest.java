@@ -45,7 +45,6 @@ final class DeletedFolderTest {
         page.sees(HEADING, "26 keys,");
         page.sees(".flag", "Just before eva deleted 26 keys in config/checkout/");
         soon(() -> assertThat(page.place()).isEqualTo(NOW + "&at=r" + store.revision()));
-        workplace.browser().picture("folder-2-found");
 
         page.reload();
         page.sees(HEADING, "26 keys,");
