@@ -93,7 +93,7 @@ test-docs: ## check the links and the other rules for text, without building any
 	@rm -rf testing/tidy/target/text-rules && scripts/mvn -f testing/tidy -Dlongboat.textOnly -Dlongboat.unchecked -Denforcer.skip test $(ARGS)
 
 test-ci: ## run the tests that are slower or need other programs; .ci/run is test, test-ci and lint
-	@scripts/test --ci $(ARGS)
+	@scripts/test $(or $(only),--ci) $(ARGS)
 
 golden: ## rewrite what the golden scripts expect, for you to read as a diff
 	@scripts/mvn -Dorg.slf4j.simpleLogger.defaultLogLevel=warn -Dlongboat.unchecked -Dlongboat.long -Dlongboat.golden=rewrite test $(ARGS)
@@ -111,7 +111,7 @@ sim: ## run the engine's simulations with many seeds; make sim COUNT=1000, make 
 	@SEED='$(SEED)' COUNT='$(COUNT)' BASE='$(BASE)' THREADS='$(THREADS)' TEST='$(TEST)' scripts/sim
 
 test-long: ## run the tests of test and test-ci with all seeds, and those that take long
-	@scripts/test --long $(ARGS)
+	@scripts/test $(if $(only),$(only) -Dlongboat.long,--long) $(ARGS)
 
 test-etcd: build ## test the etcd API with Kubernetes and other real programs, which it installs; SUITE=Kubernetes runs one, AGAINST=etcd
 	@SUITE='$(SUITE)' AGAINST='$(AGAINST)' scripts/test-etcd $(ARGS)

@@ -7,7 +7,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Tests the scripts that find the module of a test, and that set the version.
+/// Tests the scripts that find and count the named tests, and that set the version.
 final class ContributorScriptsTest {
     private final Shell shell;
 
@@ -28,6 +28,27 @@ final class ContributorScriptsTest {
         assertThat(found.output()).isEqualTo("examples,store/disk\n");
         assertThat(unknown.output()).startsWith("There is no test class NoTest.");
         assertThat(unknown.code()).isEqualTo(2);
+    }
+
+    @Test
+    void nameThatMatchesNoTest_failsTheRun_thoughOthersHavePassed() throws Exception {
+        shell.copy("scripts/count-tests");
+        shell.write("disk/target/surefire-reports/TEST-a.LockTest.xml", """
+                <testsuite name="a.LockTest" tests="2" errors="0" skipped="0" failures="0">
+                  <testcase name="isHeld(Path)[1]" classname="a.LockTest" time="1"/>
+                  <testcase name="isFree" classname="a.LockTest$Later" time="1"/>
+                """);
+
+        Shell.Ended right = count("LockTest,Lock*#is*,a/LockTest#isHeld+isFree");
+        Shell.Ended misspelt = count("LockTest#isHeld+isHeId");
+
+        assertThat(right.code()).as(right.output()).isZero();
+        assertThat(misspelt.output()).contains("No test matches LockTest#isHeId.");
+        assertThat(misspelt.code()).isEqualTo(1);
+    }
+
+    private Shell.Ended count(String names) throws Exception {
+        return shell.run(Map.of("SOME_MODULES", "1", "NAMED_TESTS", names), "scripts/count-tests", "0");
     }
 
     @Test
