@@ -63,6 +63,7 @@ final class Browser implements AutoCloseable {
                 "--disable-background-networking",
                 "--disable-component-update",
                 "--disable-sync",
+                "--explicitly-allowed-ports=10080", // Ports.reserve may give it out, and Chromium bars it.
                 "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost",
                 "--user-data-dir=" + profile);
         if ("root".equals(System.getProperty("user.name"))) {

@@ -37,8 +37,8 @@ import java.util.stream.Stream;
 final class ClusterTroubles {
     private ClusterTroubles() {}
 
-    private static String plan(int nodes) throws IOException {
-        List<Integer> ports = Ports.free(nodes);
+    private static String plan(int nodes) {
+        List<Integer> ports = Ports.reserve(nodes);
         return IntStream.range(0, nodes)
                 .mapToObj(i -> "n" + (i + 1) + "=127.0.0.1:" + ports.get(i))
                 .collect(Collectors.joining(","));
@@ -165,7 +165,7 @@ final class ClusterTroubles {
                 Setting.TICKET,
                 command.get(command.indexOf("--ticket") + 1),
                 Setting.PEER_ADDRESS,
-                "127.0.0.1:" + Ports.free());
+                "127.0.0.1:" + Ports.reserve(1).getFirst());
         try (RunningNode n2 = at.node("n2", joining)) {
             soon(() -> assertThat(n2.member().here().getVoter()).isTrue());
         }

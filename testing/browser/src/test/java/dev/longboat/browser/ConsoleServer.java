@@ -42,8 +42,8 @@ final class ConsoleServer implements AutoCloseable {
     ConsoleServer(Path data, String... more) throws IOException {
         this.data = data;
         this.more = List.of(more);
-        this.port = Ports.free();
-        this.pagePort = Ports.free();
+        this.port = Ports.reserve(1).getFirst();
+        this.pagePort = Ports.reserve(1).getFirst();
         this.process = started(1);
     }
 

@@ -18,7 +18,10 @@ final class NewNodeTest {
     private final ConsolePage page;
 
     NewNodeTest(@TempDir Path directory) throws IOException {
-        workplace = Workplace.on(directory.resolve("data"), "--node=oslo", "--cluster=oslo=127.0.0.1:" + Ports.free());
+        workplace = Workplace.on(
+                directory.resolve("data"),
+                "--node=oslo",
+                "--cluster=oslo=127.0.0.1:" + Ports.reserve(1).getFirst());
         page = workplace.page();
     }
 

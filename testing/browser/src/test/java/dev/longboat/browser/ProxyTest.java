@@ -59,12 +59,12 @@ final class ProxyTest {
     void start(@TempDir Path temporary) throws IOException {
         Browser.requireInstalled();
         directory = temporary;
-        guidePort = Ports.free();
-        defaultsPort = Ports.free();
+        guidePort = Ports.reserve(1).getFirst();
+        defaultsPort = Ports.reserve(1).getFirst();
         Files.writeString(directory.resolve("password"), PASSWORD);
         lbclient("cert", "ca", "--out=" + directory);
         lbclient("cert", "server", "localhost", "--ca=" + directory, "--out=" + directory);
-        int etcdPort = Ports.free();
+        int etcdPort = Ports.reserve(1).getFirst();
         ConsoleServer first = server("production", String.valueOf(etcdPort));
         ConsoleServer second = server("staging", "off");
         started.push(Nginx.start(directory, blockOfGuide(first) + blockWithDefaults(first, second, etcdPort)));

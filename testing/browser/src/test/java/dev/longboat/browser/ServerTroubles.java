@@ -159,7 +159,7 @@ final class ServerTroubles {
     }
 
     static Trouble stoppedEtcd(Installation at) throws Exception {
-        int port = Ports.free();
+        int port = Ports.reserve(1).getFirst();
         RunningServer copy = at.server("copy", Map.of(Setting.FOLLOW, "etcd://127.0.0.1:" + port));
         return Trouble.endedBy(
                 copy,
@@ -259,13 +259,13 @@ final class ServerTroubles {
     }
 
     static Trouble stoppedBroker(Installation at) throws Exception {
-        int port = Ports.free();
+        int port = Ports.reserve(1).getFirst();
         return Trouble.endedBy(site(at, "oslo", port), "Start the broker", () -> startBroker(at, port));
     }
 
     /// Lets two sites meet, and stops them.
     private static int acquaintSites(Installation at) throws Exception {
-        int broker = startBroker(at, Ports.free());
+        int broker = startBroker(at, Ports.reserve(1).getFirst());
         try (RunningServer oslo = site(at, "oslo", broker);
                 RunningServer rome = site(at, "rome", broker)) {
             at.run(oslo, "site add " + rome.site().orElseThrow().introduction());

@@ -30,7 +30,7 @@ final class SitesTest {
     @Test
     void loser_isShownAndBroughtBack(@TempDir Path directory) throws IOException {
         fill(directory.resolve("data"), stampMs -> stampMs - 5000);
-        String broker = "--mqtt=mqtt://localhost:" + Ports.free();
+        String broker = "--mqtt=mqtt://localhost:" + Ports.reserve(1).getFirst();
         try (Workplace workplace = Workplace.on(directory.resolve("data"), "--site=bergen", broker);
                 LongboatClient client = workplace.server().client()) {
             // Any key will do for a site that never speaks.
@@ -91,7 +91,7 @@ final class SitesTest {
     @Test
     void stampThatIsNoDate_isShown(@TempDir Path directory) throws IOException {
         fill(directory.resolve("data"), _ -> Rank.NUMBER_MAX);
-        String broker = "--mqtt=mqtt://localhost:" + Ports.free();
+        String broker = "--mqtt=mqtt://localhost:" + Ports.reserve(1).getFirst();
         try (Workplace workplace = Workplace.on(directory.resolve("data"), "--site=bergen", broker)) {
             workplace.page().open("cluster");
 

@@ -291,7 +291,7 @@ final class UndoInEtcdTest {
 
     @Test
     void protection_refusesOnlyWhatWouldEndTheRecording_untilTheFinish(@TempDir Path directory) throws IOException {
-        int port = Ports.free();
+        int port = Ports.reserve(1).getFirst();
         try (FollowingServer own =
                 new FollowingServer(directory, "--follow-protect", "--follow-prefix=/app/", "--etcd-port=" + port)) {
             long first = own.lastChange("/app/first");
