@@ -104,6 +104,8 @@ final class JobCrashTest {
         }
     }
 
+    /// Each client has its own queue. A short lease can end while the server starts, and a job that
+    /// another client then takes counts as crashed.
     @Test
     void serverThatIsAwayForLongerThanLeasesAndDeadlines_costsNoTry_andEndsNoWorker() throws Exception {
         Duration brief = Duration.ofSeconds(2);
@@ -115,8 +117,10 @@ final class JobCrashTest {
                 LongboatClient client =
                         LongboatClient.connect(server.endpoint(), ClientOptions.DEFAULTS.deadline(brief))) {
             JobQueue<String> producer = patient.queue("q/", Codec.TEXT);
-            Stream.of("by hand", "a", "b").forEach(producer::add);
-            ClaimedJob<String> byHand = producer.withLease(brief).claim(HANG).orElseThrow();
+            Stream.of("a", "b").forEach(producer::add);
+            JobQueue<String> manual = patient.queue("manual/", Codec.TEXT).withTries(1);
+            manual.add("by hand");
+            ClaimedJob<String> byHand = manual.withLease(brief).claim(HANG).orElseThrow();
             try (JobWorkers _ = client.queue("q/", Codec.TEXT)
                     .withTries(1)
                     .withLease(brief)
@@ -132,7 +136,8 @@ final class JobCrashTest {
                 until(() -> producer.size() == 0);
             }
             assertThat(producer.failed()).isEmpty();
-            assertThat(runs).hasSizeGreaterThanOrEqualTo(5).allMatch(job -> job.tries() == 1);
+            assertThat(runs).hasSizeGreaterThanOrEqualTo(4).allMatch(job -> job.tries() == 1);
+            assertThat(manual.claim(HANG).map(ClaimedJob::tries)).contains(1);
         }
     }
 
