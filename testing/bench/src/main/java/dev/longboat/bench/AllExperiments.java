@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -115,11 +114,11 @@ final class AllExperiments implements Callable<Integer> {
         return Row.EMPTY.with("command", part.command().replace(',', '+'));
     }
 
-    private int run(Plan.Part part, Results results) throws IOException {
+    static int run(Plan.Part part, Results results) throws IOException {
         List<String> words = new ArrayList<>(List.of(part.command().split(" ")));
         words.addAll(List.of("--resume", "--out=" + results.directory()));
         long startNanos = System.nanoTime();
-        int status = new CommandLine(new LbBench()).execute(words.toArray(String[]::new));
+        int status = LbBench.program().execute(words.toArray(String[]::new));
         double seconds = (System.nanoTime() - startNanos) / 1e9;
         if (status == 0) {
             results.append(Sheet.PARTS, List.of(identity(part).with("seconds", seconds)));

@@ -31,6 +31,13 @@ final class PlanTest {
     }
 
     @Test
+    void part_isParsedLikeATypedCommand() throws IOException {
+        Plan.Part lowerCase = new Plan.Part("kubernetes --scenes=filled --help", 1);
+
+        assertThat(AllExperiments.run(lowerCase, new Results(directory))).isZero();
+    }
+
+    @Test
     void partsThatAreDone_areNotRunAgain() throws IOException {
         Results results = new Results(directory);
         markDone(results, Plan.BRIEF);
