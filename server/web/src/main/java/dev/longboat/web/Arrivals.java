@@ -68,9 +68,16 @@ final class Arrivals {
         return heapBytes(head) + (long) ADDRESS_SHARE * head.uri().length();
     }
 
-    /// Returns how many bytes may be decoded next. There is room for them even if each is a line.
-    int sliceBytes() {
-        return Math.clamp(budget.room() / LINE_BYTES, SLICE_BYTES_MIN, Integer.MAX_VALUE);
+    /// Returns how many bytes of a read may be decoded next: as many as have room even if each is a
+    /// line, and the rest of the last line. Netty searches an incomplete line anew for each slice,
+    /// so short slices would make a long line costly just when the server is behind.
+    int sliceBytes(ByteBuf raw) {
+        int withRoom = Math.clamp(budget.room() / LINE_BYTES, SLICE_BYTES_MIN, Integer.MAX_VALUE);
+        if (withRoom >= raw.readableBytes()) {
+            return raw.readableBytes();
+        }
+        int lineEnd = raw.indexOf(raw.readerIndex() + withRoom - 1, raw.writerIndex(), (byte) '\n');
+        return lineEnd < 0 ? raw.readableBytes() : lineEnd + 1 - raw.readerIndex();
     }
 
     /// Counts bytes, and has them decoded.

@@ -134,7 +134,7 @@ final class WebConnection extends ChannelInboundHandlerAdapter {
 
     private int sliceBytes(ByteBuf raw) {
         folded.follow(channel.pipeline());
-        return folded.countSlice(raw, Math.min(raw.readableBytes(), arrivals.sliceBytes()));
+        return folded.countSlice(raw, arrivals.sliceBytes(raw));
     }
 
     /// Gives back what has arrived. The decoders of a closed connection keep it until now, when the
