@@ -59,8 +59,10 @@ final class WriteProbe implements AutoCloseable {
         try {
             put.accept("probe/" + begun.incrementAndGet());
             acknowledgedNanos.add(System.nanoTime());
-        } catch (RuntimeException _) {
-            failed.incrementAndGet();
+        } catch (RuntimeException e) {
+            if (failed.incrementAndGet() == 1) {
+                System.err.println("the first put that failed: " + e);
+            }
         }
     }
 
