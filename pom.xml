@@ -109,7 +109,7 @@
     <jmh.version>1.37</jmh.version>
     <picocli.version>4.7.7</picocli.version>
     <longboat.test.jit>4</longboat.test.jit>
-    <!-- The test JVMs of a module that all others wait for. make test sets 2. -->
+    <!-- The test JVMs of a module that all others wait for. make test-ci and test-long set 2. -->
     <longboat.test.forks>1</longboat.test.forks>
     <!-- What every test JVM gets; a module may add to it. -->
     <longboat.test.args>-ea -Xmx2g -XX:+UseSerialGC -XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:TieredStopAtLevel=${longboat.test.jit} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</longboat.test.args>

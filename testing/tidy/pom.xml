@@ -23,6 +23,12 @@
 
   <profiles>
     <profile>
+      <!-- In make test, this module runs last and alone. -->
+      <id>both-cores</id>
+      <activation><property><name>longboat.javaOnly</name></property></activation>
+      <properties><forkCount>2</forkCount></properties>
+    </profile>
+    <profile>
       <id>all-rules</id>
       <activation><property><name>!longboat.textOnly</name></property></activation>
       <dependencies>
