@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -32,6 +33,9 @@ final class EndToEndSuiteTest {
     private static final int TESTS = 171;
     private static final Duration TEST_MAX = Duration.ofMinutes(5);
 
+    /// This test must hash 100 passwords within a minute, so no other one runs beside it.
+    private static final String ALONE = "TestCtlV3AuthCertCNWithWithConcurrentOperation";
+
     private final Path program = Installed.tool("e2e.test", "etcd-tests");
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -43,14 +47,18 @@ final class EndToEndSuiteTest {
         List<String> all =
                 Program.of(program).run("-test.list=^TestCtlV3").lines().toList();
         Map<String, String> listed = cannotPass();
-        assertThat(all).hasSize(TESTS).containsAll(listed.keySet());
+        assertThat(all).hasSize(TESTS).contains(ALONE).containsAll(listed.keySet());
         String selection = System.getProperty("longboat.e2e", ".*");
         List<String> selected =
                 all.stream().filter(name -> name.matches(selection)).toList();
         List<Path> links = linkPrograms();
 
-        List<String> failed =
-                selected.parallelStream().filter(name -> !passes(name)).toList();
+        List<String> failed = new ArrayList<>(selected.parallelStream()
+                .filter(name -> !name.equals(ALONE) && !passes(name))
+                .toList());
+        if (selected.contains(ALONE) && !passes(ALONE)) {
+            failed.add(ALONE);
+        }
 
         for (String name : failed) {
             System.out.println(name + " fails: " + listed.getOrDefault(name, "NOT LISTED, see " + log(name)));
