@@ -24,7 +24,7 @@ final class ChildTest {
 
     @Test
     void closedChild_isGone() throws IOException {
-        Child child = child("sleep 1000");
+        Child child = child("exec sleep 1000");
         assertThat(child.isAlive()).isTrue();
         child.close();
         assertThat(child.isAlive()).isFalse();
