@@ -6,7 +6,7 @@
 name: longboat
 
 x-container: &container
-  image: longboat:1.4.0
+  image: longboat:1.5.0
   pull_policy: never
   read_only: true
   cap_drop: [ALL]
