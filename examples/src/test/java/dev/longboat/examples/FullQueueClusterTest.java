@@ -12,6 +12,7 @@ import dev.longboat.concurrent.Codec;
 import dev.longboat.concurrent.JobQueue;
 import dev.longboat.rig.Cluster;
 import dev.longboat.rig.Node;
+import dev.longboat.testkit.HangTimeout;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -59,7 +60,7 @@ final class FullQueueClusterTest {
                         .isEqualTo(added);
                 survivor.trimTo(survivor.stat().revision());
             }
-            await().atMost(Duration.ofMinutes(2))
+            await().atMost(HangTimeout.DURATION)
                     .ignoreExceptionsInstanceOf(LongboatException.class)
                     .untilAsserted(() -> jobs(client).add(JOB));
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.rig.Child;
 import dev.longboat.rig.Ports;
+import dev.longboat.testkit.HangTimeout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -129,7 +130,7 @@ final class LighthouseTest {
     }
 
     private static void await(Callable<Boolean> condition) {
-        Awaitility.await().pollInSameThread().atMost(Duration.ofMinutes(2)).until(condition);
+        Awaitility.await().pollInSameThread().atMost(HangTimeout.DURATION).until(condition);
     }
 
     /// Returns the flashes that were acknowledged to any keeper.

@@ -2,6 +2,7 @@ package dev.longboat.client;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longboat.testkit.HangTimeout;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -29,7 +30,7 @@ final class KeepAliveTest {
             try (Socket connection = listener.accept()) {
                 connection.getOutputStream().write(GREETING);
 
-                assertThatThrownBy(() -> read.get(2, TimeUnit.MINUTES))
+                assertThatThrownBy(() -> read.get(HangTimeout.SECONDS, TimeUnit.SECONDS))
                         .hasCauseInstanceOf(LongboatException.Unavailable.class)
                         .hasMessageContaining("Keepalive");
             }

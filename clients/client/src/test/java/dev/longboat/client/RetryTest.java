@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.proto.v1.TransactResponse;
+import dev.longboat.testkit.TestPorts;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -151,7 +152,7 @@ class RetryTest {
 
     @Test
     void write_toNobody_isUnavailableNotUnknown() throws IOException {
-        int port = freePort();
+        int port = TestPorts.free();
         try (LongboatClient lonely = LongboatClient.connect("127.0.0.1:" + port, Faults.quick())) {
             assertThatThrownBy(() -> lonely.put("a", "one"))
                     .isInstanceOf(LongboatException.Unavailable.class)
@@ -164,7 +165,7 @@ class RetryTest {
 
     @Test
     void write_whileTheServerRestarts_arrivesOnce() throws IOException {
-        int port = freePort();
+        int port = TestPorts.free();
         ClientOptions patient = ClientOptions.DEFAULTS
                 .retryDelays(Duration.ofMillis(20), Duration.ofMillis(100))
                 .retryAttemptsMax(50);
@@ -227,15 +228,9 @@ class RetryTest {
         assertThat(policy.delayMs(60, 0)).isEqualTo(2000);
     }
 
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
-    }
-
     @Test
     void upload_thatHasNotReadItsSource_isSentAgain() throws Exception {
-        int port = freePort();
+        int port = TestPorts.free();
         ClientOptions patient =
                 ClientOptions.DEFAULTS.deadline(Duration.ofMinutes(1)).retryAttemptsMax(100);
         try (LongboatClient early = LongboatClient.connect("127.0.0.1:" + port, patient)) {

@@ -14,6 +14,7 @@ import dev.longboat.engine.StorePorts;
 import dev.longboat.testkit.Installed;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
+import dev.longboat.testkit.TestPorts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -48,7 +49,7 @@ final class BrokerConnectionTest {
     @Tag("ci")
     void strangerWithLongMessages_makesNoSiteDeaf() throws Exception {
         BrokerOptions options =
-                new BrokerOptions("127.0.0.1", freePort(), "longboat", Optional.empty(), Optional.empty());
+                new BrokerOptions("127.0.0.1", TestPorts.free(), "longboat", Optional.empty(), Optional.empty());
         Process mosquitto = start(options.port(), "");
         try (BrokerConnection bergen = BrokerConnection.open(options, "bergen", _ -> {});
                 BrokerConnection oslo = BrokerConnection.open(options, "oslo", _ -> heard.release())) {
@@ -95,7 +96,7 @@ final class BrokerConnectionTest {
     @Tag("ci")
     void strangerWhoseMessageEndsTheConnection_makesNoFragmentsShorter() throws Exception {
         BrokerOptions options =
-                new BrokerOptions("127.0.0.1", freePort(), "longboat", Optional.empty(), Optional.empty());
+                new BrokerOptions("127.0.0.1", TestPorts.free(), "longboat", Optional.empty(), Optional.empty());
         Process mosquitto = start(options.port(), "");
         try (BrokerConnection bergen = BrokerConnection.open(options, "bergen", _ -> {});
                 BrokerConnection oslo = BrokerConnection.open(options, "oslo", _ -> heard.release())) {
@@ -128,7 +129,7 @@ final class BrokerConnectionTest {
     @Tag("ci")
     void siteWhoseOwnWorkIsSlow_takesMoreThanOneLetterInBetween() throws Exception {
         BrokerOptions options =
-                new BrokerOptions("127.0.0.1", freePort(), "longboat", Optional.empty(), Optional.empty());
+                new BrokerOptions("127.0.0.1", TestPorts.free(), "longboat", Optional.empty(), Optional.empty());
         Process mosquitto = start(options.port(), "");
         Slow slow = new Slow(new AtomicInteger());
         StorePorts ports = new StorePorts(new SimDisk(), Clock.system(), new SimRandomness(1), true);
@@ -179,7 +180,7 @@ final class BrokerConnectionTest {
     @Tag("ci")
     void brokerThatConfirmsNothing_carriesLetters() throws Exception {
         BrokerOptions options =
-                new BrokerOptions("127.0.0.1", freePort(), "longboat", Optional.empty(), Optional.empty());
+                new BrokerOptions("127.0.0.1", TestPorts.free(), "longboat", Optional.empty(), Optional.empty());
         Process mosquitto = start(options.port(), "max_qos 0\n");
         try (BrokerConnection bergen = BrokerConnection.open(options, "bergen", _ -> {});
                 BrokerConnection oslo = BrokerConnection.open(options, "oslo", _ -> heard.release())) {
@@ -254,12 +255,6 @@ final class BrokerConnectionTest {
             }
         } catch (IOException _) {
             // The site has hung up, or the test is over.
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return free.getLocalPort();
         }
     }
 

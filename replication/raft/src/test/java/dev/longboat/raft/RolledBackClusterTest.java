@@ -10,6 +10,7 @@ import dev.longboat.disk.Randomness;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreImages;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.testkit.HangTimeout;
 import dev.longboat.testkit.SimRandomness;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -112,7 +113,7 @@ final class RolledBackClusterTest {
 
     private static void eventually(Callable<Boolean> condition) {
         Awaitility.await()
-                .atMost(Duration.ofMinutes(2))
+                .atMost(HangTimeout.DURATION)
                 .pollDelay(Duration.ZERO)
                 .ignoreExceptions()
                 .until(condition);

@@ -21,6 +21,7 @@ import dev.longboat.etcdproto.LockResponse;
 import dev.longboat.etcdproto.ProclaimRequest;
 import dev.longboat.etcdproto.ResignRequest;
 import dev.longboat.etcdproto.UnlockRequest;
+import dev.longboat.testkit.HangTimeout;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import java.nio.charset.StandardCharsets;
@@ -40,7 +41,7 @@ import org.junit.jupiter.api.Test;
 /// The services `Lock` and `Election`, as clients see them.
 @Tag("ci")
 final class LockAndElectionTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration PATIENCE = HangTimeout.DURATION;
     private static final LeaderRequest LEADER =
             LeaderRequest.newBuilder().setName(bytes("job")).build();
 

@@ -15,6 +15,7 @@ import dev.longboat.calls.ByteBudget;
 import dev.longboat.etcdproto.RangeRequest;
 import dev.longboat.etcdproto.RequestOp;
 import dev.longboat.etcdproto.TxnRequest;
+import dev.longboat.testkit.HangTimeout;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -66,7 +67,7 @@ final class TxnRereadingTest {
                     .isEqualTo(roomy.kv.txn(request).getResponsesList());
             // The next request needs the connection's own memory.
             await().pollInterval(Duration.ofMillis(1))
-                    .atMost(Duration.ofMinutes(2))
+                    .atMost(HangTimeout.DURATION)
                     .until(() -> budget.bytesOfConnections() <= budget.bytesMax());
         }
     }

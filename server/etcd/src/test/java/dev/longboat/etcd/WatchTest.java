@@ -17,6 +17,7 @@ import dev.longboat.engine.StoreOptions;
 import dev.longboat.etcdproto.Event;
 import dev.longboat.etcdproto.WatchCreateRequest;
 import dev.longboat.etcdproto.WatchResponse;
+import dev.longboat.testkit.HangTimeout;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.options.WatchOption;
@@ -38,7 +39,7 @@ import org.junit.jupiter.api.Test;
 
 /// The service `Watch`, as a client sees it.
 final class WatchTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration PATIENCE = HangTimeout.DURATION;
     private static final int FRAGMENT_BYTES = 32 << 10;
 
     private final OpenEtcd etcd = new OpenEtcd(

@@ -48,7 +48,7 @@ final class EtcdExtensionTest {
             CompletableFuture<WatchResponse> seen = new CompletableFuture<>();
             WatchOption fromPut = WatchOption.builder().withRevision(revision).build();
             try (Watch.Watcher _ = client.getWatchClient().watch(KEY, fromPut, seen::complete)) {
-                assertThat(seen.get(1, TimeUnit.MINUTES)
+                assertThat(seen.get(5, TimeUnit.MINUTES)
                                 .getEvents()
                                 .getFirst()
                                 .getKeyValue()

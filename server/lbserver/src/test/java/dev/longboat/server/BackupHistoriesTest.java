@@ -38,6 +38,7 @@ import dev.longboat.s3.schedule.BackupSchedule;
 import dev.longboat.server.backup.Founding;
 import dev.longboat.server.config.ConfigException;
 import dev.longboat.server.config.Setting;
+import dev.longboat.testkit.HangTimeout;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -461,7 +462,7 @@ final class BackupHistoriesTest {
         try (EtcdServers servers = new EtcdServers(folder)) {
             long revision = servers.start(settings).store().put("a", "1").revision();
             ObjectStore objects = place().withKeyFile(Optional.of(key)).open(NO_BUCKET);
-            await().atMost(Duration.ofMinutes(2))
+            await().atMost(HangTimeout.DURATION)
                     .until(() -> BackupListing.of(objects).headers().stream()
                             .anyMatch(backup -> backup.revision() >= revision));
         }

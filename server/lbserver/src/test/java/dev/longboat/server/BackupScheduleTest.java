@@ -24,6 +24,7 @@ import dev.longboat.s3.schedule.BackupSchedule;
 import dev.longboat.server.config.BackupConfig;
 import dev.longboat.server.config.ConfigException;
 import dev.longboat.server.config.Setting;
+import dev.longboat.testkit.HangTimeout;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
@@ -527,7 +528,7 @@ final class BackupScheduleTest {
                 int port =
                         servers.start(settings).web().orElseThrow().listening().port();
 
-                await().atMost(Duration.ofMinutes(2))
+                await().atMost(HangTimeout.DURATION)
                         .untilAsserted(() -> assertThat(page(port, "/metrics"))
                                 .containsPattern("\nlongboat_backup_age_seconds \\d")
                                 .contains("\nlongboat_backup_failures_total 0"));

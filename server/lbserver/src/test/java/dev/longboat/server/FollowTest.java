@@ -26,6 +26,7 @@ import dev.longboat.server.config.Setting;
 import dev.longboat.server.follow.CopyHealth;
 import dev.longboat.server.health.HealthFinding;
 import dev.longboat.server.node.RunningServer;
+import dev.longboat.testkit.HangTimeout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,14 +78,14 @@ final class FollowTest {
     }
 
     private static void awaitValue(RunningServer server, String key, String start) {
-        await().atMost(Duration.ofMinutes(1))
+        await().atMost(HangTimeout.DURATION)
                 .untilAsserted(() -> assertThat(value(server.store(), key)).startsWith(start));
     }
 
     private RunningServer caughtUp() throws IOException, ConfigException {
         RunningServer server = servers.start(settings);
         awaitValue(server, CHECKPOINT, "stage=following revision=" + etcd.revision() + " ");
-        await().atMost(Duration.ofMinutes(1))
+        await().atMost(HangTimeout.DURATION)
                 .until(() -> server.store().get(HEARTBEAT).isPresent());
         return server;
     }
@@ -145,7 +146,7 @@ final class FollowTest {
 
         CopyHealth health =
                 new CopyHealth(server.store(), servers.config(settings).follow(), System::currentTimeMillis);
-        await().atMost(Duration.ofSeconds(40))
+        await().atMost(HangTimeout.DURATION)
                 .untilAsserted(() -> assertThat(health.check())
                         .singleElement()
                         .asString()
@@ -222,7 +223,7 @@ final class FollowTest {
         ca.client("copy", past).write(certificate, key);
         settings.putAll(Map.of(Setting.FOLLOW_CERTS, folder.toString(), Setting.FOLLOW_OPEN, "true"));
         RunningServer server = servers.start(settings);
-        var report = await().atMost(Duration.ofMinutes(1));
+        var report = await().atMost(HangTimeout.DURATION);
 
         report.untilAsserted(() -> assertThat(conditions(server)).contains("in --follow-certs expired at"));
         Files.delete(key);

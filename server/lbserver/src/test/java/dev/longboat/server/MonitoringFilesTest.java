@@ -8,11 +8,11 @@ import dev.longboat.api.StoreException;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.server.config.Setting;
 import dev.longboat.server.node.RunningServer;
+import dev.longboat.testkit.HangTimeout;
 import dev.longboat.testkit.Installed;
+import dev.longboat.testkit.TestPorts;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 /// Tests the alert rules and the dashboard of `packaging/monitoring`, with `promtool` and against
 /// the metrics of a running server.
 final class MonitoringFilesTest {
-    private static final Duration WAIT = Duration.ofMinutes(2);
+    private static final Duration WAIT = HangTimeout.DURATION;
     private static final Path FILES = checkout().resolve("packaging/monitoring");
     private static final List<JsonNode> ALERTS =
             YAMLMapper.shared().readTree(FILES.resolve("alerts.yaml")).findParents("alert");
@@ -78,7 +78,7 @@ final class MonitoringFilesTest {
     @Test
     @Tag("ci")
     void metricsAndLabels_areExported() throws Exception {
-        String port = Integer.toString(freePort());
+        String port = Integer.toString(TestPorts.free());
         Path config =
                 Files.writeString(folder.resolve("broker"), "listener " + port + " 127.0.0.1\nallow_anonymous true\n");
         Process broker = new ProcessBuilder(
@@ -179,12 +179,6 @@ final class MonitoringFilesTest {
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);
         assertThat(process.waitFor()).as(output).isZero();
         return output;
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return free.getLocalPort();
-        }
     }
 
     private static Path checkout() {

@@ -25,9 +25,8 @@ import dev.longboat.server.node.RunningServer;
 import dev.longboat.server.node.RunningSite;
 import dev.longboat.testkit.Installed;
 import dev.longboat.testkit.Samples;
+import dev.longboat.testkit.TestPorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -77,9 +76,7 @@ final class MosquittoTest {
     }
 
     private void startBroker(String settings) throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        port = TestPorts.free();
         Files.writeString(
                 folder.resolve("ca.crt"), Certificates.pem(authority.own().certificate()));
         Files.writeString(folder.resolve("rules"), RULES);

@@ -8,9 +8,9 @@ import dev.longboat.api.RangeQuery;
 import dev.longboat.engine.Store;
 import dev.longboat.server.listen.FreePorts;
 import dev.longboat.server.node.RunningNode;
+import dev.longboat.testkit.HangTimeout;
 import java.net.InetAddress;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -62,7 +62,7 @@ final class RestartedNodeTest {
     }
 
     private static ConditionFactory patiently() {
-        return await().atMost(Duration.ofMinutes(2)).ignoreExceptions();
+        return await().atMost(HangTimeout.DURATION).ignoreExceptions();
     }
 
     private static boolean isWarmingUp() {

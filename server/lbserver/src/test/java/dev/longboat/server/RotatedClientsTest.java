@@ -19,14 +19,13 @@ import dev.longboat.server.config.Machine;
 import dev.longboat.server.config.Setting;
 import dev.longboat.server.config.Settings;
 import dev.longboat.server.node.RunningNode;
+import dev.longboat.testkit.TestPorts;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -61,9 +60,7 @@ final class RotatedClientsTest {
 
     @BeforeEach
     void configure() throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            settings.put(Setting.CLUSTER, "n1=127.0.0.1:" + free.getLocalPort());
-        }
+        settings.put(Setting.CLUSTER, "n1=127.0.0.1:" + TestPorts.free());
         settings.putAll(Map.of(
                 Setting.NODE,
                 "n1",

@@ -3,6 +3,7 @@ package dev.longboat.web;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longboat.testkit.HangTimeout;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,7 +34,7 @@ final class EventStreamTest {
                 Socket silent = web.connect()) {
             silent.getOutputStream().write("GET /events HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(UTF_8));
 
-            assertThat(sent.get(1, TimeUnit.MINUTES)).isFalse();
+            assertThat(sent.get(HangTimeout.SECONDS, TimeUnit.SECONDS)).isFalse();
         }
     }
 

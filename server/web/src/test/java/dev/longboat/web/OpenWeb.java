@@ -15,6 +15,7 @@ import dev.longboat.disk.Clock;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.testkit.HangTimeout;
+import dev.longboat.testkit.TestPorts;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoopGroup;
@@ -26,7 +27,6 @@ import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -109,7 +109,7 @@ final class OpenWeb implements AutoCloseable {
         health = new Health(failure, resources::node, site::health);
         metrics = new Metrics(resources, store::statistics, () -> 12_345_678, calls);
         metrics.measureHistory(store.space()::historySince, Clock.system());
-        port = freePort();
+        port = TestPorts.free();
         WebNetwork network = new WebNetwork(loops, this::admit, budget, encryption, Set.of("db1"), Set.of());
         WebContent content = new WebContent(
                 health, () -> metrics, () -> sites, new Visitors(access, _ -> Optional.empty(), _ -> true));
@@ -155,12 +155,6 @@ final class OpenWeb implements AutoCloseable {
             TimeUnit.MILLISECONDS.sleep(50); // Nothing tells when the server has let go.
         }
         return !objects.isEmpty();
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     Store store() {

@@ -1,5 +1,6 @@
 package dev.longboat.web;
 
+import dev.longboat.testkit.HangTimeout;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -33,6 +34,6 @@ final class SeenHead extends ChannelInboundHandlerAdapter {
 
     /// Waits for the request, and returns whether its header leaves the memory.
     boolean isForgotten() throws Exception {
-        return OpenWeb.areForgotten(List.of(value.get(1, TimeUnit.MINUTES)));
+        return OpenWeb.areForgotten(List.of(value.get(HangTimeout.SECONDS, TimeUnit.SECONDS)));
     }
 }

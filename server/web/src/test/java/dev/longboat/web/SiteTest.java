@@ -11,6 +11,7 @@ import dev.longboat.engine.Caller;
 import dev.longboat.grpc.Failure;
 import dev.longboat.grpc.RefusedException;
 import dev.longboat.proto.v1.ErrorReason;
+import dev.longboat.testkit.HangTimeout;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
@@ -365,7 +366,7 @@ final class SiteTest {
                 String request = "GET /api/v1/" + path + " HTTP/1.1\r\nHost: localhost\r\n\r\n";
                 client.getOutputStream().write(request.getBytes(UTF_8));
             }
-            assertThat(OpenWeb.areForgotten(List.of(emptyStream.get(1, TimeUnit.MINUTES))))
+            assertThat(OpenWeb.areForgotten(List.of(emptyStream.get(HangTimeout.SECONDS, TimeUnit.SECONDS))))
                     .isTrue();
         }
     }
@@ -376,7 +377,7 @@ final class SiteTest {
     void events_waitForAClientThatIsSlow_andEndIfItTakesNothing() throws Exception {
         try (Socket silent = web.connect()) {
             silent.getOutputStream().write("GET /api/v1/flood HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(UTF_8));
-            assertThat(told.get(1, TimeUnit.MINUTES)).isLessThan(100);
+            assertThat(told.get(HangTimeout.SECONDS, TimeUnit.SECONDS)).isLessThan(100);
             assertThat(web.get("/").statusCode()).isEqualTo(200);
         }
     }

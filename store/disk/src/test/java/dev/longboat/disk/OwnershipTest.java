@@ -176,7 +176,7 @@ final class OwnershipTest {
     }
 
     private void assertLost(String reason) throws Exception {
-        assertThat(loss.get(1, TimeUnit.MINUTES)).hasMessageContaining(reason);
+        assertThat(loss.get(5, TimeUnit.MINUTES)).hasMessageContaining(reason);
         assertThatThrownBy(() -> segment.write(ByteBuffer.allocate(1), 0)).hasMessageContaining(reason);
         assertThatThrownBy(() -> segment.sync(SyncKind.DATA)).hasMessageContaining(reason);
         assertThatThrownBy(() -> disk.create("more", WriteMode.BUFFERED)).hasMessageContaining(reason);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.StoreFailedException;
+import dev.longboat.testkit.HangTimeout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +49,8 @@ final class StoreDirectoryTest {
             store.put("before", "1");
             Files.move(data, moved);
             Files.createDirectory(data);
-            assertThat(store.failure().get(1, TimeUnit.MINUTES)).hasMessageContaining(data + " was replaced");
+            assertThat(store.failure().get(HangTimeout.SECONDS, TimeUnit.SECONDS))
+                    .hasMessageContaining(data + " was replaced");
             assertThatThrownBy(() -> store.put("after", "2"))
                     .isInstanceOf(StoreFailedException.class)
                     .hasMessageContaining(moved.toString());
@@ -65,7 +67,8 @@ final class StoreDirectoryTest {
             for (Path segment : segments.toList()) {
                 Files.delete(segment);
             }
-            assertThat(store.failure().get(1, TimeUnit.MINUTES)).hasMessageContaining(".seg was removed");
+            assertThat(store.failure().get(HangTimeout.SECONDS, TimeUnit.SECONDS))
+                    .hasMessageContaining(".seg was removed");
         }
     }
 

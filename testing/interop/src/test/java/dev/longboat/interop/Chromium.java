@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.longboat.rig.Child;
 import dev.longboat.rig.Ports;
+import dev.longboat.testkit.HangTimeout;
 import dev.longboat.testkit.Installed;
 import java.io.Closeable;
 import java.io.IOException;
@@ -14,7 +15,6 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +50,7 @@ final class Chromium implements Closeable {
                 .start(directory.resolve("chromedriver.log"));
         try {
             await("chromedriver")
-                    .atMost(Duration.ofMinutes(1))
+                    .atMost(HangTimeout.DURATION)
                     .ignoreExceptions()
                     .until(() -> call("GET", "/status", Map.of()).has("ready"));
             session = "/session/"

@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.longboat.rig.Child;
 import dev.longboat.rig.Ports;
+import dev.longboat.testkit.HangTimeout;
 import dev.longboat.testkit.Installed;
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Runs Traefik 3.7.1 and CoreDNS 1.8.4, which take their configuration from the store.
 final class FollowersSuiteTest {
-    private static final Duration WAIT_MAX = Duration.ofMinutes(2);
+    private static final Duration WAIT_MAX = HangTimeout.DURATION;
 
     /// What Traefik's service `noop@internal` answers.
     private static final int ROUTED = 418;

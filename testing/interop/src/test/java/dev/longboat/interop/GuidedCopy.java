@@ -4,11 +4,11 @@ import static org.awaitility.Awaitility.await;
 
 import dev.longboat.rig.Child;
 import dev.longboat.rig.Ports;
+import dev.longboat.testkit.HangTimeout;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -61,7 +61,7 @@ final class GuidedCopy implements Closeable {
 
     private ConditionFactory waiting(String what) {
         return await(what)
-                .atMost(Duration.ofMinutes(2))
+                .atMost(HangTimeout.DURATION)
                 .failFast("lbserver has ended; see " + log(), () -> !process.isAlive());
     }
 

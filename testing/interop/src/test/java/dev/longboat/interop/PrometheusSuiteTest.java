@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.longboat.rig.Child;
 import dev.longboat.rig.Ports;
+import dev.longboat.testkit.HangTimeout;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -56,7 +57,7 @@ final class PrometheusSuiteTest {
             awaitSeen(ELECTIONS);
 
             String put = "{\"key\": \"YQ==\", \"value\": \"" + "A".repeat(400_000) + "\"}";
-            await().atMost(Duration.ofMinutes(2))
+            await().atMost(HangTimeout.DURATION)
                     .until(() -> post(servers.first().url() + "/v3/kv/put", put)
                             .toString()
                             .contains("space exceeded"));
@@ -101,7 +102,7 @@ final class PrometheusSuiteTest {
 
     private void awaitSeen(String query) {
         await(query)
-                .atMost(Duration.ofMinutes(2))
+                .atMost(HangTimeout.DURATION)
                 .pollInterval(Duration.ofMillis(500))
                 .ignoreExceptions()
                 .until(() -> isSeen(query));

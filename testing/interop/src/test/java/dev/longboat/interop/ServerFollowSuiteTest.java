@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.longboat.rig.Child;
 import dev.longboat.rig.Ports;
+import dev.longboat.testkit.HangTimeout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ final class ServerFollowSuiteTest {
     private Path directory;
 
     private static void awaitValue(Server copy, String key, String start) {
-        await().atMost(Duration.ofMinutes(1))
+        await().atMost(HangTimeout.DURATION)
                 .pollInterval(Duration.ofMillis(400))
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .untilAsserted(() -> assertThat(copy.etcdctl().run("get", key, "--print-value-only"))
@@ -119,7 +120,7 @@ final class ServerFollowSuiteTest {
                 .readTree(etcdctl.run("del", MAP, "--write-out=json"))
                 .at("/header/revision")
                 .toString();
-        await().atMost(Duration.ofMinutes(1))
+        await().atMost(HangTimeout.DURATION)
                 .until(() -> lbclient.run("get", CHECKPOINT).contains("revision=" + deleted + " "));
         assertThat(lbclient.run("kube", "changes")).contains("undo --burst").doesNotContain("--into");
         assertThat(lbclient.run("kube", "restore", "cm", "a", "-n", "kube-system", "--yes"))
@@ -128,7 +129,7 @@ final class ServerFollowSuiteTest {
     }
 
     private static void awaitLine(Path log, String text) {
-        await().atMost(Duration.ofMinutes(1))
+        await().atMost(HangTimeout.DURATION)
                 .untilAsserted(() -> assertThat(log).content().contains(text));
     }
 

@@ -3,6 +3,7 @@ package dev.longboat.interop;
 import static org.awaitility.Awaitility.await;
 
 import dev.longboat.rig.Ports;
+import dev.longboat.testkit.HangTimeout;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,7 +18,7 @@ import java.util.stream.IntStream;
 /// A single server or a cluster with the etcd API, in processes of their own on free ports of the
 /// loopback interface. Safe for concurrent use, if only one thread starts and ends servers.
 final class Servers implements Closeable {
-    private static final Duration ELECTION_MAX = Duration.ofMinutes(2);
+    private static final Duration ELECTION_MAX = HangTimeout.DURATION;
 
     private final List<Server> servers = new ArrayList<>();
 

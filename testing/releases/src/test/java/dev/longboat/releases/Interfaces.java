@@ -1,5 +1,6 @@
 package dev.longboat.releases;
 
+import dev.longboat.rig.Ports;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -74,13 +75,13 @@ final class Interfaces {
     static Map<String, Facts> ofRunningServers(Path scratch) throws IOException, InterruptedException {
         Interfaces found = new Interfaces();
         found.observe(scratch, "single");
-        found.observe(scratch, "etcd", "--etcd-port=" + ServerUnderTest.freePort(), "--backup-to=repository");
+        found.observe(scratch, "etcd", "--etcd-port=" + Ports.free(), "--backup-to=repository");
         try (ServerSocket silentBroker = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             found.observe(
                     scratch,
                     "replicated",
                     "--node=n1",
-                    "--cluster=n1=127.0.0.1:" + ServerUnderTest.freePort(),
+                    "--cluster=n1=127.0.0.1:" + Ports.free(),
                     "--site=lima",
                     "--mqtt=mqtt://127.0.0.1:" + silentBroker.getLocalPort());
         }

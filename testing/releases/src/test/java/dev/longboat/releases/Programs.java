@@ -1,5 +1,6 @@
 package dev.longboat.releases;
 
+import dev.longboat.rig.Ports;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -136,7 +137,7 @@ final class Programs {
     private void runLighthouse() throws IOException {
         String program = EXAMPLES + "Lighthouse";
         String goal = "seen: flash 2";
-        Process process = start(program, "a", "a=127.0.0.1:" + ServerUnderTest.freePort(), "lighthouse");
+        Process process = start(program, "a", "a=127.0.0.1:" + Ports.free(), "lighthouse");
         try {
             if (process.inputReader(StandardCharsets.UTF_8).lines().noneMatch(goal::equals)) {
                 throw failure(program);

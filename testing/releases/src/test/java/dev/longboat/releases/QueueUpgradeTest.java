@@ -8,6 +8,7 @@ import dev.longboat.concurrent.JobWorkers;
 import dev.longboat.concurrent.WorkerOptions;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.rig.Ports;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -57,7 +58,7 @@ final class QueueUpgradeTest {
             touch(store);
         }
         try (Processes processes = new Processes(directory)) {
-            int port = ServerUnderTest.freePort();
+            int port = Ports.free();
             if (isServed) {
                 processes.launch("data", port);
                 processes.awaitReady("data");

@@ -2,8 +2,6 @@ package dev.longboat.releases;
 
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -50,13 +48,6 @@ record ServerUnderTest(Process process, int port, int httpPort) implements AutoC
             return Optional.empty();
         }
         throw new IOException("lbserver did not start:" + shown + "\n" + Files.readString(log));
-    }
-
-    /// Returns a port of the loopback that was free a moment ago.
-    static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     HttpResponse<String> get(String path) throws IOException, InterruptedException {

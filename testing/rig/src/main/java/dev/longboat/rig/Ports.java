@@ -4,56 +4,71 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.util.HashSet;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
-/// Ports of the loopback interface. Safe for concurrent use.
+/// Ports of the loopback interface that stay free until a server takes them, and while it restarts.
+/// Safe for concurrent use.
+///
+/// They lie below 32768, where Linux gives out none by itself. A process claims a block of them by
+/// listening on the block's first port until it ends, and gives out each of the others once. Unlike
+/// a lock on a file, that claim needs no directory that all users share.
 public final class Ports {
-    /// Linux gives out ports from 32768 on by itself.
-    private static final int RESERVED_FIRST = 10_000;
+    /// Chromium bars the port 10080, and Kubernetes has some from 10248 on. The testkit's range
+    /// lies above this one.
+    private static final int FIRST = 11_000;
 
-    private static final int RESERVED_COUNT = 22_000;
+    private static final int COUNT = 14_000;
+    private static final int BLOCK_PORTS = 100;
 
-    /// Processes begin far from each other.
-    private static final AtomicLong RESERVED =
-            new AtomicLong(ProcessHandle.current().pid() * 7_919);
+    /// Processes begin far from each other, so that a port is not used again soon.
+    private static final Ports OF_THIS_PROCESS =
+            new Ports(ProcessHandle.current().pid() * 7_919);
 
-    private Ports() {}
+    /// The garbage collector would close a socket that nothing refers to.
+    private final List<ServerSocket> claims = new ArrayList<>();
 
-    /// Returns free ports for a server that stops and starts. The system gives them to no other
-    /// socket meanwhile, and this process not to the next callers.
+    /// The last port that was looked at, as an offset from the first one.
+    private int offset;
+
+    /// Begins with the block of a port. A number outside the range stands for some block.
+    Ports(long port) {
+        offset = Math.floorMod(port - FIRST, COUNT) / BLOCK_PORTS * BLOCK_PORTS - 1;
+    }
+
+    /// Returns ports that no other caller gets, in any process, while this process lives.
     public static List<Integer> reserve(int count) {
-        return Stream.generate(() -> RESERVED_FIRST + Math.floorMod(RESERVED.getAndIncrement(), RESERVED_COUNT))
-                .filter(Ports::canBind)
-                .limit(count)
-                .toList();
+        return Stream.generate(OF_THIS_PROCESS::next).limit(count).toList();
     }
 
-    private static boolean canBind(int port) {
-        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            return socket.isBound();
-        } catch (IOException _) {
-            return false;
-        }
-    }
-
-    /// Returns a port on which no process listens now.
+    /// Reserves one port.
     public static int free() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
+        return reserve(1).getFirst();
     }
 
-    /// Returns different ports on which no process listens now.
+    /// Does the same as [#reserve].
     public static List<Integer> free(int count) throws IOException {
-        Set<Integer> ports = new HashSet<>();
-        while (ports.size() < count) {
-            ports.add(free());
+        return reserve(count);
+    }
+
+    synchronized int next() {
+        for (int tries = 0; tries < COUNT; tries++) {
+            offset = (offset + 1) % COUNT;
+            boolean beginsBlock = offset % BLOCK_PORTS == 0;
+            try {
+                ServerSocket socket = new ServerSocket(FIRST + offset, 1, InetAddress.getLoopbackAddress());
+                if (!beginsBlock) {
+                    socket.close();
+                    return FIRST + offset;
+                }
+                claims.add(socket);
+            } catch (IOException _) {
+                offset += beginsBlock ? BLOCK_PORTS - 1 : 0;
+            }
         }
-        return List.copyOf(ports);
+        throw new IllegalStateException("no port from %d to %d is free; this process has %d blocks of them"
+                .formatted(FIRST, FIRST + COUNT - 1, claims.size()));
     }
 
     /// Returns whether a process listens on a port. Opens a connection to find out.

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Tests that a process which we started is ended by us (R1), and that a bad end is reported.
 final class ChildTest {
-    private static final Duration LONG = Duration.ofMinutes(1);
+    private static final Duration LONG = Duration.ofMinutes(5);
 
     @TempDir
     private Path directory = Path.of("none");

@@ -2,19 +2,16 @@ package dev.longboat.testkit;
 
 import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.net.InetAddress;
 import java.net.Proxy;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /// A SeaweedFS that serves S3 on the loopback, with one empty bucket. Safe for concurrent use.
 /// Lifetime: owns its process until closed.
@@ -28,7 +25,7 @@ public final class SeaweedFs implements AutoCloseable {
               "credentials": [{"accessKey": "%s", "secretKey": "%s"}]}]}
             """.formatted(KEY, SECRET);
     private static final List<String> SERVICES = List.of("master", "volume", "filer", "s3");
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration PATIENCE = HangTimeout.DURATION;
     private static final int LOOK_MILLIS = 250;
 
     private final Process process;
@@ -37,7 +34,8 @@ public final class SeaweedFs implements AutoCloseable {
     private final String endpoint;
 
     private SeaweedFs(Path directory) throws IOException {
-        List<Integer> ports = freePorts(2 * SERVICES.size());
+        List<Integer> ports =
+                Stream.generate(TestPorts::free).limit(2L * SERVICES.size()).toList();
         List<String> command = new ArrayList<>(List.of(
                 Installed.tool("weed", "seaweedfs").toString(),
                 "-logtostderr",
@@ -83,16 +81,6 @@ public final class SeaweedFs implements AutoCloseable {
             service.close();
             throw e;
         }
-    }
-
-    private static List<Integer> freePorts(int count) throws IOException {
-        Set<Integer> ports = new LinkedHashSet<>();
-        while (ports.size() < count) {
-            try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-                ports.add(socket.getLocalPort());
-            }
-        }
-        return List.copyOf(ports);
     }
 
     private void await(String method, String url) throws IOException, InterruptedException {

@@ -11,7 +11,8 @@
 /// single copy that does one call at a time could have given these answers. A [SequentialModel]
 /// describes such a copy: one key, or a whole store. A [MutantLoader] plants a [Mutation] in
 /// compiled code, and [Mutants] checks that a proof finds it. The [Museum] does so for each
-/// [Exhibit], a published bug of another system. [Installed] finds the programs that a test needs.
+/// [Exhibit], a published bug of another system. [Installed] finds the programs that a test needs,
+/// and [TestPorts] gives it ports.
 ///
 /// **Files.** Only those of tests: `src/test/resources/seeds/<test>.txt`, golden scripts and texts.
 ///
