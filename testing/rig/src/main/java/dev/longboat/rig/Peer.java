@@ -98,8 +98,15 @@ public enum Peer {
     /// or else the one that `scripts/etcd-tool` or `scripts/tool` has installed, or else the one on
     /// the path.
     String executable() {
-        String cache = System.getenv().getOrDefault("XDG_CACHE_HOME", System.getProperty("user.home") + "/.cache");
-        Path installed = Path.of(cache, "longboat", "tools", program, "bin", program);
+        return executable(System.getenv());
+    }
+
+    /// The scripts install below `HOME`, which in a container need not be the account's home.
+    String executable(Map<String, String> environment) {
+        String home = environment.getOrDefault("HOME", System.getProperty("user.home"));
+        String cache = environment.getOrDefault("XDG_CACHE_HOME", "");
+        Path installed =
+                Path.of(cache.isEmpty() ? home + "/.cache" : cache, "longboat", "tools", program, "bin", program);
         return System.getProperty(
                 "longboat.bench." + this, Files.isExecutable(installed) ? installed.toString() : program);
     }

@@ -21,7 +21,8 @@ public final class Installed {
     /// Does the same as [#program] for a program that `scripts/tool` installs from conda-forge.
     public static Path tool(String name, String condaPackage) {
         String home = System.getenv().getOrDefault("HOME", System.getProperty("user.home"));
-        String cache = System.getenv().getOrDefault("XDG_CACHE_HOME", home + "/.cache");
+        String cache = System.getenv().getOrDefault("XDG_CACHE_HOME", "");
+        cache = cache.isEmpty() ? home + "/.cache" : cache;
         return find(name, cache + "/longboat/tools/" + condaPackage + "/bin", "scripts/tool " + condaPackage);
     }
 
