@@ -22,21 +22,30 @@ public interface EmbeddedEngine {
     ///
     /// @throws IOException when that build has no libraries
     static EmbeddedEngine of(Path launcher) throws IOException {
-        Path root = launcher.toRealPath().resolveSibling("..").normalize();
-        Path libraries = root.resolve(Files.isDirectory(root.resolve("lib")) ? "lib" : "target/lib");
         List<URL> places = new ArrayList<>();
-        try (DirectoryStream<Path> jars = Files.newDirectoryStream(libraries, "longboat-*.jar")) {
-            for (Path jar : jars) {
-                places.add(jar.toUri().toURL());
-            }
-        }
-        if (places.isEmpty()) {
-            throw new IOException(libraries + " has no libraries of Longboat");
+        for (Path jar : jars(launcher)) {
+            places.add(jar.toUri().toURL());
         }
         places.add(EmbeddedEngine.class.getProtectionDomain().getCodeSource().getLocation());
         return ServiceLoader.load(EmbeddedEngine.class, new URLClassLoader(places.toArray(URL[]::new), new Shared()))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    /// Returns Longboat's jars in the build that has this `bin/lbserver`.
+    ///
+    /// @throws IOException when that build has no libraries
+    static List<Path> jars(Path launcher) throws IOException {
+        Path root = launcher.toRealPath().resolveSibling("..").normalize();
+        Path libraries = root.resolve(Files.isDirectory(root.resolve("lib")) ? "lib" : "target/lib");
+        List<Path> found = new ArrayList<>();
+        try (DirectoryStream<Path> jars = Files.newDirectoryStream(libraries, "longboat-*.jar")) {
+            jars.forEach(found::add);
+        }
+        if (found.isEmpty()) {
+            throw new IOException(libraries + " has no libraries of Longboat");
+        }
+        return found;
     }
 
     /// The engine that the loader of this class finds. Immutable.

@@ -1,17 +1,22 @@
 package dev.longboat.bench.compare;
 
+import dev.longboat.bench.batches.BatchExperiment;
+import dev.longboat.bench.batches.BatchOptions;
 import dev.longboat.bench.load.Distribution;
 import dev.longboat.bench.load.Workload;
 import dev.longboat.bench.results.ExperimentNames;
 import dev.longboat.bench.results.Row;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// Compares libraries with each other and with the bare disk, in our process: durable puts of new
-/// and of known keys, and gets. Confined to the main thread.
+/// and of known keys, and gets. With `--batches`, a [BatchExperiment] runs instead. Confined to the
+/// main thread.
 @Command(
         name = ExperimentNames.ENGINE,
         mixinStandardHelpOptions = true,
@@ -30,8 +35,15 @@ public final class EngineExperiment implements Callable<Integer> {
             description = "Keep the results under this name, apart from others (default ${DEFAULT-VALUE}).")
     private String name = ExperimentNames.ENGINE;
 
+    @ArgGroup(exclusive = false, heading = "%nMillions of small pairs, written in batches:%n")
+    private @Nullable BatchOptions batches;
+
     @Override
     public Integer call() throws Exception {
+        if (batches != null) {
+            String kept = name.equals(ExperimentNames.ENGINE) ? name + "-batches" : name;
+            return new BatchExperiment(kept, batches, stores.systems()).run(stores.sortedPairs(), stores.results(kept));
+        }
         Experiment experiment =
                 new Experiment(name, stores, load, "store", "rocksdb", "rocksdb-blob", "lmdb", "mvstore", "disk");
         for (Workload store : stores.workloads("4k")) {

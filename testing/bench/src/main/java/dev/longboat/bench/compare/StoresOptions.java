@@ -1,5 +1,6 @@
 package dev.longboat.bench.compare;
 
+import dev.longboat.bench.batches.SortedPairs;
 import dev.longboat.bench.load.Bytes;
 import dev.longboat.bench.load.Distribution;
 import dev.longboat.bench.load.Workload;
@@ -9,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /// The options that all experiments share: which systems take part, with which pairs, and where the
@@ -42,8 +44,8 @@ public final class StoresOptions {
         pairs = counts;
     }
 
-    @Option(names = "--key-bytes", paramLabel = "N", description = "Length of a key (default ${DEFAULT-VALUE}).")
-    private int keyBytes = 128;
+    @Option(names = "--key-bytes", paramLabel = "N", description = "Length of a key (default 128).")
+    private Optional<Integer> keyBytes = Optional.empty();
 
     @Option(
             names = "--value-bytes",
@@ -76,10 +78,28 @@ public final class StoresOptions {
             int bytes = Math.clamp(Bytes.parse(length), 0, Integer.MAX_VALUE);
             List<Long> usual = List.of(Math.clamp(Bytes.parse(dataBytes) / Math.max(1, bytes), PAIRS_MIN, PAIRS_MAX));
             for (long count : pairs.isEmpty() ? usual : pairs) {
-                workloads.add(new Workload(count, keyBytes, bytes, 100, Distribution.UNIFORM, 1, 1, 0, 0, seed));
+                workloads.add(
+                        new Workload(count, keyBytes.orElse(128), bytes, 100, Distribution.UNIFORM, 1, 1, 0, 0, seed));
             }
         }
         return workloads;
+    }
+
+    /// Returns the systems that the options name, if any.
+    List<String> systems() {
+        return systems;
+    }
+
+    /// Returns the pairs of each store that the options ask for, with the defaults of `--batches`.
+    List<SortedPairs> sortedPairs() {
+        List<SortedPairs> stores = new ArrayList<>();
+        for (String length : valueBytes.isEmpty() ? List.of("100") : valueBytes) {
+            int bytes = Math.clamp(Bytes.parse(length), 0, Integer.MAX_VALUE);
+            for (long count : pairs.isEmpty() ? List.of(2_000_000L) : pairs) {
+                stores.add(new SortedPairs(count, keyBytes.orElse(16), bytes, seed));
+            }
+        }
+        return stores;
     }
 
     /// Returns the place for the results of an experiment. Earlier results are removed unless

@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 ///
 /// The columns of all sheets:
 /// - `experiment`: `latency`, `scale`, `engine`, `overwrite`, `prefix`, `sync`, `restart`,
-///   `growth`, `aged`, `quiet`, `kubernetes`, `three-nodes`, `three-nodes-fresh`, `correctness`, or
-///   the name after `--as`
+///   `growth`, `aged`, `quiet`, `kubernetes`, `three-nodes`, `three-nodes-fresh`, `correctness`,
+///   `engine-batches`, or the name after `--as`
 /// - `system`: the system, by its name in `docs/bench.md`
 /// - `clients`: clients at once, each with a connection of its own
 /// - `in_flight`: operations that one client has in flight in a session
@@ -42,7 +42,7 @@ import java.util.stream.Stream;
 /// - `second`: seconds since the run began
 /// - `end`: how the server had ended before this start: `stop` (SIGTERM) or `kill` (SIGKILL)
 /// - `cache_dropped`: whether the store's files were removed from the page cache before
-/// - `trial`: number of the start after an end of this kind, from 1
+/// - `trial`: number of the start after an end of this kind, or of the run, from 1
 /// - `first_read_s`: from the start of the process to its first answer
 /// - `cold_mean_us`: mean latency of the gets right after the start
 /// - `cold_p50_us`: their median
@@ -54,11 +54,11 @@ import java.util.stream.Stream;
 /// - `rss_bytes`: memory of the server at the end
 /// - `user_bytes`: bytes of keys and values; for a prefix, of the values alone
 /// - `extra_rss_bytes`: how much the server's memory rose during a round, at most
-/// - `written_bytes`: bytes that the server wrote to block devices during the load
+/// - `written_bytes`: bytes that the server wrote to block devices during the load or the job
 /// - `live_bytes`: bytes of the newest values and their keys
 /// - `directory_bytes`: size of its directory
 /// - `changes`: changes in the store
-/// - `job`: the job of `growth`, or the test of `correctness`
+/// - `job`: the job of `growth` or `engine-batches`, or the test of `correctness`
 /// - `figure`: what is measured of it, with the unit
 /// - `layout`: `server`, or `cluster`
 /// - `phase`: `warm`, or `restarted`
@@ -73,6 +73,9 @@ import java.util.stream.Stream;
 /// - `first_ms`: time of the job's first call
 /// - `writer_max_ms`: the longest wait of the writer beside it
 /// - `refused`: refused calls
+/// - `batch_size`: changes in one transaction
+/// - `heap_bytes`: limit of the JVM's heap
+/// - `peak_rss_bytes`: the most memory that the process had during the job
 /// - `amount`: the measured number
 /// - `command`: the arguments of a part, with `+` for each comma
 /// - `why`: why a system was left out
@@ -97,6 +100,12 @@ public enum Sheet {
     PREFIXES("prefixes.csv", Sheet.CELL, "slice seconds user_bytes server_cpu_s extra_rss_bytes"),
     /// A row has one figure of a job in a store of one size.
     GROWTH("growth.csv", "experiment changes job figure", "amount"),
+    /// A row has the figures of one job in one run of `engine --batches`. Its `p99_ms` is that of
+    /// a batch, and 0 for a job that only reads.
+    BATCHES(
+            "batches.csv",
+            "experiment system pairs key_bytes value_bytes clients batch_size heap_bytes trial job",
+            "seconds server_cpu_s peak_rss_bytes written_bytes p99_ms"),
     /// A row has one count of a crash test or a concurrency test.
     CORRECTNESS("correctness.csv", "experiment job figure", "amount"),
     /// A row has the times of a job at a server with a long history, warm or after a restart.

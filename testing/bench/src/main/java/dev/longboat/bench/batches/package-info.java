@@ -1,0 +1,9 @@
+/// `lbbench engine --batches`: libraries load, read, overwrite and delete millions of small pairs.
+/// They write in batches, so that the disk's sync does not hide their own work.
+///
+/// The [BatchExperiment] starts a JVM for each system. In that JVM, a [BatchRun] does each
+/// [BatchJob] on a [BatchStore], and checks every answer against the [SortedPairs].
+@NullMarked
+package dev.longboat.bench.batches;
+
+import org.jspecify.annotations.NullMarked;
