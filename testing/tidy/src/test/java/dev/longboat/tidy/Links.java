@@ -32,12 +32,17 @@ final class Links {
                 && (anchor.isEmpty() || !file.endsWith(".md") || hasHeading(Repository.read(target), anchor));
     }
 
-    /// An anchor is its heading in lower case, without punctuation, and with hyphens for spaces.
-    private static boolean hasHeading(String page, String anchor) {
+    static boolean hasHeading(String page, String anchor) {
         return HEADING.matcher(page)
                 .results()
-                .map(heading -> heading.group(1).toLowerCase(Locale.ROOT))
-                .map(heading -> heading.replaceAll("[^\\p{L}\\d _-]", "").replace(' ', '-'))
+                .map(heading -> anchor(heading.group(1)))
                 .anyMatch(anchor::equals);
+    }
+
+    /// An anchor is its heading in lower case, without punctuation, and with hyphens for spaces.
+    static String anchor(String heading) {
+        return heading.toLowerCase(Locale.ROOT)
+                .replaceAll("[^\\p{L}\\d _-]", "")
+                .replace(' ', '-');
     }
 }

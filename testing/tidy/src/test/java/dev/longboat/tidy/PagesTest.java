@@ -2,6 +2,8 @@ package dev.longboat.tidy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -13,10 +15,15 @@ final class PagesTest {
     void everyPage_isInTheIndex() {
         Repository repository = Repository.here();
         List<String> pages = repository.files().stream()
-                .filter(file -> file.path().matches("docs/(?!README)[^/]+\\.md"))
-                .map(page -> "](" + page.fileName() + ")")
+                .filter(file -> file.path().matches("docs/(?!README|decisions/).+\\.md"))
+                .map(page -> "](" + page.path().substring("docs/".length()) + ")")
                 .toList();
         assertThat(Repository.read(repository.root().resolve("docs/README.md"))).contains(pages);
+    }
+
+    @Test
+    void readme_isUnderNineKilobytes() throws IOException {
+        assertThat(Files.size(Repository.here().root().resolve("README.md"))).isLessThan(9000);
     }
 
     @Test
@@ -25,6 +32,20 @@ final class PagesTest {
                 "docs/a.md",
                 "## A full disk, and `df`\n[a](#a-full-disk-and-df) [b](#gone) [c](README.md#the-manual) [d](README.md#gone)\n");
         assertThat(Links.dead(page)).containsExactly("docs/a.md: ](#gone)", "docs/a.md: ](README.md#gone)");
+    }
+
+    @Test
+    void citationOfAMissingHeading_isDead() {
+        Source code = new Source("A.java", """
+                refuse("See docs/README.md#start, docs/README.md#gone and docs/" + "gone.md.");
+                refuse("See \\"The manual\\" in docs/README.md, and \\"No such"
+                        + " heading\\" in docs/README.md.");
+                """);
+        assertThat(Citations.dead(code))
+                .containsExactly(
+                        "A.java: docs/README.md#gone",
+                        "A.java: docs/gone.md",
+                        "A.java: \"No such heading\\\" in docs/README.md");
     }
 
     @Test

@@ -159,6 +159,20 @@ enum TextRule {
         }
     },
 
+    LIVE_CITATIONS(
+            "A message that names a page of the manual leads somewhere too.",
+            new Source("scripts/a", "echo 'See docs/nowhere.md.'\n")) {
+        @Override
+        Stream<String> violations(Source source) {
+            // Tests invent pages, and the recordings of earlier releases never change.
+            return source.path().endsWith(".md")
+                            || source.isTest()
+                            || source.path().startsWith("testing/testdata/")
+                    ? Stream.empty()
+                    : Citations.dead(source);
+        }
+    },
+
     NO_DIARIES(
             "A page describes the present; its history is in the commits.",
             new Source("docs/a.md", "This was repaired in 1a2b3c4.\n")) {
