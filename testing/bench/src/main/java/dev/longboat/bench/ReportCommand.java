@@ -10,6 +10,7 @@ import dev.longboat.bench.kubernetes.KubernetesExperiment;
 import dev.longboat.bench.results.Charts;
 import dev.longboat.bench.results.Facts;
 import dev.longboat.bench.results.Grid;
+import dev.longboat.bench.results.Headline;
 import dev.longboat.bench.results.Paper;
 import dev.longboat.bench.results.Results;
 import dev.longboat.bench.results.Sheet;
@@ -72,14 +73,7 @@ final class ReportCommand implements Callable<Integer> {
         Path directory = results.directory();
         Path plots = directory.resolve("plots");
         Map<String, String> titles = Charts.draw(results, plots);
-        Map<String, Grid> tables = new LinkedHashMap<>(Tables.all(results));
-        tables.put(GrowthExperiment.NAME, GrowthExperiment.table(results.rows(Sheet.GROWTH)));
-        tables.put(AgedExperiment.NAME, AgedReport.warmTable(results.rows(Sheet.AGED)));
-        tables.put(AgedExperiment.NAME + ": restarted", AgedReport.restartedTable(results.rows(Sheet.AGED)));
-        tables.put(CorrectnessCommand.NAME, CorrectnessCommand.table(results.rows(Sheet.CORRECTNESS)));
-        tables.put(QuietExperiment.NAME, QuietReport.table(results.rows(Sheet.QUIET)));
-        tables.put(KubernetesExperiment.NAME, KubernetesExperiment.table(results.rows(Sheet.KUBERNETES)));
-        tables.values().removeIf(table -> table.rows().isEmpty());
+        Map<String, Grid> tables = tables(results);
         Map<String, String> facts = Facts.read(directory);
         Path html = directory.resolve("report.html");
         Files.writeString(html, Paper.html(report(facts, titles, tables), directory));
@@ -97,6 +91,20 @@ final class ReportCommand implements Callable<Integer> {
         if (!pages.isEmpty()) {
             Paper.make(pages.getFirst(), directory);
         }
+    }
+
+    /// Returns all tables for which there are results, by the names that the pages use.
+    static Map<String, Grid> tables(Results results) throws IOException {
+        Map<String, Grid> tables = new LinkedHashMap<>(Tables.all(results));
+        tables.put(GrowthExperiment.NAME, GrowthExperiment.table(results.rows(Sheet.GROWTH)));
+        tables.put(AgedExperiment.NAME, AgedReport.warmTable(results.rows(Sheet.AGED)));
+        tables.put(AgedExperiment.NAME + ": restarted", AgedReport.restartedTable(results.rows(Sheet.AGED)));
+        tables.put(CorrectnessCommand.NAME, CorrectnessCommand.table(results.rows(Sheet.CORRECTNESS)));
+        tables.put(QuietExperiment.NAME, QuietReport.table(results.rows(Sheet.QUIET)));
+        tables.put(KubernetesExperiment.NAME, KubernetesExperiment.table(results.rows(Sheet.KUBERNETES)));
+        tables.put("headline", Headline.of(tables));
+        tables.values().removeIf(table -> table.rows().isEmpty());
+        return tables;
     }
 
     private static String report(Map<String, String> facts, Map<String, String> titles, Map<String, Grid> tables) {

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import javax.imageio.ImageIO;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Tag;
@@ -65,6 +66,17 @@ final class ReportCommandTest {
         assertThat(Files.readAllBytes(results.directory().resolve("paper.pdf")))
                 .startsWith("%PDF-".getBytes(StandardCharsets.US_ASCII))
                 .hasSizeGreaterThan(1000);
+    }
+
+    /// A headline figure is found by its labels, so a new label would silently drop its row.
+    @Test
+    @Tag("ci")
+    void readme_hasTheHeadlineOfTheKeptResults() throws IOException {
+        Grid headline = Objects.requireNonNull(
+                ReportCommand.tables(new Results(Path.of("results/report"))).get("headline"));
+
+        assertThat(headline.rows()).hasSizeGreaterThanOrEqualTo(11);
+        assertThat(Files.readString(Path.of("../../README.md"))).contains(headline.markdown());
     }
 
     private static int longboatsPixels(Path picture) throws IOException {

@@ -11,8 +11,8 @@ import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
-/// The tables that set Longboat beside one other system, row by row: clusters, the aims, and the
-/// headline figures. A row is left out unless both were measured. Immutable.
+/// The tables that set Longboat beside one other system, row by row: clusters, small calls and the
+/// aims. A row is left out unless both were measured. Immutable.
 public final class Ratios {
     /// The name under which puts and gets of short values at a single server are kept.
     public static final String PUTS = "puts";
@@ -30,7 +30,6 @@ public final class Ratios {
 
     private final Rows figures;
     private final Rows merged;
-    private final Rows restarts;
 
     /// The figures of our system and of another under one workload.
     private record Beside(Row ours, Row theirs) {}
@@ -38,7 +37,6 @@ public final class Ratios {
     private Ratios(Results results) throws IOException {
         this.figures = results.rows(Sheet.FIGURES);
         this.merged = results.merged();
-        this.restarts = results.rows(Sheet.RESTARTS);
     }
 
     /// Returns the tables by their names.
@@ -48,7 +46,6 @@ public final class Ratios {
         all.put(ExperimentNames.CLUSTER, ratios.clusters());
         all.put("small calls", ratios.smallCalls());
         all.put("aims", ratios.aims());
-        all.put("headline", ratios.headline());
         return all;
     }
 
@@ -177,34 +174,6 @@ public final class Ratios {
                         label.apply(both.ours()),
                         Tables.number(figure.applyAsDouble(both.ours()) / figure.applyAsDouble(both.theirs())),
                         aim.apply(both.ours())));
-    }
-
-    private Grid headline() {
-        Map<String, List<Beside>> rates = new LinkedHashMap<>();
-        rates.put(
-                "reads of 4 KiB a second, 32 clients",
-                servers(cells(ExperimentNames.SCALE, 100).where("clients", 32)));
-        rates.put(
-                "operations of 4 KiB a second, half of them writes, 32 clients",
-                servers(cells(ExperimentNames.SCALE, 50).where("clients", 32)));
-        rates.put("puts of 512 B a second, 1 client", servers(cells(PUTS, 0).where("clients", 1)));
-        rates.put("the same", unary(cells(PUTS, 0).where("clients", 1)));
-        cells(ExperimentNames.CLUSTER, 0)
-                .by(Tables::clients)
-                .forEach((clients, cells) ->
-                        rates.put("puts of 512 B a second at three nodes, " + clients, clusters(cells)));
-        List<List<String>> rows = new ArrayList<>();
-        rates.forEach((what, cases) -> cases.forEach(both -> rows.add(List.of(
-                what + path(both.ours()), Tables.number(rate(both.ours())), Tables.number(rate(both.theirs()))))));
-        Row largest = restarts.where("system", "etcd").largest("pairs");
-        Rows starts = restarts.where("pairs", largest.text("pairs"));
-        if (!starts.where("system", "longboat").isEmpty()) {
-            rows.add(List.of(
-                    "from the start to the first read, " + Tables.pairs(largest),
-                    Tables.number(starts.where("system", "longboat").median("first_read_s")) + " s",
-                    Tables.number(starts.where("system", "etcd").median("first_read_s")) + " s"));
-        }
-        return new Grid(List.of("", "Longboat", "etcd"), rows);
     }
 
     private Rows cells(String experiment, int readPercent) {

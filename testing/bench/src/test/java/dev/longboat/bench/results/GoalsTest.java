@@ -71,12 +71,12 @@ final class GoalsTest {
     }
 
     @Test
-    void headline_saysHowTheCallsTravelled() throws IOException {
+    void smallCalls_sayHowTheCallsTravelled() throws IOException {
         for (String system : List.of("longboat", "longboat/unary", "etcd")) {
             measure(Ratios.PUTS, system, halfWritten(1).withReadPercent(0), 1000);
         }
-        assertThat(String.valueOf(Ratios.all(results).get("headline")))
-                .contains("1 client, multiplexed", "the same, unary calls");
+        assertThat(String.valueOf(Ratios.all(results).get("small calls")))
+                .contains("1 client, multiplexed", "1 client, unary calls");
     }
 
     private static Workload halfWritten(int clients) {
