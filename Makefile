@@ -19,7 +19,7 @@ history = ROOM=server TEST=ServerHistoryTest COUNT='$(ROUNDS)' SEED='$(SEED)' BA
 # What the runnable files are made from. Directories are among them, so that a deletion counts too.
 sources := $(shell find pom.xml .mvn */*/pom.xml */*/src/main examples/pom.xml examples/src/main packaging/alias/src scripts/build -not -name '.*.sw?' 2>/dev/null)
 
-.PHONY: build run test test-ci test-docs lint test-long release-check test-etcd console-test bench report jmh sim mutants museum fuzz demo demo-cluster demo-sites demo-kubernetes bench-etcd check lab races stress golden fmt dist test-packages test-containers test-hosts install uninstall artifacts install-maven compat clean help
+.PHONY: build run test test-ci test-docs lint test-long release-check test-etcd console-test bench report jmh sim mutants museum fuzz demo demo-cluster demo-sites demo-kubernetes bench-etcd check lab races stress golden fmt dist site test-packages test-containers test-hosts install uninstall artifacts install-maven compat clean help
 .DEFAULT_GOAL := build
 
 ##@ Start
@@ -138,6 +138,9 @@ fuzz: ## coverage-guided fuzzing of the decoders, SECONDS=60 each; make fuzz TAR
 
 dist: build ## make the packages in target/: archives with and without a Java runtime, a Debian package, an SBOM, SHA256SUMS
 	@scripts/dist
+
+site: target/built-server ## build the manual and the Javadoc as a website with search, in target/site
+	@scripts/site
 
 install-maven: ## put the Java libraries, with sources and Javadoc, into your local Maven repository
 	@scripts/artifacts install $(ARGS)

@@ -26,7 +26,7 @@ public final class Documents {
     public static void main(String[] arguments) throws IOException {
         Path checkout = Path.of(arguments[0]);
         Path target = Path.of(arguments[1]);
-        new Manual(checkout).copyTo(target);
+        Manual.ofPackage(checkout).copyTo(target);
         writeCommandPages(target.resolve("share"), arguments[2]);
         List<Path> jars = Stream.of(
                         Files.readString(checkout.resolve(CLASS_PATH)).strip().split(File.pathSeparator, -1))

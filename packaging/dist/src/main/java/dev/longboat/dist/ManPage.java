@@ -81,20 +81,33 @@ final class ManPage {
         line("and the manual in share/doc/longboat of the installation, or in docs of the archive.");
     }
 
-    private static Stream<CommandSpec> subcommands(CommandSpec parent) {
+    /// Returns the subcommands that the help lists, each once whatever its aliases.
+    static Stream<CommandSpec> subcommands(CommandSpec parent) {
         return parent.subcommands().values().stream()
                 .distinct()
                 .map(CommandLine::getCommandSpec)
                 .filter(command -> !command.usageMessage().hidden());
     }
 
-    private void subcommand(CommandSpec command) {
+    /// Returns a command with its parameters, such as `lbclient set KEY [VALUE]`.
+    static String synopsis(CommandSpec command) {
         String parameters = command.positionalParameters().stream()
                 .filter(parameter -> !parameter.hidden())
                 .map(parameter -> (parameter.required() ? " %s" : " [%s]").formatted(parameter.paramLabel())
                         + (parameter.isMultiValue() ? "..." : ""))
                 .collect(Collectors.joining());
-        line(".SS \"" + escaped(command.qualifiedName() + parameters) + "\"");
+        return command.qualifiedName() + parameters;
+    }
+
+    /// Returns an option with its names and its value, such as `--ttl TIME`, or a parameter.
+    static String label(ArgSpec argument) {
+        return argument instanceof OptionSpec option
+                ? String.join(", ", option.names()) + (option.arity().max() > 0 ? " " + option.paramLabel() : "")
+                : argument.paramLabel();
+    }
+
+    private void subcommand(CommandSpec command) {
+        line(".SS \"" + escaped(synopsis(command)) + "\"");
         line(escaped(String.join(" ", command.usageMessage().description())));
         command.positionalParameters().forEach(this::argument);
         command.options().stream()
@@ -108,10 +121,7 @@ final class ManPage {
         if (argument.hidden()) {
             return;
         }
-        String label = argument instanceof OptionSpec option
-                ? String.join(", ", option.names()) + (option.arity().max() > 0 ? " " + option.paramLabel() : "")
-                : argument.paramLabel();
-        item(label, String.join(" ", argument.description()));
+        item(label(argument), String.join(" ", argument.description()));
     }
 
     private void item(String label, String text) {

@@ -3,6 +3,7 @@ package dev.longboat.dist;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -10,9 +11,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Copies the documentation of a checkout into a package. Links follow the files to their new
-/// places, and a link to what is not shipped, such as source code, becomes plain text. Immutable.
-record Manual(Path checkout) {
+/// Copies the documentation of a checkout into a package or the website. Links follow the files to
+/// their new places, and a link to what is not shipped, such as source code, becomes plain text.
+/// Immutable.
+///
+/// @param places files and directories of the checkout, and where their copies go
+/// @param linksDirectories whether a link to a directory stays; a web server cannot show one
+record Manual(Path checkout, Map<String, String> places, boolean linksDirectories) {
     private static final String PLOTS = "testing/bench/results/report/plots";
 
     /// Files and directories of the checkout, and their places in a package.
@@ -38,8 +43,21 @@ record Manual(Path checkout) {
     private static final Pattern LINK = Pattern.compile(
             "(?<image>!?)\\[(?<text>[^\\[\\]]*+(?:\\[[^\\[\\]]*+][^\\[\\]]*+)*+)]\\((?<file>[^)\\s#:]+)(?<anchor>#[^)\\s]*|)\\)");
 
+    static Manual ofPackage(Path checkout) {
+        return new Manual(checkout, PLACES, true);
+    }
+
+    /// The website begins with the README of the checkout, and is also read by contributors.
+    static Manual ofSite(Path checkout) {
+        Map<String, String> places = new HashMap<>(PLACES);
+        places.remove("packaging/dist/README.md");
+        places.put("README.md", "README.md");
+        places.put("CONTRIBUTING.md", "CONTRIBUTING.md");
+        return new Manual(checkout, Map.copyOf(places), false);
+    }
+
     void copyTo(Path target) throws IOException {
-        for (String source : PLACES.keySet()) {
+        for (String source : places.keySet()) {
             if (Files.exists(checkout.resolve(source))) {
                 try (Stream<Path> files = Files.walk(checkout.resolve(source))) {
                     for (Path file : files.filter(Files::isRegularFile).toList()) {
@@ -75,6 +93,7 @@ record Manual(Path checkout) {
         }
         Path directory = place(page).orElseThrow().resolveSibling("");
         return place(linked)
+                .filter(_ -> linksDirectories || !Files.isDirectory(checkout.resolve(linked)))
                 .map(place -> "%s[%s](%s%s)"
                         .formatted(
                                 link.group("image"),
@@ -85,8 +104,8 @@ record Manual(Path checkout) {
     }
 
     /// Returns where a file of the checkout is in a package, if it is shipped.
-    private static Optional<Path> place(Path file) {
-        return PLACES.entrySet().stream()
+    private Optional<Path> place(Path file) {
+        return places.entrySet().stream()
                 .filter(place -> file.startsWith(place.getKey()))
                 .map(place -> Path.of(place.getValue())
                         .resolve(Path.of(place.getKey()).relativize(file)))

@@ -6,7 +6,7 @@
 /// [ManPage] describes a command line in roff. [Notices] lists the licenses of the jars, from what
 /// each contains, what its [Pom] declares, and `supplements.txt`. Three more programs serve the
 /// build: `scripts/preload` keeps servers busy with [Training], [JarSignatures] makes the jars
-/// quicker to open, and [Sbom] says so in the SBOM.
+/// quicker to open, and [Sbom] says so in the SBOM. [Site] prepares the pages for `scripts/site`.
 ///
 /// **Files.** Reads the checkout and the local Maven repository, and writes into one directory.
 ///

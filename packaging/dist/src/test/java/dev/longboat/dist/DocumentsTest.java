@@ -20,7 +20,7 @@ final class DocumentsTest {
 
     @Test
     void manual_hasOnlyLinksIntoThePackage(@TempDir Path target) throws IOException {
-        new Manual(Checkout.root()).copyTo(target);
+        Manual.ofPackage(Checkout.root()).copyTo(target);
 
         List<Path> linked = new ArrayList<>();
         try (Stream<Path> files = Files.walk(target)) {
@@ -39,8 +39,20 @@ final class DocumentsTest {
                 .content()
                 .doesNotContain("make run")
                 .contains("(docs/overview.md)");
-        assertThat(target.resolve("docs/README.md")).content().contains("[README](overview.md)");
+        assertThat(target.resolve("docs/README.md")).content().contains("[Overview](overview.md)");
         assertThat(target.resolve("ARCHITECTURE.md")).content().contains("| disk |");
+    }
+
+    @Test
+    void site_hasTheSidebarOfTheIndex(@TempDir Path target) throws IOException {
+        Site.main(new String[] {Checkout.root().toString(), target.toString()});
+
+        assertThat(target.resolve("mkdocs.yml"))
+                .content()
+                .contains("nav:\n- 'Start':\n  - 'Overview': README.md\n  - 'Tutorial': docs/tutorial.md\n")
+                .contains("- 'Guides':\n  - 'Work with data':\n    - 'Command line': docs/cli.md\n")
+                .contains("    - 'Contributing': CONTRIBUTING.md\n");
+        assertThat(target.resolve("pages/README.md")).content().contains("make run", "(docs/tutorial.md)");
     }
 
     @Test
