@@ -27,17 +27,17 @@ jobs:
     timeout-minutes: 150
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git make
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # The upgrade tests build earlier releases.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/setup-java@v4
+      - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: 25}
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with: {init-shell: none}
       - run: .ci/run
-      - if: failure()
-        uses: actions/upload-artifact@v4
+      - if: failure() || cancelled() # A job that reaches its time limit counts as cancelled.
+        uses: actions/upload-artifact@v7
         with:
           name: logs-${{ matrix.host }}
           path: target/ci-*
@@ -51,8 +51,8 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: 25}
       - run: make sim TEST=${{ matrix.simulation }} BASE="$GITHUB_RUN_ID" MINUTES=30 THREADS=2
 
@@ -62,13 +62,40 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: 25}
       - run: make dist
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: packages
           path: |
             target/longboat[-_]*
             target/SHA256SUMS
+
+  # To publish the manual, choose GitHub Actions as the source of the repository's Pages, and set its variable PUBLISH_SITE to true.
+  site:
+    if: github.event_name == 'push' && github.ref == 'refs/heads/main' && vars.PUBLISH_SITE == 'true'
+    needs: gate
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    concurrency: site
+    permissions:
+      contents: read
+      pages: write
+      id-token: write
+    environment:
+      name: github-pages
+      url: ${{ steps.deploy.outputs.page_url }}
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
+        with: {distribution: temurin, java-version: 25}
+      - uses: mamba-org/setup-micromamba@v3
+        with: {init-shell: none}
+      - run: make site
+      - uses: actions/upload-pages-artifact@v5
+        with:
+          path: target/site
+      - id: deploy
+        uses: actions/deploy-pages@v5
