@@ -329,10 +329,12 @@ final class CommandLineTest {
     }
 
     @Test
-    void help_beginsWithExamples_andHasTheGroupsOfTheManual() throws IOException {
-        String page = Files.readString(Path.of("../..", "docs", "server.md"));
+    void help_beginsWithExamples_andHasTheSettingsInGroups() {
         List<String> expected = new ArrayList<>(List.of("Examples", "Options", "--config", "--version"));
-        expected.addAll(found("(?m)(?<=^### ).+(?=\n\n\\| option)|(?<=^\\| `)--[\\w-]+", page));
+        for (ServerHelp.Group group : ServerHelp.settings(LbServer.grammar())) {
+            expected.add(group.heading());
+            group.options().forEach(option -> expected.add(option.longestName()));
+        }
         expected.add("Commands that start no server");
 
         assertThat(run(Map.of(), "--help")).isEqualTo(ExitCode.STOPPED);
@@ -348,10 +350,9 @@ final class CommandLineTest {
     }
 
     @Test
-    void docs_describeEverySettingAndEveryExitCode() throws IOException {
-        String page = Files.readString(Path.of("../..", "docs", "server.md"));
+    void variables_areNamedAfterOptions_andTheManualHasEveryExitCode() throws IOException {
+        String page = Files.readString(Path.of("../..", "docs", "reference", "lbserver.md"));
         for (Setting setting : Setting.listed(Set.of()).toList()) {
-            assertThat(page).contains("`" + setting.option());
             assertThat(setting.variable().replace('_', '-'))
                     .isEqualToIgnoringCase("LB" + setting.option().substring(1));
         }

@@ -10,27 +10,30 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/// The commands of the tutorial print what it shows, at a new server in a process of its own.
+/// The commands of the first pages of the manual print what these show. Each page gets a new server
+/// in a process of its own.
 @Tag("ci")
-final class TutorialTest {
+final class ShownCommandsTest {
     private static final String PROMPT = "$ bin/lbclient ";
 
     @TempDir
     private Path directory;
 
-    @Test
-    void commands_printWhatTheTutorialShows() throws IOException {
-        List<String> session = session(Files.readString(root().resolve("docs/tutorial.md")));
+    @ParameterizedTest
+    @ValueSource(strings = {"README.md", "docs/tutorial.md", "docs/concepts.md", "docs/cli.md"})
+    void commands_printWhatThePageShows(String page) throws IOException {
+        List<String> session = session(Files.readString(root().resolve(page)));
         List<String> commands = session.stream()
                 .filter(line -> line.startsWith(PROMPT))
                 .map(line -> line.substring(PROMPT.length()))
                 .toList();
         List<String> shown =
                 session.stream().filter(line -> !line.startsWith(PROMPT)).toList();
-        assertThat(commands).contains("undo 4");
+        assertThat(commands).anyMatch(command -> command.startsWith("undo "));
 
         try (ServedStore server = ServedStore.start(directory.resolve("data"))) {
             assertThat(run(commands, server)).isEqualTo(shown);
