@@ -1,12 +1,16 @@
 package dev.longboat.bench.cluster;
 
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -24,8 +28,11 @@ final class WriteProbe implements AutoCloseable {
     private final ScheduledExecutorService pace = Executors.newSingleThreadScheduledExecutor();
     private final ExecutorService calls = Executors.newVirtualThreadPerTaskExecutor();
     private final Queue<Long> acknowledgedNanos = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean isClosed = new AtomicBoolean();
     private final AtomicLong begun = new AtomicLong();
-    private final AtomicLong failed = new AtomicLong();
+    private final Queue<FailedPut> failed = new ConcurrentLinkedQueue<>();
+
+    private record FailedPut(long tookNanos, RuntimeException error) {}
 
     /// What a fault has cost. Immutable.
     ///
@@ -56,13 +63,12 @@ final class WriteProbe implements AutoCloseable {
     }
 
     private void run(Consumer<String> put) {
+        long begunNanos = System.nanoTime();
         try {
             put.accept("probe/" + begun.incrementAndGet());
             acknowledgedNanos.add(System.nanoTime());
         } catch (RuntimeException e) {
-            if (failed.incrementAndGet() == 1) {
-                System.err.println("the first put that failed: " + e);
-            }
+            failed.add(new FailedPut(System.nanoTime() - begunNanos, e));
         }
     }
 
@@ -70,7 +76,21 @@ final class WriteProbe implements AutoCloseable {
     Loss finish(long fromNanos) {
         long toNanos = System.nanoTime();
         close();
-        return Loss.of(acknowledgedNanos, fromNanos, toNanos, failed.get());
+        return Loss.of(acknowledgedNanos, fromNanos, toNanos, failed.size());
+    }
+
+    /// Describes the failed puts. The quickest one tells whether any has failed before its deadline,
+    /// which the error does not: a client that runs out of time reports why it lost the first answer.
+    Optional<String> failures() {
+        return failed.stream()
+                .min(Comparator.comparingLong(FailedPut::tookNanos))
+                .map(quickest -> String.format(
+                        Locale.ROOT,
+                        "%d of %d puts failed, the quickest after %.2f s: %s",
+                        failed.size(),
+                        begun.get(),
+                        quickest.tookNanos() / 1e9,
+                        quickest.error()));
     }
 
     /// Begins no more puts, and waits for those under way.
@@ -78,5 +98,8 @@ final class WriteProbe implements AutoCloseable {
     public void close() {
         pace.close();
         calls.close();
+        if (!isClosed.getAndSet(true)) {
+            failures().ifPresent(System.err::println);
+        }
     }
 }
