@@ -28,6 +28,10 @@
 #   salvaged              a site with users, which lbserver recover has put in quarantine (feature 0x20000)
 #   diverged              three nodes, of which n3 has writes that the leader lacks, and the file DIVERGED
 #   queue                 a work queue with a job in each state, after SIGKILL
+#   paused                a work queue whose only job has failed in startWorkers and waits for 30 days, after SIGKILL
+#   retention             a store with rules for prefixes (feature 0x40000), after SIGKILL. session/ has a horizon in
+#                         the manifest, and the rule of mail/ is only in the journal
+#   known-damage          a store whose file DAMAGE names a segment with a damaged value
 #   live-copy             a store of --follow with a gap, after SIGKILL, and the store source whose etcd API it has
 #                         followed
 #   embedded-…            small stores written through the Java API with small files. mixed and moved-values come from
@@ -408,10 +412,20 @@ record_diverged() {
     keep diverged
 }
 
+# keep_queue NAME: runs the Java program of standard input against a new server, and records its store.
+keep_queue() {
+    cat >Worker.java
+    start data "$port"
+    "$("$scripts/jdk")/bin/java" --enable-native-access=ALL-UNNAMED -cp "$release/target/lib/*" Worker.java "$LB_ENDPOINT"
+    printf '%s\n' stat "getprefix '' --keys-only" 'lease list' | ask >"$1.txt"
+    stop KILL
+    pack "$1" data
+    keep "$1"
+}
+
 # Leaves a job in each state. The worker dies while it has one.
 record_queue() {
-    start data "$port"
-    cat >Worker.java <<'END'
+    keep_queue queue <<'END'
 import dev.longboat.client.LongboatClient;
 import dev.longboat.concurrent.*;
 
@@ -425,11 +439,67 @@ void main(String[] server) throws InterruptedException {
     Runtime.getRuntime().halt(0);
 }
 END
-    "$("$scripts/jdk")/bin/java" --enable-native-access=ALL-UNNAMED -cp "$release/target/lib/*" Worker.java "$LB_ENDPOINT"
-    printf '%s\n' stat "getprefix '' --keys-only" 'lease list' | ask >queue.txt
+}
+
+record_paused() {
+    keep_queue paused <<'END'
+import dev.longboat.client.LongboatClient;
+import dev.longboat.concurrent.*;
+
+void main(String[] server) throws InterruptedException {
+    JobQueue<String> jobs = LongboatClient.connect(server[0]).queue("mail/", Codec.TEXT);
+    jobs.add("paused");
+    Duration pause = Duration.ofDays(30);
+    CountDownLatch tried = new CountDownLatch(1);
+    try (JobWorkers _ = jobs.startWorkers(WorkerOptions.of(1).withPauses(pause, pause), job -> {
+        job.fail("the mailbox is full");
+        tried.countDown();
+    })) {
+        tried.await();
+    }
+    Runtime.getRuntime().halt(0);
+}
+END
+}
+
+has_forgotten() { [[ $(client get "$1" --rev "$2" 2>&1) == *REVISION_* ]]; }
+
+# The shortest rule is one minute.
+record_retention() {
+    start data "$port" --retention-for session/=1m
+    run <<<$'set session/a first\nset session/b deleted\nset mail/a first'
+    first_writes
+    run <<<$'set session/a second\ndel session/b\nset mail/a second'
+    second_writes
+    sleep 60
+    await has_forgotten session/a $((revisions[1] - 1))
+    fill | run
+    stop
+    start data "$port" --retention-for session/=3650d --retention-for mail/=3650d
+    run <<<'set session/a third'
+    note_moment
     stop KILL
-    pack queue data
-    keep queue
+    pack retention data
+    start data "$port"
+    { store_questions; printf 'history %s\n' session/{a,b} mail/a; } | ask >retention.txt
+    stop
+    keep retention
+}
+
+record_known_damage() {
+    start data "$port"
+    first_writes
+    stop
+    local segments=(data/journal/*.seg) at
+    at=$(grep -abo 'and a short last piece' "${segments[0]}" | cut -d: -f1)
+    printf XXXX | dd of="${segments[0]}" bs=1 seek="$at" conv=notrunc status=none
+    start data "$port"
+    client get large >/dev/null 2>&1 || true
+    await grep -q '\.seg' data/DAMAGE
+    printf '%s\n' stat "getprefix '' --keys-only" 'history kept' | ask >known-damage.txt
+    stop
+    pack known-damage data
+    keep known-damage
 }
 
 # The store source stands for the etcd. It compacts while the copy is away, which leaves a gap.

@@ -8,6 +8,7 @@ import dev.longboat.concurrent.JobWorkers;
 import dev.longboat.concurrent.WorkerOptions;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.releases.RollingUpgradeTest.Earlier;
 import dev.longboat.rig.Ports;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A worker with the jars of 1.3.0 runs a job in each state that this build leaves.
+/// A worker with the jars of an earlier release runs a job in each state that this build leaves.
 @Tag("ci")
 final class QueueUpgradeTest {
     private static final List<String> QUEUES = List.of("often", "undecodable", "retried", "closed", "loop", "paused");
@@ -47,9 +48,36 @@ final class QueueUpgradeTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void oldWorker_runsEveryJob_thatNewWorkersHaveTouched(boolean isServed) throws Exception {
+    void workerOfTheLastRelease_runsEveryJob_thatNewWorkersHaveTouched(boolean isServed) throws Exception {
+        assertThat(runOldWorker(Earlier.SEVENTH_RELEASE, isServed))
+                .containsOnlyOnce(
+                        "ran often 13",
+                        "ran undecodable 1",
+                        "ran retried 1",
+                        "ran closed 1",
+                        "ran loop 2",
+                        "ran paused 2");
+    }
+
+    /// This release does not count the tries of `startWorkers`. It is left to the long tier, so that
+    /// the gate builds only one release.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @Tag("long")
+    void workerOfTheSixthRelease_runsEveryJob_thatNewWorkersHaveTouched(boolean isServed) throws Exception {
+        assertThat(runOldWorker(Earlier.SIXTH_RELEASE, isServed))
+                .containsOnlyOnce(
+                        "ran often 1",
+                        "ran undecodable 1",
+                        "ran retried 1",
+                        "ran closed 1",
+                        "ran loop 2",
+                        "ran paused 1");
+    }
+
+    private List<String> runOldWorker(Earlier earlier, boolean isServed) throws Exception {
         Build old = Programs.compile(
-                RollingUpgradeTest.release(RollingUpgradeTest.Earlier.SIXTH_RELEASE),
+                RollingUpgradeTest.release(earlier),
                 List.of(Files.writeString(directory.resolve("Worker.java"), WORKER)),
                 directory.resolve("classes"));
         try (Store store = Store.open(
@@ -70,15 +98,9 @@ final class QueueUpgradeTest {
                     .redirectErrorStream(true)
                     .start();
             try {
-                assertThat(worker.inputReader().lines())
-                        .containsOnlyOnce(
-                                "ran often 1",
-                                "ran undecodable 1",
-                                "ran retried 1",
-                                "ran closed 1",
-                                "ran loop 2",
-                                "ran paused 1");
-                assertThat(worker.waitFor()).isZero();
+                List<String> lines = worker.inputReader().lines().toList();
+                assertThat(worker.waitFor()).as("%s", lines).isZero();
+                return lines;
             } finally {
                 worker.destroyForcibly();
             }

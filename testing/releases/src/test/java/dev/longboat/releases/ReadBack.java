@@ -41,6 +41,10 @@ record ReadBack(Recording recording, Map<String, List<JsonNode>> answers) {
         if (recording.release().equals(Recording.OLDER) && recording.name().startsWith("backup-")) {
             answers.put(lastReadByTime(answers.keySet()), List.of(error("REVISION_LOST")));
         }
+        if (recording.name().equals("retention")) {
+            // A note that a rule has shortened the history is recorded like an error without a reason.
+            answers.values().stream().filter(lines -> lines.size() > 1).forEach(lines -> lines.remove(error("")));
+        }
         if (recording.name().equals("secure")) {
             // Each login, and each event of the audit trail, takes a revision.
             withRevision(answers).forEach(document -> document.remove("revision"));

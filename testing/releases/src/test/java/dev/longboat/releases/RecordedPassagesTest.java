@@ -49,7 +49,7 @@ final class RecordedPassagesTest {
     static Stream<Recording> sources() {
         return Recording.named(
                 Effort.isLong()
-                        ? "(?!cluster|restored|repository|archive|salvaged|diverged|live-copy).*"
+                        ? "(?!cluster|restored|repository|archive|salvaged|diverged|live-copy|known-damage|retention).*"
                         : "killed|backup-incremental");
     }
 

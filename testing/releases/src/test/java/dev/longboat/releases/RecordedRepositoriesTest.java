@@ -26,7 +26,7 @@ final class RecordedRepositoriesTest {
     }
 
     static Stream<Recording> repositories() {
-        return Recording.named("repository.*");
+        return Recording.sampled("repository.*");
     }
 
     static Stream<Recording> repositoriesOfClusters() {
@@ -88,7 +88,7 @@ final class RecordedRepositoriesTest {
     }
 
     static Stream<Recording> backupsOfEveryKind() {
-        return Recording.named("backup-incremental|repository.*|archive|cluster-backups");
+        return Recording.sampled("backup-incremental|repository.*|archive|cluster-backups");
     }
 
     @ParameterizedTest

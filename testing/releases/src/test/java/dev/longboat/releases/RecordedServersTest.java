@@ -33,19 +33,19 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Starts servers of this build on the directories of every release, and asks them by `lbclient`.
 final class RecordedServersTest {
     static Stream<Recording> secure() {
-        return Recording.named("secure");
+        return Recording.sampled("secure");
     }
 
     static Stream<Recording> clusters() {
-        return Recording.named("cluster.*");
+        return Recording.sampled("cluster.*");
     }
 
     static Stream<Recording> etcd() {
-        return Recording.named("etcd");
+        return Recording.sampled("etcd");
     }
 
     static Stream<Recording> sites() {
-        return Recording.named("site.*");
+        return Recording.sampled("site.*");
     }
 
     @Test

@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.longboat.api.CorruptionException;
+import dev.longboat.api.Key;
 import dev.longboat.api.Operation;
 import dev.longboat.api.RangeQuery;
+import dev.longboat.api.RetentionRule;
+import dev.longboat.api.RevisionException;
 import dev.longboat.api.Transaction;
+import dev.longboat.api.View;
 import dev.longboat.client.HealthCondition;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.concurrent.Codec;
@@ -53,6 +57,18 @@ final class RecordedStatesTest {
 
     static Stream<Recording> queues() {
         return Recording.named("queue");
+    }
+
+    static Stream<Recording> pausedJobs() {
+        return Recording.named("paused");
+    }
+
+    static Stream<Recording> retentions() {
+        return Recording.named("retention");
+    }
+
+    static Stream<Recording> knownDamage() {
+        return Recording.named("known-damage");
     }
 
     static Stream<Recording> salvaged() {
@@ -104,6 +120,49 @@ final class RecordedStatesTest {
             store.commit(Transaction.of(new Operation.Revoke(lease)));
             assertThat(runAll(jobs)).containsExactlyInAnyOrder("set aside, try 1", "claimed, try 2");
             assertThat(store.statistics().keys()).isZero();
+        }
+    }
+
+    /// The job is due by the wall clock, so the test ends its pause and does not look at it before.
+    @ParameterizedTest
+    @MethodSource("pausedJobs")
+    void pausedJob_runsAfterItsPause_andKeepsItsTries(Recording recording) throws IOException, InterruptedException {
+        try (Store store = Store.open(recording.unpack(directory).resolve("data"), OPTIONS)) {
+            JobQueue<String> jobs = store.queue("mail/", Codec.TEXT);
+            assertThat(jobs.size()).isOne();
+            assertThat(jobs.failed()).isEmpty();
+
+            store.commit(Transaction.of(
+                    new Operation.Revoke(store.leases(0, 1).getFirst().lease().id())));
+
+            assertThat(runAll(jobs)).containsExactly("paused, try 2");
+            assertThat(store.statistics().keys()).isZero();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("retentions")
+    void rulesForPrefixes_stay_andSoDoesWhatTheyHaveForgotten(Recording recording) throws IOException {
+        try (Store store = RecordedStoresTest.open(recording.unpack(directory).resolve("data"))) {
+            Duration age = Duration.ofDays(3650);
+            assertThat(store.prefixHorizons().rules())
+                    .containsExactlyInAnyOrder(RetentionRule.of("session/", age), RetentionRule.of("mail/", age));
+            View early = View.at(store.get("mail/a").orElseThrow().version().createRevision());
+            assertThat(store.get(Key.of("mail/a"), early).orElseThrow().value().text())
+                    .isEqualTo("first");
+            assertThatThrownBy(() -> store.get(Key.of("session/a"), early))
+                    .isInstanceOf(RevisionException.class)
+                    .hasMessageContaining("session/");
+        }
+    }
+
+    /// Nothing reads the damaged value, so only the list can tell.
+    @ParameterizedTest
+    @MethodSource("knownDamage")
+    void knownDamage_isKnownAtTheNextStart(Recording recording) throws IOException {
+        try (Store store = RecordedStoresTest.open(recording.unpack(directory).resolve("data"))) {
+            assertThat(store.statistics().damagedFiles()).isOne();
+            StoreContents.check(recording, store);
         }
     }
 

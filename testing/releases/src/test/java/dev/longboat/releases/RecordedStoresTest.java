@@ -38,7 +38,8 @@ final class RecordedStoresTest {
     private static final long REVISION_BUMP = 1000;
 
     static Stream<Recording> stores() {
-        return Recording.named("(?!backup-|repository|archive|etcd|secure|cluster|site|salvaged|diverged|live-copy).*");
+        return Recording.named(
+                "(?!backup-|repository|archive|etcd|secure|cluster|site|salvaged|diverged|live-copy|known-damage).*");
     }
 
     static Stream<Recording> olderStores() {

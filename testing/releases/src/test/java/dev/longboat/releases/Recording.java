@@ -1,5 +1,6 @@
 package dev.longboat.releases;
 
+import dev.longboat.testkit.Effort;
 import dev.longboat.testkit.SimDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -7,9 +8,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Collections;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -19,8 +24,8 @@ record Recording(String release, String name) {
     /// The release whose stores have the older format.
     static final String OLDER = "748e4b7";
 
-    /// Every release, with the SHA-256 of its `SHA256SUMS`.
-    static final Map<String, String> RELEASES = Map.of(
+    /// Every release from the oldest on, with the SHA-256 of its `SHA256SUMS`.
+    static final Map<String, String> RELEASES = inOrder(
             OLDER,
             "2b9c329f5ce48d4b2974ba84b6c1029d384de615d02c3f169680fba577c078fb",
             "241a98a9",
@@ -32,12 +37,21 @@ record Recording(String release, String name) {
             "91d0823c",
             "4f2725c0cfc96e9d2f69ceb9d94bba9792fb139cc77ff2172d6455a05423ce4f",
             "91a0c668",
-            "2daad8c3f9d98d1c10ad37d6309f8fd84803f4a5938f1fbb78fd3b781b5b62dc");
+            "2daad8c3f9d98d1c10ad37d6309f8fd84803f4a5938f1fbb78fd3b781b5b62dc",
+            "7b33b3b1",
+            "0d642594f9d97e75076884696c09b3b8237d047b8559f83ee84df9135b5b92cc");
+
+    private static Map<String, String> inOrder(String... releasesAndSums) {
+        Map<String, String> sums = new LinkedHashMap<>();
+        for (int i = 0; i < releasesAndSums.length; i += 2) {
+            sums.put(releasesAndSums[i], releasesAndSums[i + 1]);
+        }
+        return Collections.unmodifiableMap(sums);
+    }
 
     /// Returns the recordings of all releases.
     static Stream<Recording> all() {
         return RELEASES.keySet().stream()
-                .sorted()
                 .flatMap(release -> lines(directory(release).resolve("SHA256SUMS")).stream()
                         .filter(line -> line.endsWith(".zip"))
                         .map(line -> new Recording(release, line.replaceAll(".* |\\.zip$", ""))));
@@ -46,6 +60,19 @@ record Recording(String release, String name) {
     /// Returns the recordings whose names match a regular expression.
     static Stream<Recording> named(String pattern) {
         return all().filter(recording -> recording.name().matches(pattern));
+    }
+
+    /// Like [#named], for a test that starts processes. Except in the long tier, it takes only the
+    /// oldest and the newest recording of each name, so that the gate does not grow with each release.
+    static Stream<Recording> sampled(String pattern) {
+        if (Effort.isLong()) {
+            return named(pattern);
+        }
+        return named(pattern)
+                .collect(Collectors.groupingBy(Recording::name, TreeMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .flatMap(same -> Stream.of(same.getFirst(), same.getLast()).distinct());
     }
 
     /// Returns the directory with the recordings of a release.

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// A cluster of an earlier release is upgraded under load, by the recipe in `docs/cluster.md`.
 ///
 /// `scripts/build-release` builds that release, unless the variable with its name, such as
-/// `SIXTH_RELEASE`, names the directory of a build.
+/// `SEVENTH_RELEASE`, names the directory of a build.
 @Tag("long")
 final class RollingUpgradeTest {
     private static final String NODES = "n1=127.0.0.1:7001,n2=127.0.0.1:7002,n3=127.0.0.1:7003";
@@ -38,9 +38,10 @@ final class RollingUpgradeTest {
         THIRD_RELEASE("aa32113c", "1.0.0"),
         FOURTH_RELEASE("17e09a54", "1.1.0"),
         FIFTH_RELEASE("91d0823c", "1.2.0"),
-        SIXTH_RELEASE("91a0c668", "1.3.0");
+        SIXTH_RELEASE("91a0c668", "1.3.0"),
+        SEVENTH_RELEASE("7b33b3b1", "1.4.0");
 
-        private static final Features OF_THE_SIXTH = new Features(0x3d974);
+        private static final Features OF_THE_SEVENTH = new Features(0x7d974);
 
         private final String commit;
         private final String version;
@@ -56,7 +57,7 @@ final class RollingUpgradeTest {
 
         /// What the status adds while only some nodes run this release.
         private String waitNotice() {
-            return this == SIXTH_RELEASE && OF_THE_SIXTH.containsAll(Features.SUPPORTED) ? "" : WAITING;
+            return this == SEVENTH_RELEASE && OF_THE_SEVENTH.containsAll(Features.SUPPORTED) ? "" : WAITING;
         }
     }
 

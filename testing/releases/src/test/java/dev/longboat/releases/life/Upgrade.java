@@ -12,7 +12,7 @@ record Upgrade() implements Event {
 
     @Override
     public void prepare(Deployment store) throws IOException {
-        store.install(Build.ofRelease("SIXTH_RELEASE", "91a0c668"), "--follow-protect", "--retention-for");
+        store.install(Build.ofRelease("SEVENTH_RELEASE", "7b33b3b1"));
     }
 
     @Override
