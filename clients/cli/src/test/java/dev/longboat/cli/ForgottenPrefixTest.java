@@ -15,6 +15,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -117,9 +119,40 @@ final class ForgottenPrefixTest {
         forget(JOBS);
 
         assertThat(server.run(4, "undo 4" + SKIP)).contains("all these keys are left out");
-        assertThat(server.run(4, "undo 5")).contains("may have changed", "--prefix");
+        assertThat(server.run(4, "undo 4")).contains("may have changed", "--prefix");
+        store.put(JOBS + "open", "again");
+        forget(JOBS);
+        server.run(4, "undo 4");
         server.run(0, "undo 5 --prefix app/a");
         assertThat(server.run(5, "undo 5" + SKIP)).contains("changed since");
+    }
+
+    @Test
+    void undoOfAnOrdinaryKey_needsNoOption_thoughARuleHasPassedIt() {
+        store.put("app/a", "newest");
+        store.put(JOBS + "open", "later");
+        forget(JOBS);
+
+        assertThat(server.run(0, "undo 4 --dry-run")).contains("app/a");
+        assertThat(server.run(0, "undo 4")).doesNotContain("in part", "left out");
+
+        assertThat(server.values("app/")).isEqualTo(Map.of("a", "new", "jobs/open", "later"));
+    }
+
+    @Test
+    void forgottenKey_thatLivedBetweenTwoBackups_isFoundInTheHistoryOfTheLaterOne() throws IOException {
+        server.addToRepository();
+        store.put(JOBS + "short", "its past");
+        store.delete(JOBS + "short");
+        server.addToRepository();
+        forget(JOBS);
+        server.addToRepository();
+
+        Matcher offer = Pattern.compile("an earlier backup[^\n]*(--backup \\S+)")
+                .matcher(server.run(3, "get " + JOBS + "short --backup BACKUP"));
+
+        assertThat(offer.find()).isTrue();
+        assertThat(server.run(0, "history " + JOBS + "short " + offer.group(1))).contains("its past");
     }
 
     @Test

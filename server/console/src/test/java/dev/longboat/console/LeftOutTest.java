@@ -106,7 +106,7 @@ final class LeftOutTest {
 
     @Test
     void undo_leavesItOutIfAsked() {
-        assertIsRefused(() -> page.send("POST", "/undo", "revision", 5));
+        assertIsRefused(() -> page.send("POST", "/undo", "revision", 6));
         assertThat(page.send("POST", "/undo", "revisions", "5-8", "skip_forgotten", true)
                         .at(LEFT_OUT))
                 .isEqualTo(LEASES);

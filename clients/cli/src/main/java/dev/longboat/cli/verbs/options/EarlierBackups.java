@@ -77,12 +77,24 @@ final class EarlierBackups {
         if (having.isPresent()) {
             call.say("an earlier backup has what was deleted since: %s", reader.offer(having.get()));
         } else if (whole > 0) {
+            // What lived only between two backups is in the history of the later one.
+            long before = earlier.get(whole - 1).revision();
+            if (isMissed && whole < earlier.size() && empty.stream().anyMatch(range -> isForgotten(range, before))) {
+                call.say(
+                        "an earlier backup may have the forgotten versions, which lbclient history lists: %s",
+                        reader.offer(earlier.get(whole)));
+            }
             call.say(
                     "an earlier backup may have what was purged or forgotten since: %s",
                     reader.offer(earlier.get(whole - 1)));
         } else if (isMissed) {
             call.say("earlier backups: %d; --backup takes each name that this lists: %s", earlier.size(), listCommand);
         }
+    }
+
+    private boolean isForgotten(KeyRange range, long revision) {
+        return revision < backup.oldestRevision()
+                || !backup.forgottenAt(range, revision).isEmpty();
     }
 
     /// Returns the index of the first backup at whose revision the open one knows all the keys.

@@ -55,16 +55,36 @@ public final class WrittenKeys {
 
     /// @param leftOut the prefixes that are not searched
     /// @param rowsMax the most rows to read
-    /// @throws dev.longboat.api.RevisionException when another prefix may have forgotten such keys
-    public WrittenKeys(ReadState read, Undo undo, List<Key> leftOut, long rowsMax) {
+    /// @throws dev.longboat.api.RevisionException when another prefix has forgotten the past of a
+    ///     key that an undo would bring back, or may have forgotten such a key
+    public WrittenKeys(ReadState read, Undo undo, List<Key> leftOut, long rowsMax) throws IOException {
         this.read = read;
         this.revisions = undo.revisions();
         this.now = new VersionReader(read.set(), read.reach(), read.revision(), View.NEWEST);
-        for (KeyRange keys : undo.keys().without(leftOut)) {
-            read.reach().checkKept(keys, revisions.first() - 1);
-            scans.add(new ChangeScan(new Watcher(keys, revisions.first(), () -> {}), revisions.first(), false));
-        }
         this.rowsLeft = rowsMax;
+        long before = revisions.first() - 1;
+        List<KeyRange> parts = undo.keys().without(leftOut);
+        List<Key> forgotten = parts.stream()
+                .flatMap(keys -> read.reach().prefixHorizons().forgottenAt(keys, before).stream())
+                .distinct()
+                .toList();
+        // A key whose newest change is not among the revisions is left alone in any case, and that
+        // change is known unless deleted keys are dropped.
+        forgotten.forEach(prefix -> search(KeyRange.prefix(prefix.bytes())));
+        boolean isHarmless = forgotten.stream()
+                        .allMatch(prefix -> read.reach().of(prefix.stored()).droppedBelow() <= revisions.first())
+                && next().isEmpty();
+        parts.forEach(keys -> keys.without(forgotten).forEach(this::search));
+        Optional<Written> first = isHarmless && !forgotten.isEmpty() ? next() : Optional.empty();
+        if (first.isPresent()) {
+            found.addFirst(first.get());
+        } else { // Without any key, the revisions have probably written forgotten ones.
+            parts.forEach(keys -> read.reach().checkKept(keys, before));
+        }
+    }
+
+    private void search(KeyRange keys) {
+        scans.add(new ChangeScan(new Watcher(keys, revisions.first(), () -> {}), revisions.first(), false));
     }
 
     /// Returns the next key; empty after the last.
