@@ -39,6 +39,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -432,6 +433,68 @@ final class JumpedCopyTest {
                 .close();
         assertThat(catchUp()).doesNotContain("comparing");
         assertThat(value(copy.store(), A)).isEqualTo(object("old"));
+    }
+
+    /// Rotates [#A] and makes [#B] while no import runs, and returns a later time of that outage.
+    private Instant outage() {
+        etcd.put(A, object("rotated"));
+        etcd.put(B, object("added"));
+        Instant time = nextSecond();
+        await().until(() -> Instant.now().isAfter(time.plusSeconds(2)));
+        etcd.put(A, object("accident"));
+        catchUp();
+        return time;
+    }
+
+    @Test
+    void timeInAnOutage_isRefusedForItsObjects_alsoAfterEveryKindOfJump() throws Exception {
+        Instant before = nextSecond();
+        catchUp();
+        Instant time = outage();
+        long added = copy.store().get(B).orElseThrow().version().revision();
+        String named = added + " (configmap kube-system/b)";
+
+        assertThat(undo(4, "--since 1h --until " + time)).contains("outage", named);
+        assertThat(lbclient(4, "kube restore cm b -n kube-system --yes --as-of " + time + " --into " + url))
+                .contains(named);
+        assertThat(undo(0, "secrets --since " + time)).doesNotContain("Choose a revision");
+        assertThat(undo(0, "--dry-run --since " + before)).doesNotContain("Choose a revision");
+        assertThat(lbclient(0, "kube changes")).contains("had an outage");
+        assertThat(lbclient(0, "kube get cm a -n kube-system --as-of " + time)).contains("had an outage");
+        for (Callable<?> jump : List.<Callable<?>>of(
+                () -> {
+                    restore(lastBackup(), OptionalLong.empty());
+                    return catchUp();
+                },
+                () -> {
+                    salvage();
+                    return catchUp();
+                },
+                () -> {
+                    restoreAsOf(before);
+                    return catchUp();
+                })) {
+            var _ = jump.call();
+            assertThat(undo(4, "--since " + time)).contains(named);
+        }
+        assertThat(value(etcd, A)).isEqualTo(object("accident"));
+    }
+
+    @Test
+    void leases_areKnownAfterASalvageAndARestore_thoughEtcdHasCompacted() throws Exception {
+        long lease = etcd.grant(Duration.ofHours(1)).id();
+        etcd.commit(Transaction.of(new Operation.Put(Key.of(B), NewValue.of(new byte[1]), lease)));
+        catchUp();
+        long held = copy.store().revision();
+        salvage();
+        restore(lastBackup(), OptionalLong.empty());
+        etcd.delete(B);
+        catchUp();
+        etcd.trimTo(etcd.revision());
+
+        assertThat(takeBack(B, held, false)).containsExactly(Obstacle.LEASE);
+        finish();
+        assertThat(copy.store().get(".longboat/import/lease/" + B)).isEmpty();
     }
 
     @Test

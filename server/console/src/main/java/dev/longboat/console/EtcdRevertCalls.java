@@ -1,8 +1,11 @@
 package dev.longboat.console;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.protobuf.ByteString;
 import dev.longboat.access.GuardedSnapshot;
 import dev.longboat.access.GuardedStore;
+import dev.longboat.api.EventCursor;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyRange;
@@ -21,9 +24,11 @@ import dev.longboat.etcdproto.internal.copy.EtcdEditor;
 import dev.longboat.etcdproto.internal.copy.EtcdRevert;
 import dev.longboat.etcdproto.internal.copy.EtcdRevert.Candidate;
 import dev.longboat.etcdproto.internal.copy.StandIns;
+import dev.longboat.etcdproto.internal.copy.TimeDoubt;
 import dev.longboat.grpc.Failure;
 import dev.longboat.grpc.RefusedException;
 import dev.longboat.kube.Gaps;
+import dev.longboat.kube.Outages;
 import dev.longboat.kube.Storage;
 import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.survey.Preview;
@@ -38,6 +43,7 @@ import java.util.stream.Stream;
 record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
     private static final int ITEMS_MAX = 1000;
     private static final int NAMED_MAX = 100;
+    private static final int NAME_BYTES_MAX = 200;
     private static final int HISTORY_PAGE = 100;
 
     /// The most that the keys of a plan may take, each with [#KEY_OVERHEAD_BYTES].
@@ -47,6 +53,7 @@ record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
 
     /// @param revision the oldest to which a key goes back
     /// @param leasesUnknown see [EtcdRevert#leasesUnknown]
+    /// @param undated the changes that may be older than the chosen time, as [TimeDoubt#judge] says
     /// @param kubernetes whether it has objects of Kubernetes
     private record Plan(
             String plan,
@@ -55,6 +62,8 @@ record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
             long left,
             Rows leftKeys,
             long leasesUnknown,
+            Rows leasesUnknownKeys,
+            Optional<String> undated,
             boolean kubernetes,
             Rows items,
             Optional<List<PrefixName>> leftOut) {}
@@ -89,6 +98,10 @@ record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
         return Key.of(wire.toByteArray());
     }
 
+    private static String name(Key key) {
+        return new String(key.bytes(), 0, Math.min(key.size(), NAME_BYTES_MAX), UTF_8);
+    }
+
     private static List<StandIns.Change> changes(GuardedStore store, ByteString key, long before) {
         try (GuardedSnapshot now = store.snapshot()) {
             return now.history(key(key), before, HISTORY_PAGE).stream()
@@ -116,6 +129,7 @@ record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
         private long left;
         private long bytes;
         private long moment;
+        private Optional<String> undated = Optional.empty();
         private LeftOut out = new LeftOut(List.of());
 
         Planning(Question question, FollowedEtcd etcd) {
@@ -142,7 +156,32 @@ record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
                 throw Json.malformed("none of these keys is copied from etcd");
             }
             ranges.forEach(isUndo ? this::foreseeUndo : this::foreseeRevert);
+            if (question.isAtTime()) {
+                undated = TimeDoubt.of(
+                                new Outages(new KubeStorage(question, "")),
+                                history.keys().prefix(),
+                                question.time(),
+                                question.at())
+                        .flatMap(doubt -> judge(doubt, ranges));
+            }
             revert.plan(candidates, moment);
+        }
+
+        private Optional<String> judge(TimeDoubt doubt, List<KeyRange> ranges) {
+            try (GuardedSnapshot end = store.snapshot(View.at(doubt.until()))) {
+                ranges.stream()
+                        .flatMap(it -> it.without(out.prefixes()).stream())
+                        .forEach(keys -> {
+                            try (EventCursor events = end.events(keys, doubt.after())) {
+                                while (events.next()) {
+                                    doubt.add(
+                                            events.current().revision(),
+                                            name(events.current().key()));
+                                }
+                            }
+                        });
+            }
+            return doubt.judge();
         }
 
         private void foreseeUndo(KeyRange keys) {
@@ -197,7 +236,12 @@ record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
                     planned.size(),
                     left + revert.left().size(),
                     leftNames(),
-                    revert.leasesUnknown(),
+                    revert.leasesUnknown().size(),
+                    Rows.names(revert.leasesUnknown().stream()
+                            .limit(NAMED_MAX)
+                            .map(EtcdRevertCalls::key)
+                            .toList()),
+                    undated,
                     revert.touches(Storage.USUAL_PREFIX),
                     items,
                     out.shown());

@@ -9,17 +9,25 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/// Tells a program that the moment which it reads lies in a gap of a live copy, so that etcd may
-/// have had other values then. Immutable.
+/// Tells a program that the moment which it reads lies in a gap or an outage of a live copy, so
+/// that etcd may have had other values then. Immutable.
 ///
-/// @param interval the times of the gap, as `FROM/TO`
-record GapHeader(String interval) {
-    private static final String NAME = "Longboat-Gap";
+/// @param interval the times of the gap or the outage, as `FROM/TO`
+record GapHeader(String name, String interval) {
+    private GapHeader(String name, long fromMs, long toMs) {
+        this(name, Instant.ofEpochMilli(fromMs) + "/" + Instant.ofEpochMilli(toMs));
+    }
 
     /// Returns the header for the parameter `at`, if that needs one. May block on disk.
     ///
     /// @param whole the store, with the right to read everything
     static Optional<GapHeader> of(Question question, GuardedStore whole) {
+        return ofGap(question, whole)
+                .or(() -> ShownOutage.of(question, whole)
+                        .map(it -> new GapHeader("Longboat-Outage", it.fromMs(), it.toMs())));
+    }
+
+    private static Optional<GapHeader> ofGap(Question question, GuardedStore whole) {
         List<ShownGap> gaps =
                 question.text("at").flatMap(_ -> ShownGap.all(whole)).orElse(List.of());
         if (gaps.isEmpty()) {
@@ -31,7 +39,7 @@ record GapHeader(String interval) {
         return gaps.stream()
                 .filter(gap -> gap.hides(revision, time))
                 .findFirst()
-                .map(gap -> new GapHeader(Instant.ofEpochMilli(gap.fromMs()) + "/" + Instant.ofEpochMilli(gap.toMs())));
+                .map(gap -> new GapHeader("Longboat-Gap", gap.fromMs(), gap.toMs()));
     }
 
     Answer addTo(Answer answer) {
@@ -58,7 +66,7 @@ record GapHeader(String interval) {
 
     private Map<String, String> addTo(Map<String, String> headers) {
         Map<String, String> all = new HashMap<>(headers);
-        all.put(NAME, interval);
+        all.put(name, interval);
         return all;
     }
 }

@@ -20,6 +20,7 @@ import dev.longboat.kube.Notice;
 import dev.longboat.kube.Notice.Reason;
 import dev.longboat.kube.ObjectKey;
 import dev.longboat.kube.Observer;
+import dev.longboat.kube.Outages;
 import dev.longboat.kube.Reach;
 import dev.longboat.kube.Rendering;
 import dev.longboat.kube.Restore;
@@ -155,7 +156,12 @@ record KubeCalls(CommitTimes times, Optional<FollowedEtcd> etcd) {
     }
 
     private RestorePlan planOf(Question question, Named named) {
-        return translating(named.storage(), () -> restoreIn(named.storage()).plan(named.key(), question.at(), now()));
+        return translating(named.storage(), () -> {
+            Restore restore = restoreIn(named.storage());
+            return question.isAtTime()
+                    ? new Outages(named.storage()).plan(restore, named.key(), question.time(), question.at(), now())
+                    : restore.plan(named.key(), question.at(), now());
+        });
     }
 
     private RestorePlan undoOf(KubeStorage storage) {
@@ -251,7 +257,7 @@ record KubeCalls(CommitTimes times, Optional<FollowedEtcd> etcd) {
                     : Optional.empty();
             String message = e.notice() + limit.map(it -> "; " + it).orElse("");
             throw switch (e.notice().reason()) {
-                case BEING_DELETED, OTHER_CLUSTER -> conflict(message);
+                case BEING_DELETED, OTHER_CLUSTER, IN_OUTAGE -> conflict(message);
                 case TOO_MANY, FUTURE, BAD_EXCLUSION, UNKNOWN_KIND, AMBIGUOUS_KIND -> Json.malformed(message);
                 default -> new NotFoundException(message);
             };

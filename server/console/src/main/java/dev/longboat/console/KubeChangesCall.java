@@ -6,6 +6,7 @@ import dev.longboat.kube.CopyState;
 import dev.longboat.kube.ForgottenFolders;
 import dev.longboat.kube.Gaps;
 import dev.longboat.kube.Observer;
+import dev.longboat.kube.Outages;
 import dev.longboat.kube.Reach;
 import dev.longboat.kube.Storage;
 import java.time.Duration;
@@ -72,7 +73,9 @@ record KubeChangesCall(KubeCalls kube) {
                                         ForgottenFolders.at(storage, reach.after())
                                                 .notice())
                                 .flatMap(Optional::stream),
-                        Gaps.of(storage).between(reach.after(), Long.MAX_VALUE).stream())));
+                        Stream.concat(
+                                Gaps.of(storage).between(reach.after(), Long.MAX_VALUE).stream(),
+                                new Outages(storage).between(reach.after(), Long.MAX_VALUE).stream()))));
     }
 
     private static ShownBurst shown(Storage storage, Burst burst, int limit) {

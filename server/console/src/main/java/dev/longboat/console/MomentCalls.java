@@ -26,6 +26,7 @@ record MomentCalls(CommitTimes times, GuardedStore whole, LiveCopies copies) {
             long newest,
             long oldest,
             Optional<List<ShownGap>> gaps,
+            Optional<ShownOutage> outage,
             Optional<List<LiveCopies.Shown>> copies,
             Optional<List<Horizon>> horizons) {}
 
@@ -63,6 +64,7 @@ record MomentCalls(CommitTimes times, GuardedStore whole, LiveCopies copies) {
                 newest,
                 store.oldestRevision(),
                 ShownGap.all(whole),
+                ShownOutage.of(question, whole),
                 copies.shown(),
                 horizons(store));
     }

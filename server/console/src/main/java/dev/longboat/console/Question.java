@@ -369,6 +369,24 @@ record Question(Request request, Map<String, String> parameters) {
         return text("at").map(this::revision).orElse(0L);
     }
 
+    /// Whether `at` names a time, and no revision.
+    boolean isAtTime() {
+        return text("at").filter(at -> !at.startsWith("r")).isPresent();
+    }
+
+    /// Returns the time of a question that [#isAtTime].
+    Instant time() {
+        try {
+            return Instant.parse(text("at").orElseThrow());
+        } catch (DateTimeException _) {
+            throw malformedMoment();
+        }
+    }
+
+    private static RuntimeException malformedMoment() {
+        return Json.malformed("at must be a revision such as r48210, or a time such as 2026-12-16T14:03:00Z");
+    }
+
     /// Looks at the store as it was at that revision, and counts exactly if that is asked for. May
     /// block on disk.
     Survey survey() {
@@ -386,7 +404,7 @@ record Question(Request request, Map<String, String> parameters) {
         try {
             return store().revisionAt(Instant.parse(at));
         } catch (DateTimeException _) {
-            throw Json.malformed("at must be a revision such as r48210, or a time such as 2026-12-16T14:03:00Z");
+            throw malformedMoment();
         }
     }
 }

@@ -931,7 +931,7 @@ components:
     at:
       name: at
       in: query
-      description: The moment to look at. If it lies in a gap of a live copy, the header Longboat-Gap has that gap's times as FROM/TO.
+      description: The moment to look at. If it lies in a gap of a live copy, the header Longboat-Gap has that gap's times as FROM/TO. If a time lies in an outage of the copy, the header Longboat-Outage has those of the outage.
       schema: {type: string}
     key: {name: key, in: query, schema: {type: string}}
     key_base64: {name: key_base64, in: query, schema: {type: string}}
@@ -1122,6 +1122,16 @@ components:
               until: {type: integer, description: 'Its last revision, once it is complete.'}
               from_ms: {type: integer}
               to_ms: {type: integer}
+        outage:
+          description: The outage of a live copy in which the time of `at` lies. etcd's changes of that time are dated too late.
+          type: object
+          required: [prefix, after, from_ms, to_ms]
+          properties:
+            prefix: {type: string, description: That of the copied keys.}
+            after: {type: integer, description: The last revision before those changes.}
+            until: {type: integer, description: 'The last of those changes, once the copy has caught up.'}
+            from_ms: {type: integer}
+            to_ms: {type: integer}
         horizons:
           description: The prefixes whose history is shorter than the store's.
           type: array
@@ -1530,6 +1540,8 @@ components:
         plan: {type: string, description: Identifies this plan.}
         revision: {type: integer, description: The oldest revision to which a key goes back.}
         leases_unknown: {type: integer, description: How many keys come back without a lease although they may have had one.}
+        leases_unknown_keys: {type: array, items: {$ref: '#/components/schemas/KeyName'}}
+        undated: {type: string, description: 'Names the changes that may be older than the time of `at`, if the copy has no record of its outages then.'}
         kubernetes: {type: boolean, description: Whether it writes objects of Kubernetes.}
         keys: {type: integer, description: How many keys would change.}
         left: {type: integer, description: How many keys would be left alone.}

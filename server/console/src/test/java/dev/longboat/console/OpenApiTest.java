@@ -37,6 +37,7 @@ import dev.longboat.testkit.SimDisk;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -316,8 +317,27 @@ final class OpenApiTest {
                                 plan.path("plan").asString())
                         .number("/keys"))
                 .isEqualTo(1);
+        timeInDoubt(root);
         console.store.deleteAll(KeyRange.prefix(".longboat/"), "");
         console.site = usual;
+    }
+
+    /// A plan for a time warns if the copy has no records, and is refused in a recorded outage.
+    private void timeInDoubt(Caller root) {
+        long after = console.store
+                .put(".longboat/import/lock:e/", "SERVER 1 heartbeat")
+                .revision();
+        Instant time = Instant.ofEpochSecond(Clock.system().wallMillis() / 1000 + 1);
+        await().until(() -> Clock.system().wallMillis() > time.toEpochMilli());
+        long late = console.store.put("e/late", "v").revision();
+        put(".longboat/import/checkpoint:e/", "stage=following revision=8 events=0 cluster=1 checked=1 version=2");
+        assertThat(get(root, "/etcd/revert", "at", time).at("/undated")).isEqualTo(late + " (e/late)");
+
+        put(".longboat/import/outage/" + after + ":e/", "from=5000 after=" + after + " until=" + late + " to=9000");
+        assertThatThrownBy(() -> root.get("/etcd/revert", "at", time)).hasMessageContaining(late + " (e/late)");
+        Told moment = get(root, "/moment", "at", time);
+        assertThat(moment.number("/outage/until")).isEqualTo(late);
+        assertThat(moment.header("Longboat-Outage")).isEqualTo("1970-01-01T00:00:05Z/1970-01-01T00:00:09Z");
     }
 
     /// Uses the routes that are made for programs.

@@ -20,9 +20,10 @@ public final class Rights {
     /// Allows nothing.
     public static final Rights NONE = new Rights(Map.of(), false, Optional.empty());
 
-    /// Where the live copy of an etcd records its gaps, as times and revisions. They qualify every
-    /// read of the past, so whoever may read some key may read them.
-    private static final Ranges GAPS = Ranges.of(List.of(KeyRange.prefix(".longboat/import/gap/")));
+    /// Where the live copy of an etcd records its gaps and outages, as times and revisions. They
+    /// qualify every read of the past, so whoever may read some key may read them.
+    private static final Ranges GAPS =
+            Ranges.of(List.of(KeyRange.prefix(".longboat/import/gap/"), KeyRange.prefix(".longboat/import/outage/")));
 
     /// The ranges in which each right holds, in their order. No two of them touch.
     private final Map<Right, Ranges> ranges;

@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 /// Turns the writes of a span of revisions into [Change]s. Confined to one thread.
 final class ChangeScan {
     /// The folders that get most of a cluster's writes, in their order. They are not even read.
-    private static final List<String> HEARTBEATS = List.of(ObjectKey.EVENTS, "leases", "masterleases");
+    private static final List<String> HEARTBEATS =
+            List.of(ObjectKey.EVENTS, "leases", "masterleases", "peerserverleases");
 
     /// The other folders that only Kubernetes and its drivers keep.
     private static final Set<String> DERIVED = Set.of(
@@ -70,22 +71,30 @@ final class ChangeScan {
         return of(storage, after, after, spanEnd, selection, observer);
     }
 
+    /// Like [#of], but it reads nothing after the span.
+    static List<Change> upTo(Storage storage, long after, long spanEnd, Selection selection) {
+        return new ChangeScan(storage, after, after, spanEnd, selection).run(spanEnd, Observer.SILENT);
+    }
+
     /// @param start where the scan begins, but for folders that reach back only to `after`
     private static List<Change> of(
             Storage storage, long start, long after, long spanEnd, Selection selection, Observer observer) {
         long until = storage.revision();
-        ChangeScan scan = new ChangeScan(storage, start, after, spanEnd, selection);
+        return new ChangeScan(storage, start, after, spanEnd, selection).run(until, observer);
+    }
+
+    private List<Change> run(long until, Observer observer) {
         String from = "";
         for (String folder : HEARTBEATS) {
-            scan.read(from, folder + "/", until, observer);
+            read(from, folder + "/", until, observer);
             from = folder + (char) ('/' + 1);
         }
-        scan.read(from, "~", until, observer); // Kubernetes' folders begin with letters or digits.
-        scan.changes.sort(Comparator.comparingLong(Change::revision)
+        read(from, "~", until, observer); // Kubernetes' folders begin with letters or digits.
+        changes.sort(Comparator.comparingLong(Change::revision)
                 .thenComparing(change -> change.key().key()));
-        scan.changes.stream().filter(Change::isDeletion).forEach(scan::findCause);
-        BurstGrouping.markSteady(scan.changes);
-        return scan.changes;
+        changes.stream().filter(Change::isDeletion).forEach(this::findCause);
+        BurstGrouping.markSteady(changes);
+        return changes;
     }
 
     /// Like [#of], but what came shortly before counts too, so that a burst is the same wherever a

@@ -57,7 +57,7 @@ public final class CopyState {
                 .map(last -> Reason.HISTORY_ENDS.of(last));
     }
 
-    private static Optional<Version> readableCheckpoint(Storage storage) {
+    static Optional<Version> readableCheckpoint(Storage storage) {
         return storage.root().mayRead(CHECKPOINT) ? checkpoint(storage) : Optional.empty();
     }
 

@@ -72,6 +72,12 @@ public record Notice(Reason reason, List<String> arguments) {
         SHORT_LIVED("it did not exist before the span"),
         HELM_RECORD("it is a record of Helm; helm rollback takes an upgrade back"),
         GAP("the history has a gap from %s to %s; of that time it has only the net result, dated at its end"),
+        OUTAGE("the live copy had an outage from %s to %s; etcd's changes of that time are dated at its end"),
+        IN_OUTAGE(
+                "that time lies in an outage of the live copy, from %s to %s, so it is unknown which changes came before it."
+                        + " Choose a revision instead: %s is before the outage, and %s is after it. In between, these changed: %s"),
+        OUTAGES_UNKNOWN(
+                "the copy has no record of its outages at that time, so etcd may have made these changes before it: %s"),
         GAP_VANISHED("it vanished in a gap of the history, and may have had newer versions"),
         GAP_OUTCOME("it vanished in a gap of the history, and may have run then; --rerun-finished restores it anyway"),
         GAP_VOLUME(

@@ -72,6 +72,21 @@ public final class RestorePlan {
                 .toList();
     }
 
+    private RestorePlan(RestorePlan plan, List<Notice> warnings) {
+        this.search = plan.search;
+        this.moment = plan.moment;
+        this.steps = plan.steps;
+        this.items = plan.items;
+        this.warnings = warnings;
+        this.elsewhere = plan.elsewhere;
+    }
+
+    /// Returns this plan with one more warning.
+    RestorePlan warningOf(Notice notice) {
+        return new RestorePlan(
+                this, Stream.concat(warnings.stream(), Stream.of(notice)).toList());
+    }
+
     /// The revision after which the changes are taken back.
     public long moment() {
         return moment;

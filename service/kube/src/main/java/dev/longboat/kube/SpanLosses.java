@@ -58,6 +58,9 @@ final class SpanLosses {
                 .forEach(this::decide);
         span.start().limit().ifPresent(losses.elsewhere::add);
         losses.elsewhere.addAll(Gaps.of(storage).between(losses.moment, span.until()));
+        if (span.isBurst()) { // Changes that were copied together look like one burst.
+            losses.elsewhere.addAll(new Outages(storage).between(losses.moment, span.until()));
+        }
         losses.nameOthers(
                 changes.stream()
                         .filter(change -> change.isLoss() && change.origin().revision() <= span.until())

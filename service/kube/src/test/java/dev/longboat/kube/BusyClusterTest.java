@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.kube.Notice.Reason;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -33,6 +34,29 @@ final class BusyClusterTest {
 
     private static String letters(int number) {
         return Character.toString('a' + number % 26) + Character.toString('a' + number / 26);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"events/ci/a", "leases/ci/a", "masterleases/10.0.0.1", "peerserverleases/apiserver-a"})
+    void heartbeats_areNotEvenRead(String key) {
+        MemoryStorage storage = new MemoryStorage();
+        storage.put("namespaces/ci", new byte[1]);
+        long before = storage.revision();
+        storage.put(key, new byte[1]);
+        storage.put("pods/ci/a", new byte[1]);
+        List<Long> counts = new ArrayList<>();
+
+        var _ = Burst.list(storage, before, Selection.ALL, new Observer() {
+            @Override
+            public void pause(Duration time) {}
+
+            @Override
+            public void read(long writes) {
+                counts.add(writes);
+            }
+        });
+
+        assertThat(counts).containsExactly(1L);
     }
 
     private Burst burstOf(String key) {

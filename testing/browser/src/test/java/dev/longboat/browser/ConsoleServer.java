@@ -108,6 +108,15 @@ final class ConsoleServer implements AutoCloseable {
         process.kill();
     }
 
+    /// Stops the server with SIGSTOP.
+    void freeze() throws IOException, InterruptedException {
+        process.freeze();
+    }
+
+    void thaw() throws IOException {
+        process.thaw();
+    }
+
     /// Starts the server again, and waits until it is ready.
     void startAgain() throws IOException {
         process = started(starts + 1);

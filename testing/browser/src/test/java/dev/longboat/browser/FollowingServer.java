@@ -26,8 +26,10 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import tools.jackson.databind.json.JsonMapper;
 
 /// A real etcd with the key `/app/first`, and a server with users that follows it. Confined to one
 /// thread.
@@ -115,6 +117,14 @@ final class FollowingServer implements AutoCloseable {
         return new Tool(Stream.concat(program, Stream.of(arguments)).toList()).run();
     }
 
+    /// Compacts all of etcd's history.
+    void compact() throws IOException {
+        String written = etcdctl("put", "/other", "1", "-wjson");
+        etcdctl(
+                "compact",
+                JsonMapper.shared().readTree(written).at("/header/revision").toString());
+    }
+
     /// Returns the keys and values that etcd has with a prefix, with spaces between them.
     String inEtcd(String prefix) throws IOException {
         return etcdctl("get", "--prefix", prefix).replace('\n', ' ');
@@ -160,7 +170,16 @@ final class FollowingServer implements AutoCloseable {
         }));
     }
 
+    /// Runs `lbclient` as root, whether or not it leaves keys alone.
+    String lbclientAnyway(String line) {
+        return lbclient(token, Set.of(0, 5), line, Optional.empty());
+    }
+
     String lbclient(String token, int code, String line, Optional<InputStream> terminal) {
+        return lbclient(token, Set.of(code), line, terminal);
+    }
+
+    private String lbclient(String token, Set<Integer> codes, String line, Optional<InputStream> terminal) {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         int exit = LbClient.run(
                 List.of(line.split(" ", -1)),
@@ -180,7 +199,7 @@ final class FollowingServer implements AutoCloseable {
                         terminal.isPresent(),
                         ZoneOffset.UTC,
                         Words.ENGLISH));
-        assertThat(exit).as("%s%n%s", line, output).isEqualTo(code);
+        assertThat(exit).as("%s%n%s", line, output).isIn(codes);
         return output.toString(UTF_8).replaceAll(" +", " ");
     }
 

@@ -10,6 +10,7 @@ import dev.longboat.client.Transaction;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.etcdproto.KVGrpc;
+import dev.longboat.etcdproto.PutRequest;
 import dev.longboat.etcdproto.TxnRequest;
 import dev.longboat.etcdproto.internal.connection.EtcdConnection;
 import dev.longboat.etcdproto.internal.connection.EtcdUrl;
@@ -17,15 +18,20 @@ import dev.longboat.rig.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-import tools.jackson.databind.json.JsonMapper;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// `lbclient` and the console take changes back in a real etcd, and no other write ends the
 /// recording unnoticed. Most tests share one server, and have a folder each.
@@ -138,22 +144,122 @@ final class UndoInEtcdTest {
     }
 
     @Test
-    void undo_ofAGap_warnsOfItAndOfUnknownLeases() throws IOException {
+    void undo_ofAGap_warnsOfIt_andStillKnowsTheLeases() throws IOException {
         put("/g/a", "old");
+        String lease = copy.etcdctl("lease", "grant", "3600").split(" ", -1)[1];
+        copy.etcdctl("put", "/g/lock", "held", "--lease=" + lease);
         copy.caughtUp();
         copy.server().kill();
-        copy.etcdctl("del", "/g/a");
-        copy.etcdctl(
-                "compact",
-                JsonMapper.shared()
-                        .readTree(copy.etcdctl("put", "/other", "1", "-wjson"))
-                        .at("/header/revision")
-                        .toString());
+        copy.etcdctl("del", "--prefix", "/g/");
+        copy.compact();
         copy.server().startAgain();
 
         assertThat(copy.lbclient(0, "undo " + copy.lastChange("/g/a") + " --prefix /g/ --in-etcd --yes"))
-                .contains("has a gap", "without any: 1");
+                .contains("has a gap", "lease in etcd: 1 (/g/lock)")
+                .doesNotContain("without any");
         assertThat(copy.inEtcd("/g/")).isEqualTo("/g/a old");
+    }
+
+    @Test
+    void releasedLock_staysAway_alsoWhenEtcdHasCompacted(@TempDir Path directory) throws IOException {
+        String lease = copy.etcdctl("lease", "grant", "3600").split(" ", -1)[1];
+        copy.etcdctl("put", "/ha/leader", "me", "--lease=" + lease);
+        copy.etcdctl("put", "/ha/plain", "leased", "--lease=" + lease);
+        put("/ha/plain", "good");
+        long before = copy.caughtUp();
+        copy.lbclient(0, "backup --to " + directory.resolve("backup"));
+        copy.etcdctl("lease", "revoke", lease);
+        copy.etcdctl("del", "/ha/plain");
+        long last = copy.caughtUp();
+
+        for (String verb : List.of(
+                "undo " + (before + 1) + "-" + last,
+                "revert --at-rev " + before,
+                "revert --backup " + directory.resolve("backup"))) {
+            copy.etcdctl("del", "/ha/plain");
+            copy.compact();
+            assertThat(copy.lbclient(0, verb + " --prefix /ha/ --in-etcd --yes"))
+                    .contains("lease in etcd: 1 (/ha/leader)")
+                    .doesNotContain("without any");
+            assertThat(copy.inEtcd("/ha/")).isEqualTo("/ha/plain good");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"killed", "paused"})
+    void timeInAnOutage_isRefused_ifItsKeysChanged(String how, @TempDir Path directory) throws Exception {
+        String folder = "/" + how + "/";
+        put(folder + "o/pw", "old", folder + "o/keep", "1", folder + "calm", "good");
+        copy.caughtUp();
+        copy.server().freeze();
+        put(folder + "o/pw", "rotated", folder + "o/added", "1");
+        Instant time = Instant.ofEpochSecond(Instant.now().getEpochSecond() + 2);
+        await().until(() -> Instant.now().isAfter(time.plusSeconds(1)));
+        put(folder + "o/keep", "BAD");
+        if (how.equals("killed")) {
+            copy.server().kill();
+            copy.server().startAgain();
+        } else {
+            copy.server().thaw();
+        }
+        long added = copy.lastChange(folder + "o/added");
+        String revert = "revert --in-etcd --yes --prefix " + folder;
+        copy.lbclient(0, "backup --to " + directory.resolve("backup"));
+
+        for (String source : List.of("", " --backup " + directory.resolve("backup"))) {
+            assertThat(copy.lbclient(4, revert + "o/ --as-of " + time + source))
+                    .contains("outage", added + " (" + folder + "o/added)");
+        }
+        assertThat(copy.lbclient(0, "getprefix " + folder + " --as-of " + time)).contains("had an outage");
+        assertThat(copy.lbclient(0, "getprefix " + folder + " --at-rev " + added))
+                .doesNotContain("outage");
+        assertThat(copy.lbclient(0, revert + "calm --as-of " + time)).contains("nothing to do");
+        try (Browser browser = new Browser()) {
+            ConsolePage page = new ConsolePage(browser, copy.server().page());
+            page.open("browse?prefix=" + folder + "o/&at=" + time);
+            page.signIn("root", FollowingServer.PASSWORD);
+            page.sees(".copy-outage", "had an outage");
+            page.click("Bring this folder back");
+            page.click("Take back in etcd");
+            page.sees("dialog .refused", added + " (" + folder + "o/added)");
+        }
+        copy.lbclient(0, revert + "o/ --at-rev " + added);
+        assertThat(copy.inEtcd(folder + "o/").replace(folder, "")).isEqualTo("o/added 1 o/keep 1 o/pw rotated");
+    }
+
+    @Test
+    void undo_countsEveryKey_whileAClientWritesSome() throws Exception {
+        fill("/busy/", 30, 100, 1);
+        long before = copy.caughtUp();
+        copy.etcdctl("del", "--prefix", "/busy/");
+        String undo = "undo " + (before + 1) + "-" + copy.caughtUp() + " --prefix /busy/ --in-etcd --yes -o json";
+        AtomicBoolean isDone = new AtomicBoolean();
+        FutureTask<Integer> rival = new FutureTask<>(() -> {
+            int puts = 0;
+            try (EtcdConnection etcd = new EtcdConnection(EtcdUrl.parse(copy.url()), "", Optional.empty(), "")) {
+                for (; puts < 1000 && !isDone.get(); puts++) {
+                    byte[] name = {-1, (byte) (29 - puts / 100), (byte) (puts % 100)};
+                    ByteString key = ByteString.copyFromUtf8("/busy/").concat(ByteString.copyFrom(name));
+                    var _ = etcd.call(
+                            KVGrpc.getPutMethod(),
+                            PutRequest.newBuilder().setKey(key).build());
+                }
+            }
+            return puts;
+        });
+        Thread.ofPlatform().start(rival);
+
+        String told = copy.lbclientAnyway(undo);
+        isDone.set(true);
+
+        assertThat(rival.get()).isPositive();
+        assertThat(Pattern.compile("\"keys_(?:created|left)\": ?(\\d+)")
+                        .matcher(told)
+                        .results()
+                        .mapToInt(it -> Integer.parseInt(it.group(1)))
+                        .sum())
+                .as(told)
+                .isEqualTo(3000);
     }
 
     @Test

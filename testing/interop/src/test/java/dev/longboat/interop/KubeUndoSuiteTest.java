@@ -61,7 +61,8 @@ final class KubeUndoSuiteTest {
                 "identity: {}",
                 "--retention-for=/registry/events/=1m",
                 "--retention-for=/registry/leases/=1m",
-                "--retention-for=/registry/masterleases/=1m")) {
+                "--retention-for=/registry/masterleases/=1m",
+                "--retention-for=/registry/peerserverleases/=1m")) {
             cluster.kubectl("create namespace shop");
             cluster.kubectl("create deployment web --image=none --replicas=2 -n shop");
             cluster.kubectl("create secret generic db --from-literal=password=secret -n shop");
@@ -88,7 +89,7 @@ final class KubeUndoSuiteTest {
                     .untilAsserted(() -> assertThat(JsonMapper.shared()
                                     .readTree(cluster.lbclient("stat -o json"))
                                     .path("retention_for"))
-                            .hasSize(3)
+                            .hasSize(4)
                             .allMatch(rule -> rule.path("oldest_revision").asLong() > gone));
             cluster.lbclient("vacuum");
 

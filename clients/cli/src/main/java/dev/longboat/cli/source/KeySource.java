@@ -34,6 +34,11 @@ public interface KeySource {
 
     Optional<KeyValue> get(Key key, View view);
 
+    /// Returns those of a few keys that exist.
+    default List<KeyValue> getAll(List<Key> keys, View view) {
+        return keys.stream().flatMap(key -> get(key, view).stream()).toList();
+    }
+
     Optional<KeyVersion> getStream(Key key, View view, OutputStream sink, Progress progress) throws IOException;
 
     HistoryPage history(HistoryQuery query);

@@ -19,6 +19,7 @@ import java.io.OutputStream;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 
 /// The keys of a running server. Safe for concurrent use.
@@ -46,6 +47,17 @@ public record ServerSource(LongboatClient client) implements KeySource {
     @Override
     public Optional<KeyValue> get(Key key, View view) {
         return client.get(key, view);
+    }
+
+    /// Asks for all keys before it waits for the first.
+    @Override
+    public List<KeyValue> getAll(List<Key> keys, View view) {
+        var reads = keys.stream().map(key -> client.async().get(key, view)).toList();
+        try {
+            return reads.stream().flatMap(read -> read.join().stream()).toList();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException failure ? failure : e;
+        }
     }
 
     @Override

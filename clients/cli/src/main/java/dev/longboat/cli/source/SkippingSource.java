@@ -68,6 +68,11 @@ record SkippingSource(KeySource whole, List<Key> skipped) implements KeySource {
     }
 
     @Override
+    public List<KeyValue> getAll(List<Key> keys, View view) {
+        return whole.getAll(keys, view);
+    }
+
+    @Override
     public Optional<KeyVersion> getStream(Key key, View view, OutputStream sink, Progress progress) throws IOException {
         return whole.getStream(key, view, sink, progress);
     }

@@ -94,20 +94,24 @@ public final class WriteBack implements FollowedEtcd, AutoCloseable {
             }
             new CopyCheck(sides, prefix).requireSource();
             String what = " at " + etcd.address() + ", keys: " + keys.size() + ", " + String.join(" ", keys);
-            return write(editor, request, outcome -> access.noteEtcdWrite(by, from, outcome + what));
+            return write(etcd, editor, request, outcome -> access.noteEtcdWrite(by, from, outcome + what));
         });
     }
 
-    /// The record comes first, so that a write whose answer never arrives has one too.
-    private static TxnResponse write(EtcdEditor editor, TxnRequest request, Consumer<String> audit) {
+    /// The record comes first, so that a write whose answer never arrives has one too. If the
+    /// connection has sent the transaction again, it may have failed on its own first attempt.
+    private static TxnResponse write(
+            EtcdConnection etcd, EtcdEditor editor, TxnRequest request, Consumer<String> audit) {
         boolean puts = request.getSuccessList().stream().anyMatch(RequestOp::hasRequestPut);
         boolean deletes = request.getSuccessList().stream().anyMatch(RequestOp::hasRequestDeleteRange);
         audit.accept(puts && deletes ? "puts and deletes" : puts ? "puts" : "deletes");
         try {
+            int failovers = etcd.failovers();
             TxnResponse response = editor.etcd().apply(request);
-            if (!response.getSucceeded()) {
-                audit.accept("met a conflict");
+            if (response.getSucceeded() || (etcd.failovers() != failovers && editor.isDone(request))) {
+                return response.toBuilder().setSucceeded(true).build();
             }
+            audit.accept("met a conflict");
             return response;
         } catch (EtcdException e) {
             boolean isUnknown = e.kind() == EtcdException.Kind.UNAVAILABLE;

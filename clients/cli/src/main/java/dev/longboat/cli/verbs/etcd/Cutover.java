@@ -6,6 +6,7 @@ import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
+import dev.longboat.cli.verbs.options.SourceRecords;
 import dev.longboat.client.KeptLease;
 import dev.longboat.client.Lifetime;
 import dev.longboat.client.LongboatException;
@@ -124,7 +125,7 @@ final class Cutover {
     private StoredKey stored(View view) {
         return call.client()
                 .get(ServerStore.key(Checkpoint.key(sides)), view)
-                .map(ServerStore::stored)
+                .map(SourceRecords::stored)
                 .orElseThrow(() -> CopyException.refused(
                         Phrase.of("there is no import to finish; run --follow first, with the same --prefix")));
     }
@@ -167,12 +168,14 @@ final class Cutover {
     private Facts finish(LiveCopy copy, Comparison comparison) {
         // A lease without keys belongs to no prefix, but its holder may be about to use it.
         leases.copyAll(sides.prefix().size() == 0 ? sides.etcd().leases() : comparison.leases());
+        copy.dropLeaseRecords();
         new Resync(sides, copy, comparison, lease -> {
                     leases.keepAlive();
                     return leases.copy(lease).map(Lifetime::lease);
                 })
                 .run();
         requireOnlyExpiries(comparison, comparison.revision()).forEach(copy::delete);
+        copy.endOutage();
         long compacted = copy.sync();
         sides.server().compact(compacted);
         leases.renewAll();

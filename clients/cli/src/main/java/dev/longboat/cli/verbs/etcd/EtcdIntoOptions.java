@@ -10,7 +10,6 @@ import dev.longboat.cli.verbs.options.GapNotice;
 import dev.longboat.client.HistoryQuery;
 import dev.longboat.client.Key;
 import dev.longboat.client.KeyEvent;
-import dev.longboat.client.KeyRange;
 import dev.longboat.client.KeyValue;
 import dev.longboat.client.LongboatException;
 import dev.longboat.client.RangeQuery;
@@ -110,16 +109,7 @@ public final class EtcdIntoOptions {
 
     /// Returns the past of a live copy, in the server or in a backup.
     public static CopyHistory history(KeySource source, CopiedKeys keys) {
-        return new CopyHistory(
-                keys,
-                (key, revision) -> {
-                    RangeQuery only =
-                            RangeQuery.of(KeyRange.only(ServerStore.key(key))).in(View.at(revision));
-                    try (Stream<KeyValue> found = source.range(only.valueBytesMax(Integer.MAX_VALUE))) {
-                        return found.toList().stream().findFirst().map(ServerStore::stored);
-                    }
-                },
-                standIns(source));
+        return new CopyHistory(keys, new SourceVersions(source), standIns(source));
     }
 
     private static StandIns standIns(KeySource source) {

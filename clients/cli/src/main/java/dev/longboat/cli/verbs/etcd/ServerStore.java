@@ -2,11 +2,10 @@ package dev.longboat.cli.verbs.etcd;
 
 import com.google.protobuf.ByteString;
 import dev.longboat.cli.run.Call;
+import dev.longboat.cli.verbs.options.SourceRecords;
 import dev.longboat.client.Condition;
 import dev.longboat.client.Key;
 import dev.longboat.client.KeyRange;
-import dev.longboat.client.KeyValue;
-import dev.longboat.client.KeyVersion;
 import dev.longboat.client.Lifetime;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
@@ -52,24 +51,9 @@ record ServerStore(LongboatClient client) implements CopyStore {
         return Operation.put(key(key), Value.wrap(value.toByteArray()));
     }
 
-    static StoredKey stored(KeyValue pair) {
-        KeyVersion it = pair.version();
-        return new StoredKey(
-                wire(it.key()),
-                it.revision(),
-                it.createRevision(),
-                it.version(),
-                it.lease(),
-                it.stampMs(),
-                it.valueBytes(),
-                pair.valueOmitted()
-                        ? ByteString.EMPTY
-                        : ByteString.copyFrom(pair.value().buffer()));
-    }
-
     @Override
     public Optional<StoredKey> get(ByteString key, long revision) {
-        return client.get(key(key), View.at(revision)).map(ServerStore::stored);
+        return client.get(key(key), View.at(revision)).map(SourceRecords::stored);
     }
 
     /// It reads, because the statistics of a node may lag.
@@ -92,7 +76,7 @@ record ServerStore(LongboatClient client) implements CopyStore {
     public Stream<StoredKey> range(ByteString prefix, long revision, boolean withValues) {
         RangeQuery query = RangeQuery.of(new KeyRange.Prefix(key(prefix))).in(View.at(revision));
         RangeCursor cursor = client.range(withValues ? query.valueBytesMax(Integer.MAX_VALUE) : query.withoutValues());
-        return cursor.stream().onClose(cursor::close).map(ServerStore::stored);
+        return cursor.stream().onClose(cursor::close).map(SourceRecords::stored);
     }
 
     @Override

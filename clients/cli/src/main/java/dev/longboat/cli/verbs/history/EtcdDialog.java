@@ -27,6 +27,7 @@ import dev.longboat.etcdproto.internal.copy.EtcdRevert.Candidate;
 import dev.longboat.kube.Storage;
 import dev.longboat.proto.internal.RecordingState;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -82,8 +83,10 @@ record EtcdDialog(Call call, int limit, boolean dryRun, boolean isConfirmed) {
     }
 
     /// @param revert has a revision of the call's source
-    ExitCode revert(Revert revert, boolean onlyMissing) throws IOException {
+    /// @param time by which that revision was found, if by any
+    ExitCode revert(Revert revert, boolean onlyMissing, Optional<Instant> time) throws IOException {
         return run(revert.keys(), false, plan -> {
+            time.ifPresent(it -> plan.checkTime(it, revert.revision()));
             if (call.backup().isPresent() && !plan.hadKeys(revert.revision())) {
                 call.say(
                         "refused: the backup has no such keys at revision %d; nothing was changed. If they were deleted before, name an earlier moment",
@@ -161,10 +164,11 @@ record EtcdDialog(Call call, int limit, boolean dryRun, boolean isConfirmed) {
     }
 
     private void warn(EtcdRevert revert) {
-        if (revert.leasesUnknown() > 0) {
+        if (!revert.leasesUnknown().isEmpty()) {
             call.say(
-                    "warning: etcd no longer knows whether these keys had leases, and they come back without any: %d",
-                    revert.leasesUnknown());
+                    "warning: it is unknown whether these keys had leases, and they come back without any: %d (%s)",
+                    revert.leasesUnknown().size(),
+                    names(revert.leasesUnknown().stream().map(EtcdPlan::key).toList()));
         }
         if (revert.touches(Storage.USUAL_PREFIX)) {
             call.say("warning: this writes objects of Kubernetes as plain bytes; lbclient kube undo knows their rules");

@@ -27,10 +27,13 @@ import dev.longboat.etcdproto.internal.copy.EtcdEditor;
 import dev.longboat.etcdproto.internal.copy.EtcdRevert;
 import dev.longboat.etcdproto.internal.copy.EtcdRevert.Candidate;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -44,11 +47,12 @@ final class EtcdPlan {
     private final List<Interval> intervals;
     private final CopyHistory history;
     private final EtcdRevert revert;
+    private final boolean isUndo;
 
     /// Whether the source has only what a live copy has recorded.
     private final boolean isCopy;
 
-    private final List<Key> leftKeys = new ArrayList<>();
+    private final Set<Key> leftKeys = new LinkedHashSet<>();
     private long left;
     private long unchanged;
 
@@ -56,6 +60,7 @@ final class EtcdPlan {
     EtcdPlan(Call call, EtcdEditor etcd, CopiedKeys keys, List<Interval> intervals, boolean isUndo) {
         this.call = call;
         this.intervals = intervals;
+        this.isUndo = isUndo;
         List<CopiedKeys> copies = call.backup().isEmpty() ? List.of(keys) : copiesIn(call.source());
         this.isCopy = !copies.isEmpty();
         CopiedKeys copied = copies.stream()
@@ -97,7 +102,19 @@ final class EtcdPlan {
 
     /// Counts the keys that need no change, and those that the store itself would leave alone.
     Undone passedOver() {
-        return new Undone(0, 0, unchanged, left, leftKeys);
+        return new Undone(0, 0, unchanged, left, List.copyOf(leftKeys));
+    }
+
+    /// Refuses a time that the copy cannot turn into a revision for these keys.
+    ///
+    /// @param revision that of the call's source at the time
+    void checkTime(Instant time, long revision) {
+        if (isCopy) {
+            List<KeyRange> keys = intervals.stream()
+                    .flatMap(it -> call.kept(range(it)).stream())
+                    .toList();
+            new TimeCheck(call, history.keys().prefix(), keys, time).run(revision);
+        }
     }
 
     void addUndo(Revisions asked) {
@@ -155,7 +172,12 @@ final class EtcdPlan {
                 if (page.items().size() == page.counts().keys()) {
                     break;
                 }
+                long expected = page.counts().keys() - page.items().size();
                 page = pages.apply(range(keys.after(wire(page.items().getLast().key()))));
+                if (isUndo) { // A key that is written between two pages drops out of the later one.
+                    left += Math.max(0, expected - page.counts().keys());
+                    leftKeys.addAll(page.counts().leftKeys());
+                }
             }
         }
     }

@@ -157,14 +157,14 @@ public final class RevertVerb implements Verb {
     private ExitCode byClient(Call call, Revert asked) throws IOException {
         if (inEtcd) {
             ClientRevert.warnIfOfAnotherStore(call);
-            return new EtcdDialog(call, limit, dryRun, yes).revert(asked, onlyMissing);
+            return new EtcdDialog(call, limit, dryRun, yes).revert(asked, onlyMissing, past.time(call));
         }
         ClientRevert revert = new ClientRevert(call, asked, onlyMissing, limit, dryRun, yes || !backup.isGiven());
         return backup.isGiven() ? revert.fromBackup(backup) : revert.fromHistory();
     }
 
     private long moment(Call call) {
-        long revision = past.quietView(call).revision();
+        long revision = (inEtcd ? past.uncheckedView(call) : past.quietView(call)).revision();
         new GapNotice(call).across(keys.keys(call), revision, 0);
         return revision;
     }

@@ -14,6 +14,7 @@ import dev.longboat.kube.DeletedObject;
 import dev.longboat.kube.ForgottenFolders;
 import dev.longboat.kube.Gaps;
 import dev.longboat.kube.Notice;
+import dev.longboat.kube.Outages;
 import dev.longboat.kube.Reach;
 import dev.longboat.kube.Selection;
 import dev.longboat.kube.Storage;
@@ -123,6 +124,7 @@ record ChangePages(Call call, Storage storage, KubeProgress progress) {
                 .flatMap(Optional::stream)
                 .collect(Collectors.toCollection(ArrayList::new));
         limits.addAll(Gaps.of(storage).between(reach.after(), Long.MAX_VALUE));
+        limits.addAll(new Outages(storage).between(reach.after(), Long.MAX_VALUE));
         if (isEmpty && !storage.hasKeys()) {
             call.say("there is no key below %s; check the server and --etcd-prefix", storage.prefix());
         } else if (isEmpty && limits.isEmpty()) {

@@ -20,6 +20,7 @@ import dev.longboat.kube.KubeException;
 import dev.longboat.kube.Notice;
 import dev.longboat.kube.Notice.Reason;
 import dev.longboat.kube.ObjectKey;
+import dev.longboat.kube.Outages;
 import dev.longboat.kube.Reach;
 import dev.longboat.kube.Rendering;
 import dev.longboat.kube.Restore;
@@ -309,11 +310,17 @@ public final class KubeVerb implements Verb {
         }
         ObjectKey root = object(source);
         long revision = moment(call, root);
-        return dialog.run(() -> restore.plan(root, revision, Instant.now()), check, Optional.of(root));
+        return dialog.run(
+                () -> past.time(call)
+                        .map(time -> new Outages(source).plan(restore, root, time, revision, Instant.now()))
+                        .orElseGet(() -> restore.plan(root, revision, Instant.now())),
+                check,
+                Optional.of(root));
     }
 
     private long moment(Call call, ObjectKey root) {
         try {
+            var _ = past.uncheckedView(call); // The plan checks the time itself.
             return past.view(call).revision();
         } catch (LongboatException e) {
             throw e.reason().equals(ClientStorage.TRIMMED) ? new KubeException(Reason.FORGOTTEN.of(root)) : e;

@@ -6,12 +6,15 @@ import dev.longboat.cli.verbs.options.PastTime;
 import dev.longboat.kube.Gaps;
 import dev.longboat.kube.KubeException;
 import dev.longboat.kube.Notice.Reason;
+import dev.longboat.kube.Outages;
 import dev.longboat.kube.Reach;
 import dev.longboat.kube.Selection;
 import dev.longboat.kube.Span;
 import dev.longboat.kube.Storage;
 import java.time.Instant;
 import java.time.ZonedDateTime;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +45,9 @@ final class SpanOptions {
 
     @Option(names = "--revert-secrets", description = "undo: also revert the edits of Secrets that are not named.")
     private boolean revertsSecrets;
+
+    /// What each time meant when it was first needed, so that it stays that of its revision.
+    private final Map<String, Instant> times = new HashMap<>();
 
     /// Fails if the options contradict each other, or name no start where one is needed.
     void check(boolean needsStart) {
@@ -99,6 +105,12 @@ final class SpanOptions {
                     .<RuntimeException>map(KubeException::new)
                     .orElseGet(() -> new UsageException("the span ends before it begins"));
         }
+        if (since != null && start.limit().isEmpty()) {
+            check(call, storage, time(call, "--since", since), start.after(), selection);
+        }
+        if (until != null) {
+            check(call, storage, time(call, "--until", until), end, selection);
+        }
         Span span = new Span(start, end, false, selection, edits);
         if (since != null) {
             call.say("to repeat the command for this very span, give %s in place of its times", span.revisions());
@@ -106,16 +118,24 @@ final class SpanOptions {
         return span;
     }
 
+    private static void check(Call call, Storage storage, Instant time, long revision, Selection selection) {
+        new Outages(storage)
+                .check(time, revision, selection)
+                .ifPresent(notice -> call.say("warning: %s", ObjectPages.phrase(notice)));
+    }
+
     /// A time counts to the millisecond if it is written so, and otherwise to the second.
-    private static long revision(Call call, Storage storage, String option, String text) {
+    private long revision(Call call, Storage storage, String option, String text) {
         Instant time = time(call, option, text);
         return text.contains(".")
                 ? Reach.revisionBefore(storage, time)
                 : storage.revisionAt(time).orElse(0);
     }
 
-    private static Instant time(Call call, String option, String text) {
+    private Instant time(Call call, String option, String text) {
         call.requireTimes(option);
-        return PastTime.parse(option, text, ZonedDateTime.now(call.here().zone()));
+        return times.computeIfAbsent(
+                option,
+                _ -> PastTime.parse(option, text, ZonedDateTime.now(call.here().zone())));
     }
 }

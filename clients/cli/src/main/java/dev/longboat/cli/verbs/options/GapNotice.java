@@ -1,5 +1,6 @@
 package dev.longboat.cli.verbs.options;
 
+import com.google.protobuf.ByteString;
 import dev.longboat.cli.run.Call;
 import dev.longboat.client.Key;
 import dev.longboat.client.KeyRange;
@@ -7,6 +8,7 @@ import dev.longboat.client.KeyValue;
 import dev.longboat.client.KeyVersion;
 import dev.longboat.client.LongboatException;
 import dev.longboat.client.RangeQuery;
+import dev.longboat.etcdproto.internal.copy.Outage;
 import dev.longboat.kube.CopyGap;
 import dev.longboat.kube.Version;
 import java.time.Instant;
@@ -16,8 +18,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Warns when a read of the past meets a gap in the live copy of an etcd. Confined to the main
-/// thread.
+/// Warns when a read of the past meets a gap or an outage of the live copy of an etcd. Confined to
+/// the main thread.
 public record GapNotice(Call call) {
     /// How many gaps are named, the newest first.
     private static final int NAMED_MAX = 3;
@@ -29,6 +31,22 @@ public record GapNotice(Call call) {
         warn(gap -> (gap.after() <= revision && revision < gap.until())
                 || (revision < gap.until()
                         && time.filter(it -> it.isAfter(gap.from())).isPresent()));
+    }
+
+    /// Warns if a time lies in an outage. One that has left a gap has the warning of that.
+    ///
+    /// @param revision the source's at that time
+    public void ofOutage(Instant time, long revision) {
+        try {
+            Outage.at(new SourceRecords(call.source()).outages(ByteString.EMPTY), time, revision)
+                    .filter(it ->
+                            gaps().stream().noneMatch(gap -> !gap.isRepair() && gap.overlaps(it.after(), it.until())))
+                    .ifPresent(it -> call.say(
+                            "warning: the live copy had an outage from %s to %s: etcd's changes of that time are dated too late, so this may show older values",
+                            it.from(), it.to()));
+        } catch (LongboatException _) {
+            // A read must not fail for its warning.
+        }
     }
 
     /// Warns if changes of some keys may be missing after one revision and up to another.

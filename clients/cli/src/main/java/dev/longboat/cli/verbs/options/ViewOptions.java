@@ -28,6 +28,7 @@ public final class ViewOptions {
     private @Nullable Instant time;
 
     private boolean isChecked;
+    private boolean isTimeChecked;
 
     /// Returns whether one of the options was given.
     public boolean isGiven() {
@@ -35,7 +36,7 @@ public final class ViewOptions {
     }
 
     /// Returns the chosen view. If a time was given, asks the source for its revision at that time.
-    /// Warns once if that lies in a gap of a live copy.
+    /// Warns once if that lies in a gap or an outage of a live copy.
     public View view(Call call) {
         View view = quietView(call);
         if (isGiven() && !isChecked) {
@@ -47,6 +48,17 @@ public final class ViewOptions {
 
     /// Like [#view], for a verb that says itself which gaps it reads across.
     public View quietView(Call call) {
+        boolean isFirst = !isTimeChecked;
+        View view = uncheckedView(call);
+        if (isFirst) {
+            time(call).ifPresent(it -> new GapNotice(call).ofOutage(it, view.revision()));
+        }
+        return view;
+    }
+
+    /// Like [#quietView], for a plan that checks itself whether its time lies in an outage.
+    public View uncheckedView(Call call) {
+        isTimeChecked = true;
         long named = revision();
         if (asOf != null) {
             call.requireTimes("--as-of");

@@ -27,6 +27,10 @@ public record CopiedKeys(ByteString prefix) {
             return !isBefore(key, from) && (to.isEmpty() || isBefore(key, to));
         }
 
+        boolean overlaps(Interval other) {
+            return intersection(other).hasKeys();
+        }
+
         private Interval intersection(Interval other) {
             return new Interval(
                     isBefore(from, other.from) ? other.from : from,

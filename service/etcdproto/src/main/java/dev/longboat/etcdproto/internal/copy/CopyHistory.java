@@ -3,6 +3,8 @@ package dev.longboat.etcdproto.internal.copy;
 import com.google.protobuf.ByteString;
 import dev.longboat.etcdproto.internal.connection.EtcdException;
 import dev.longboat.etcdproto.internal.connection.Sentence;
+import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -15,11 +17,42 @@ public record CopyHistory(CopiedKeys keys, Versions versions, StandIns standIns)
     public interface Versions {
         /// Returns a key with its value at a revision, or 0 for the newest.
         Optional<StoredKey> get(ByteString key, long revision);
+
+        /// Returns those of at most [EtcdKeys#VALUES_MAX] keys that exist at a revision. A remote
+        /// store asks for all of them at once.
+        default Map<ByteString, StoredKey> getAll(List<ByteString> keys, long revision) {
+            return keys.stream()
+                    .flatMap(key -> get(key, revision).stream())
+                    .collect(Collectors.toMap(StoredKey::key, it -> it));
+        }
     }
 
     /// Returns the checkpoint at a revision, or 0 for the newest.
     public Optional<Checkpoint> checkpoint(long revision) {
         return versions.get(keys.checkpoint(), revision).flatMap(Checkpoint::decode);
+    }
+
+    /// Whether the copy had [LeaseRecords] of all keys at a revision.
+    boolean hasLeases(long revision) {
+        return versions.get(Sides.stateKey(LeaseRecords.COMPLETE, keys.prefix()), revision)
+                        .isPresent()
+                && versions.get(keys.lock(), revision)
+                        .filter(ImportLock::keepsRecords)
+                        .isPresent();
+    }
+
+    /// Returns the leases that some keys had in etcd, at a revision that [#hasLeases]. They are 0
+    /// for none. A key is missing if a salvage may have lost its record.
+    Map<ByteString, Long> leases(List<ByteString> some, long revision) {
+        Map<ByteString, StoredKey> records =
+                versions.getAll(some.stream().map(LeaseRecords::keyOf).toList(), revision);
+        return some.stream()
+                .filter(key -> !standIns.mayBeLost(LeaseRecords.keyOf(key), revision))
+                .collect(Collectors.toMap(
+                        key -> key,
+                        key -> Optional.ofNullable(records.get(LeaseRecords.keyOf(key)))
+                                .map(LeaseRecords::decode)
+                                .orElse(0L)));
     }
 
     /// Returns a revision, or the one before the transaction of etcd of which it has only a part.

@@ -16,6 +16,10 @@ public interface CopyStore {
         static Write put(ByteString key, String text) {
             return new Write(key, Optional.of(ByteString.copyFromUtf8(text)), 0);
         }
+
+        static Write delete(ByteString key) {
+            return new Write(key, Optional.empty(), 0);
+        }
     }
 
     /// A condition of a transaction. The numbers of an absent key are 0. Immutable.

@@ -14,8 +14,10 @@ import dev.longboat.etcdproto.TxnResponse;
 import dev.longboat.etcdproto.internal.connection.EtcdConnection;
 import dev.longboat.etcdproto.internal.connection.EtcdException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
@@ -39,6 +41,17 @@ public record EtcdEditor(Function<TxnRequest, TxnResponse> etcd, Function<RangeR
     ///
     /// @param value empty to delete the key
     record Edit(ByteString key, long expectedRevision, Optional<ByteString> value, boolean keepsLease) {
+        /// Whether a key is as this edit leaves it.
+        ///
+        /// @param now has only zeros if etcd lacks the key
+        boolean isDone(KeyValue now) {
+            return value.isEmpty()
+                    ? now.getModRevision() == 0
+                    : now.getModRevision() > expectedRevision
+                            && now.getValue().equals(value.get())
+                            && (now.getLease() != 0) == keepsLease;
+        }
+
         RequestOp.Builder operation() {
             return value.isEmpty()
                     ? RequestOp.newBuilder()
@@ -75,6 +88,32 @@ public record EtcdEditor(Function<TxnRequest, TxnResponse> etcd, Function<RangeR
                 .gather(Gatherers.windowFixed(EtcdKeys.VALUES_MAX))
                 .flatMap(some -> read(some, 0))
                 .toList();
+    }
+
+    /// Returns what some keys are now. One that etcd lacks has only zeros.
+    Function<ByteString, KeyValue> current(List<ByteString> keys) {
+        Map<ByteString, KeyValue> found = keys.stream()
+                .gather(Gatherers.windowFixed(EtcdKeys.VALUES_MAX))
+                .flatMap(some -> read(some, 0))
+                .collect(Collectors.toMap(KeyValue::getKey, it -> it, (one, _) -> one));
+        return key -> found.getOrDefault(key, KeyValue.getDefaultInstance());
+    }
+
+    /// Whether all keys that a transaction writes are as it would leave them.
+    public boolean isDone(TxnRequest request) {
+        List<Edit> edits = request.getSuccessList().stream()
+                .filter(it -> !it.hasRequestRange())
+                .map(it -> it.hasRequestPut()
+                        ? new Edit(
+                                it.getRequestPut().getKey(),
+                                0,
+                                Optional.of(it.getRequestPut().getValue()),
+                                it.getRequestPut().getIgnoreLease())
+                        : new Edit(it.getRequestDeleteRange().getKey(), 0, Optional.empty(), false))
+                .toList();
+        Function<ByteString, KeyValue> now =
+                current(edits.stream().map(Edit::key).toList());
+        return edits.stream().allMatch(it -> it.isDone(now.apply(it.key())));
     }
 
     /// Reads up to [EtcdKeys#VALUES_MAX] keys at a revision, or 0 for the newest.

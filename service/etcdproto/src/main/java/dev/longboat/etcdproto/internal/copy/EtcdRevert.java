@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.zip.CRC32C;
@@ -19,8 +20,9 @@ import java.util.zip.CRC32C;
 /// to the copy, judges that against etcd, and writes what remains. Each write depends on the
 /// revision that its key had in the plan. Confined to one thread.
 ///
-/// A copy records no leases, so etcd is asked for those of then and now. A key with a lease belongs
-/// to its holder, and is neither deleted nor brought back. Only an undo takes back its edit.
+/// A key with a lease belongs to its holder, and is neither deleted nor brought back. Only an undo
+/// takes back its edit. The leases of the past are in the [LeaseRecords]. Where the copy has none,
+/// etcd is asked, and may have compacted them.
 public final class EtcdRevert {
     /// What etcd takes in a transaction by default.
     private static final int KEYS_MAX = 128;
@@ -47,7 +49,14 @@ public final class EtcdRevert {
 
     private record Step(Candidate candidate, long etcdRevision, boolean keepsLease) {}
 
-    private record Loaded(Candidate candidate, EtcdEditor.Edit edit) {}
+    private record Loaded(Candidate candidate, EtcdEditor.Edit edit) {
+        long bytes() {
+            return 2L * edit.key().size() + edit.value().map(ByteString::size).orElse(0);
+        }
+    }
+
+    /// What the copy knew at a revision.
+    private record Past(Optional<Checkpoint> checkpoint, boolean hasLeases) {}
 
     private final EtcdEditor etcd;
     private final CopyHistory history;
@@ -56,7 +65,8 @@ public final class EtcdRevert {
     private final List<Step> steps = new ArrayList<>();
     private final List<Candidate> written = new ArrayList<>();
     private final Map<ByteString, Obstacle> left = new LinkedHashMap<>();
-    private long leasesUnknown;
+    private final List<ByteString> leasesUnknown = new ArrayList<>();
+    private final Map<Long, Past> pasts = new HashMap<>();
 
     /// @param seen the copy's checkpoint before the candidates were found
     public EtcdRevert(EtcdEditor etcd, CopyHistory history, Checkpoint seen, boolean isUndo) {
@@ -77,42 +87,43 @@ public final class EtcdRevert {
                 .filter(it -> !left.containsKey(it.key()))
                 .gather(Gatherers.windowFixed(EtcdKeys.VALUES_MAX))
                 .forEach(some -> {
-                    Map<ByteString, KeyValue> now = read(some, 0);
+                    Function<ByteString, KeyValue> now =
+                            etcd.current(some.stream().map(Candidate::key).toList());
                     Map<ByteString, Long> leases = new HashMap<>();
-                    some.stream()
-                            .filter(it -> !it.isDelete())
-                            .collect(Collectors.groupingBy(Candidate::revision))
-                            .forEach((revision, group) -> leases.putAll(leasesAt(revision, group)));
-                    some.forEach(it -> judge(
-                            it,
-                            now.getOrDefault(it.key(), KeyValue.getDefaultInstance()),
-                            Optional.ofNullable(leases.get(it.key()))));
+                    byRevision(some).forEach((revision, keys) -> leases.putAll(leasesAt(revision, keys)));
+                    some.forEach(it -> judge(it, now.apply(it.key()), Optional.ofNullable(leases.get(it.key()))));
                 });
     }
 
-    private Map<ByteString, KeyValue> read(List<Candidate> some, long etcdRevision) {
-        return etcd.read(some.stream().map(Candidate::key).toList(), etcdRevision)
-                .collect(Collectors.toMap(KeyValue::getKey, it -> it));
+    /// Returns the keys that get a value, by the revisions from which they take it.
+    private static Map<Long, List<ByteString>> byRevision(List<Candidate> some) {
+        return some.stream()
+                .filter(it -> !it.isDelete())
+                .collect(Collectors.groupingBy(
+                        Candidate::revision, Collectors.mapping(Candidate::key, Collectors.toList())));
     }
 
-    /// Returns the leases that are still known. A backup that is no live copy knows its own, and
-    /// offers no key that had one.
-    private Map<ByteString, Long> leasesAt(long revision, List<Candidate> some) {
-        Optional<Checkpoint> then = history.checkpoint(revision).filter(it -> !it.isFinished());
-        if (then.isEmpty()) {
-            return some.stream().collect(Collectors.toMap(Candidate::key, _ -> 0L));
-        } else if (then.get().cluster() != seen.cluster()) {
-            return Map.of();
+    /// Returns the leases that are known. A backup that is no live copy knows its own, and offers
+    /// no key that had one.
+    private Map<ByteString, Long> leasesAt(long revision, List<ByteString> keys) {
+        Past then = pasts.computeIfAbsent(revision, at -> new Past(history.checkpoint(at), history.hasLeases(at)));
+        Optional<Checkpoint> live = then.checkpoint().filter(it -> !it.isFinished());
+        if (live.isEmpty()) {
+            return keys.stream().collect(Collectors.toMap(key -> key, _ -> 0L));
         }
-        try {
-            return read(some, then.get().revision()).values().stream()
-                    .collect(Collectors.toMap(KeyValue::getKey, KeyValue::getLease));
-        } catch (EtcdException e) {
-            if (!EtcdEditor.lacksRevision(e)) {
-                throw e;
+        Map<ByteString, Long> leases = new HashMap<>(then.hasLeases() ? history.leases(keys, revision) : Map.of());
+        List<ByteString> unknown =
+                keys.stream().filter(key -> !leases.containsKey(key)).toList();
+        if (!unknown.isEmpty() && live.get().cluster() == seen.cluster()) {
+            try {
+                etcd.read(unknown, live.get().revision()).forEach(it -> leases.put(it.getKey(), it.getLease()));
+            } catch (EtcdException e) {
+                if (!EtcdEditor.lacksRevision(e)) {
+                    throw e;
+                }
             }
-            return Map.of();
         }
+        return leases;
     }
 
     /// @param now has only zeros if etcd lacks the key
@@ -127,7 +138,9 @@ public final class EtcdRevert {
             left.put(candidate.key(), Obstacle.LEASE);
         } else {
             steps.add(new Step(candidate, now.getModRevision(), lease != 0));
-            leasesUnknown += leaseThen.isEmpty() && !candidate.exists() ? 1 : 0;
+            if (leaseThen.isEmpty() && !candidate.exists()) {
+                leasesUnknown.add(candidate.key());
+            }
         }
     }
 
@@ -145,9 +158,9 @@ public final class EtcdRevert {
         return new LinkedHashMap<>(left);
     }
 
-    /// Counts the keys that come back for good, although they may have had a lease.
-    public long leasesUnknown() {
-        return leasesUnknown;
+    /// Returns the keys that come back for good, although they may have had a lease.
+    public List<ByteString> leasesUnknown() {
+        return List.copyOf(leasesUnknown);
     }
 
     /// Whether the plan writes a key with a prefix.
@@ -171,30 +184,40 @@ public final class EtcdRevert {
     public void write() {
         List<Loaded> batch = new ArrayList<>();
         long batchBytes = 0;
-        for (Step step : steps) {
-            Candidate it = step.candidate();
-            Optional<ByteString> value = it.isDelete() ? Optional.empty() : Optional.of(value(it));
-            long bytes = 2L * it.key().size() + value.map(ByteString::size).orElse(0);
-            if (batch.size() == KEYS_MAX || batchBytes + bytes > BYTES_MAX) {
-                commit(batch);
-                batch.clear();
-                batchBytes = 0;
+        for (int first = 0; first < steps.size(); first += EtcdKeys.VALUES_MAX) {
+            for (Loaded it : load(steps.subList(first, Math.min(steps.size(), first + EtcdKeys.VALUES_MAX)))) {
+                if (batch.size() == KEYS_MAX || batchBytes + it.bytes() > BYTES_MAX) {
+                    commit(batch);
+                    batch.clear();
+                    batchBytes = 0;
+                }
+                batch.add(it);
+                batchBytes += it.bytes();
             }
-            batch.add(new Loaded(it, new EtcdEditor.Edit(it.key(), step.etcdRevision(), value, step.keepsLease())));
-            batchBytes += bytes;
         }
         commit(batch);
     }
 
-    private ByteString value(Candidate it) {
-        return history.versions()
-                .get(it.key(), it.revision())
-                .orElseThrow(() -> EtcdException.refused(
-                        Sentence.of("the old value of '%s' was removed after the plan", it.key())))
-                .value();
+    private List<Loaded> load(List<Step> some) {
+        Map<ByteString, StoredKey> values = new HashMap<>();
+        byRevision(some.stream().map(Step::candidate).toList())
+                .forEach((revision, keys) -> values.putAll(history.versions().getAll(keys, revision)));
+        return some.stream()
+                .map(step -> {
+                    Candidate it = step.candidate();
+                    Optional<ByteString> value =
+                            Optional.ofNullable(values.get(it.key())).map(StoredKey::value);
+                    if (value.isEmpty() && !it.isDelete()) {
+                        throw EtcdException.refused(
+                                Sentence.of("the old value of '%s' was removed after the plan", it.key()));
+                    }
+                    return new Loaded(it, new EtcdEditor.Edit(it.key(), step.etcdRevision(), value, step.keepsLease()));
+                })
+                .toList();
     }
 
-    /// Halves a batch that fails, until the keys are found that are to blame.
+    /// Halves a batch that is too large, and sends one that has met a conflict again without the
+    /// keys that have changed.
     private void commit(List<Loaded> batch) {
         if (batch.isEmpty()) {
             return;
@@ -202,11 +225,35 @@ public final class EtcdRevert {
         Optional<Boolean> held = etcd.edit(batch.stream().map(Loaded::edit).toList());
         if (held.orElse(false)) {
             batch.forEach(it -> written.add(it.candidate()));
+            return;
+        }
+        List<Loaded> rest = held.isPresent() ? untouched(batch) : batch;
+        if (rest.size() < batch.size()) {
+            commit(rest);
         } else if (batch.size() == 1) {
             left.put(batch.getFirst().candidate().key(), held.isEmpty() ? Obstacle.TOO_LARGE : Obstacle.CHANGED);
         } else {
             commit(batch.subList(0, batch.size() / 2));
             commit(batch.subList(batch.size() / 2, batch.size()));
         }
+    }
+
+    /// Returns the edits whose keys are still as the plan found them. A key that is as intended
+    /// counts as written: etcd may have applied an attempt whose answer was lost.
+    private List<Loaded> untouched(List<Loaded> batch) {
+        Function<ByteString, KeyValue> current =
+                etcd.current(batch.stream().map(it -> it.edit().key()).toList());
+        List<Loaded> rest = new ArrayList<>();
+        for (Loaded it : batch) {
+            KeyValue now = current.apply(it.edit().key());
+            if (now.getModRevision() == it.edit().expectedRevision()) {
+                rest.add(it);
+            } else if (it.edit().isDone(now)) {
+                written.add(it.candidate());
+            } else {
+                left.put(it.edit().key(), Obstacle.CHANGED);
+            }
+        }
+        return rest;
     }
 }

@@ -13,12 +13,12 @@ import java.util.function.BooleanSupplier;
 /// Keeps a [LiveCopy] up to date until something fails. Confined to one thread.
 ///
 /// Keys are copied without their leases. So nothing expires at the server, whether or not the
-/// import runs, and a key goes when etcd deletes it.
+/// import runs, and a key goes when etcd deletes it. [LeaseRecords] say which leases they had.
 public final class Follower {
     private static final Duration TICK = Duration.ofMillis(500);
 
     /// A copy that lags by more puts no heartbeat.
-    private static final Duration LAG_MAX = Duration.ofSeconds(5);
+    static final Duration LAG_MAX = Duration.ofSeconds(5);
     private static final Duration COMPACTION_INTERVAL = Duration.ofMinutes(1);
 
     private final Sides sides;
@@ -44,6 +44,9 @@ public final class Follower {
             try {
                 if (copy.checkpoint().stage() == Stage.COPYING) {
                     resync(copy);
+                } else if (!copy.hasAllLeases()) {
+                    copy.recordLeases(copy.compare(copy.checkpoint().revision()));
+                    copy.sync();
                 }
                 replay(copy);
                 return;
@@ -57,7 +60,7 @@ public final class Follower {
     }
 
     private void resync(LiveCopy copy) {
-        long revision = copy.checkpoint().requireSource(sides);
+        long revision = copy.sightEtcd();
         sides.advanceServerPast(revision);
         sides.log().say("copying etcd's revision %d", revision);
         Comparison comparison = Comparison.of(sides, revision, 0);
@@ -71,17 +74,32 @@ public final class Follower {
                         revision, comparison.entries().size());
     }
 
+    /// Follows etcd's changes, and says in the end how far that has come, unless the store fails.
+    private void replay(LiveCopy copy) {
+        try (Replay replay = new Replay(sides, copy)) {
+            try {
+                replay(copy, replay);
+            } catch (RuntimeException e) {
+                if (Thread.currentThread().isInterrupted()
+                        || (e instanceof EtcdException failure && failure.kind() == EtcdException.Kind.UNAVAILABLE)) {
+                    copy.leave(replay.revision());
+                }
+                throw e;
+            }
+            copy.leave(replay.revision());
+        }
+    }
+
     /// The lag is the age of the oldest revision that etcd was seen to have and the copy lacks. The
     /// server is compacted one interval late, so that its own etcd clients can finish their lists.
-    private void replay(LiveCopy copy) {
+    private void replay(LiveCopy copy, Replay replay) {
         NavigableMap<Long, Long> seenNanos = new TreeMap<>();
         long compactable = copy.checkpoint().checked();
         long compactedNanos = System.nanoTime();
         long beatNanos = compactedNanos - CopyStatus.HEARTBEAT_INTERVAL.toNanos();
-        try (Replay replay = new Replay(sides, copy);
-                CopyLog.Status status = sides.log().status()) {
+        try (CopyLog.Status status = sides.log().status()) {
             while (!Thread.currentThread().isInterrupted()) {
-                long newest = copy.checkpoint().requireSource(sides);
+                long newest = copy.sightEtcd();
                 long tickNanos = System.nanoTime();
                 seenNanos.putIfAbsent(newest, tickNanos);
                 while (since(tickNanos).compareTo(TICK) < 0) {
@@ -89,10 +107,13 @@ public final class Follower {
                 }
                 Map.Entry<Long, Long> reached = seenNanos.floorEntry(replay.revision());
                 boolean isCurrent = reached != null && since(reached.getValue()).compareTo(LAG_MAX) < 0;
-                if (isCurrent && since(beatNanos).compareTo(CopyStatus.HEARTBEAT_INTERVAL) >= 0 && copy.beat()) {
+                if (isCurrent
+                        && since(beatNanos).compareTo(CopyStatus.HEARTBEAT_INTERVAL) >= 0
+                        && copy.beat(replay.revision())) {
                     beatNanos = tickNanos;
                 }
                 copy.confirm();
+                copy.recordOutage(replay.revision());
                 if (!goesOn.getAsBoolean()) {
                     return;
                 }
@@ -106,7 +127,7 @@ public final class Follower {
                                 : since(seenNanos.firstEntry().getValue()).toSeconds()));
                 if (since(compactedNanos).compareTo(COMPACTION_INTERVAL) >= 0) {
                     sides.server().compact(compactable);
-                    copy.forgetOldGaps();
+                    copy.forgetOldRecords();
                     compactable = copy.checkpoint().checked();
                     compactedNanos = tickNanos;
                 }

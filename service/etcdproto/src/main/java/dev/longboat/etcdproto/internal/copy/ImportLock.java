@@ -31,6 +31,9 @@ public final class ImportLock {
     /// Ends the name of a holder that puts heartbeats, as none did up to release 1.2.0.
     static final String BEATS = " heartbeat";
 
+    /// Is in the name of a holder that records outages and leases, as none did up to release 1.4.0.
+    private static final String RECORDS = " records";
+
     private final Sides sides;
     private final ByteString key;
     private final Purpose purpose;
@@ -43,7 +46,7 @@ public final class ImportLock {
         this.sides = sides;
         this.key = sides.stateKey("lock");
         this.purpose = purpose;
-        this.name = ByteString.copyFromUtf8(purpose + " " + UUID.randomUUID() + BEATS);
+        this.name = ByteString.copyFromUtf8(purpose + " " + UUID.randomUUID() + RECORDS + BEATS);
         this.lease = lease;
     }
 
@@ -69,6 +72,16 @@ public final class ImportLock {
         token = sides.commit(conditions, new CopyStore.Write(key, Optional.of(name), lease))
                 .orElseThrow(EtcdException.Fenced::new);
         return token;
+    }
+
+    static boolean keepsRecords(StoredKey holder) {
+        return holder.text().contains(RECORDS);
+    }
+
+    /// Returns how far the store's clock is ahead, if the lock was taken between two times.
+    long skewMs(long beforeMs, long afterMs) {
+        long stampMs = sides.server().get(key).map(StoredKey::stampMs).orElse(beforeMs);
+        return stampMs - Math.clamp(stampMs, beforeMs, Math.max(beforeMs, afterMs));
     }
 
     CopyStore.Expected isHeld() {

@@ -8,6 +8,7 @@ import dev.longboat.etcdproto.internal.copy.Checkpoint.Stage;
 import dev.longboat.etcdproto.internal.copy.CopyStore.Expected;
 import dev.longboat.etcdproto.internal.copy.CopyStore.Write;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,6 +17,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -40,12 +44,29 @@ public final class LiveCopy implements AutoCloseable {
     /// How often a comparison commits, so that a server does not take the import for gone.
     private static final Duration SIGN_OF_LIFE_INTERVAL = Duration.ofSeconds(3);
 
-    private record Sent(CompletableFuture<OptionalLong> revision, long bytes) {}
+    /// How long a process that leaves waits for its last record.
+    private static final Duration LEAVE_MAX = Duration.ofSeconds(1);
+
+    /// Stands for the earliest time of writes that are no changes of etcd.
+    private static final long UNDATED = Long.MAX_VALUE;
+
+    private record Answer(OptionalLong revision, long atMs) {}
+
+    /// @param earliestMs when etcd can have made its changes at the earliest
+    private record Sent(CompletableFuture<Answer> answer, long bytes, long earliestMs) {}
+
+    /// How a process has got the copy.
+    ///
+    /// @param before the state that the last process has left
+    /// @param locked the revision at which it took the lock
+    private record Takeover(CopyStatus before, long locked, long skewMs, boolean hasJumped) {}
 
     private final Sides sides;
     private final ImportLock lock;
     private final CopyGuard guard;
     private final CopyStore.Writer session;
+    private final OutageLog outages;
+    private final LeaseRecords leases;
     private final ByteString checkpointKey;
     private final Queue<Sent> inFlight = new ArrayDeque<>();
     private final Map<ByteString, Write> changes = new LinkedHashMap<>();
@@ -55,6 +76,8 @@ public final class LiveCopy implements AutoCloseable {
     private long serverRevision;
     private long committedNanos;
     private boolean isProven;
+    private long earliestMs = UNDATED;
+    private boolean hasCopiedKeys;
 
     /// The checkpoint of the last transaction; null before the first.
     private @Nullable String sent;
@@ -62,10 +85,12 @@ public final class LiveCopy implements AutoCloseable {
     /// When the copy was last known to be current; empty once the store knows better.
     private OptionalLong currentAtMs = OptionalLong.empty();
 
-    private LiveCopy(Sides sides, ImportLock lock, CopyGuard guard, Checkpoint checkpoint) {
+    private LiveCopy(Sides sides, ImportLock lock, Checkpoint checkpoint, Takeover takeover) {
         this.sides = sides;
         this.lock = lock;
-        this.guard = guard;
+        this.outages = new OutageLog(sides, takeover.before(), takeover.locked(), takeover.skewMs());
+        this.leases = new LeaseRecords(sides);
+        this.guard = CopyGuard.open(sides, checkpoint.checked());
         this.session = sides.server().writer();
         this.checkpointKey = Checkpoint.key(sides);
         this.checkpoint = checkpoint;
@@ -87,13 +112,22 @@ public final class LiveCopy implements AutoCloseable {
         sides.advanceServerPast(revision);
         before.ifPresent(found -> sides.server().compact(found.checked())); // A full store needs this first.
 
+        if (hasJumped || status.lock().filter(ImportLock::keepsRecords).isEmpty()) {
+            // Under the new lock, stale records of leases would count as complete.
+            sides.server()
+                    .get(sides.stateKey(LeaseRecords.COMPLETE))
+                    .ifPresent(it -> sides.commit(List.of(), Write.delete(it.key())));
+        }
+        long askedMs = Instant.now().toEpochMilli();
         long locked = lock.take();
+        Takeover takeover =
+                new Takeover(status, locked, lock.skewMs(askedMs, Instant.now().toEpochMilli()), hasJumped);
         Optional<StoredKey> stored = sides.server().get(Checkpoint.key(sides));
         long version = stored.map(StoredKey::version).orElse(0L);
         Checkpoint anew = new Checkpoint(Stage.COPYING, 0, 0, sides.running().cluster(), locked, version);
         Checkpoint start = resumable.apply(stored).orElse(anew);
         try {
-            return openAt(sides, lock, start, locked, status, hasJumped);
+            return openAt(sides, lock, start, takeover);
         } catch (RuntimeException e) {
             if (stored.isEmpty() || !sides.server().lacksHistory(e)) {
                 throw e;
@@ -105,7 +139,7 @@ public final class LiveCopy implements AutoCloseable {
             Stage stage = start.stage() == Stage.FOLLOWING && (hasJumped || isIntact(sides, start))
                     ? Stage.FOLLOWING
                     : Stage.COPYING;
-            return openAt(sides, lock, anew.at(stage, start.revision(), 0), locked, status, hasJumped);
+            return openAt(sides, lock, anew.at(stage, start.revision(), 0), takeover);
         }
     }
 
@@ -122,9 +156,11 @@ public final class LiveCopy implements AutoCloseable {
         }
     }
 
-    private static LiveCopy openAt(
-            Sides sides, ImportLock lock, Checkpoint start, long locked, CopyStatus before, boolean hasJumped) {
-        LiveCopy copy = new LiveCopy(sides, lock, CopyGuard.open(sides, start.checked()), start);
+    private static LiveCopy openAt(Sides sides, ImportLock lock, Checkpoint start, Takeover takeover) {
+        CopyStatus before = takeover.before();
+        long locked = takeover.locked();
+        boolean hasJumped = takeover.hasJumped();
+        LiveCopy copy = new LiveCopy(sides, lock, start, takeover);
         try {
             copy.guard.await(locked);
             copy.currentAtMs = OptionalLong.of(before.currentAtMs());
@@ -138,12 +174,12 @@ public final class LiveCopy implements AutoCloseable {
                 copy.closeGap(); // An import of an earlier release may have filled it.
             }
             if (hasJumped) {
-                new JumpRepair(sides, copy)
-                        .run(before.stored()
-                                .filter(_ -> before.checkpoint().isEmpty())
-                                .flatMap(Jumps.of(sides)::beforeRewind)
-                                .map(StoredKey::revision)
-                                .orElse(locked));
+                Optional<Long> rewound = before.stored()
+                        .filter(_ -> before.checkpoint().isEmpty())
+                        .flatMap(Jumps.of(sides)::beforeRewind)
+                        .map(StoredKey::revision);
+                rewound.map(copy.outages::takenBack).ifPresent(records -> records.forEach(copy::add));
+                new JumpRepair(sides, copy).run(rewound.orElse(locked));
             }
             copy.sync();
             return copy;
@@ -243,11 +279,17 @@ public final class LiveCopy implements AutoCloseable {
                 .toList();
     }
 
-    /// Deletes the records of gaps that lie before all history.
-    void forgetOldGaps() {
-        gaps(CLOSED).stream()
-                .filter(gap -> gap.revision() < sides.server().oldestRevision())
-                .forEach(gap -> sides.commit(List.of(), new Write(gap.key(), Optional.empty(), 0)));
+    /// Deletes the records of gaps and outages that lie before all history.
+    void forgetOldRecords() {
+        long oldest = sides.server().oldestRevision();
+        Stream.concat(
+                        gaps(CLOSED).stream()
+                                .filter(it -> it.revision() < oldest)
+                                .map(StoredKey::key),
+                        outages.stored(0).stream()
+                                .filter(it -> it.until() < oldest)
+                                .map(Outage::key))
+                .forEach(key -> sides.commit(List.of(), Write.delete(key)));
     }
 
     private List<StoredKey> gaps(String state) {
@@ -263,38 +305,142 @@ public final class LiveCopy implements AutoCloseable {
         }
     }
 
+    /// Returns etcd's newest revision like [Checkpoint#requireSource], and notes when it had that.
+    long sightEtcd() {
+        long askedMs = outages.nowMs();
+        long newest = checkpoint.requireSource(sides);
+        outages.note(newest, askedMs);
+        return newest;
+    }
+
+    /// Says that the next changes are of this revision of etcd, or a later one. If they are late,
+    /// an [Outage] is recorded before them.
+    void date(long etcdRevision) {
+        earliestMs = outages.earliestMs(etcdRevision);
+        outages.expect(earliestMs, serverRevision);
+        outages.unsaved().ifPresent(this::commitAlone);
+    }
+
+    /// Dates the next changes if they are the net result of a gap.
+    void dateGap() {
+        if (!openGaps(false).isEmpty()) {
+            date(checkpoint.revision() + 1);
+        }
+    }
+
+    /// Records what the commits so far have shown of an outage. They must all be confirmed.
+    ///
+    /// @param etcdRevision up to which the copy has all changes
+    void recordOutage(long etcdRevision) {
+        if (!changes.isEmpty()) {
+            return;
+        }
+        outages.unsaved().ifPresent(this::commitAlone);
+        if (outages.keepsUp(etcdRevision)) {
+            outages.close().ifPresent(closed -> {
+                add(outages.current(etcdRevision));
+                commitAlone(closed);
+            });
+        }
+    }
+
+    /// Records up to when the copy was current, so that the next outage begins no earlier than it
+    /// must. It works on an interrupted thread too.
+    void leave(long etcdRevision) {
+        boolean wasInterrupted = Thread.interrupted();
+        try {
+            session.commit(List.of(lock.isHeld()), List.of(outages.current(etcdRevision)))
+                    .get(LEAVE_MAX.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException | TimeoutException | RuntimeException _) {
+            // The outage then begins at the last heartbeat.
+        } catch (InterruptedException _) {
+            wasInterrupted = true;
+        }
+        if (wasInterrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /// Whether the lease of every key is recorded.
+    boolean hasAllLeases() {
+        return leases.isComplete();
+    }
+
+    /// Records with the next commit the leases that a comparison has found.
+    void recordLeases(Comparison comparison) {
+        leases.complete(comparison).forEach(this::add);
+    }
+
+    /// Records with the next commit the lease of a key whose change is already copied.
+    void recordLease(KeyValue original) {
+        leases.set(original.getKey(), original.getLease()).ifPresent(this::add);
+    }
+
+    /// Deletes the records of leases, because the keys get real ones.
+    public void dropLeaseRecords() {
+        leases.end().forEach(this::add);
+    }
+
+    /// Records with the next commit that an outage has ended, because nobody writes to etcd now.
+    public void endOutage() {
+        sync();
+        outages.close().ifPresent(this::add);
+        earliestMs = UNDATED;
+    }
+
     /// Records that the copy is current.
     ///
+    /// @param etcdRevision up to which the copy has all changes
     /// @return false if that has to wait for the rest of a revision
-    boolean beat() {
+    boolean beat(long etcdRevision) {
         if (!changes.isEmpty()) {
             return false;
         } else if (Jumps.of(sides).needRepair(CopyStatus.read(sides))) {
             throw new EtcdException.Fenced(); // The client has moved on to a restored server.
         }
         add(Write.put(sides.stateKey(CopyStatus.HEARTBEAT), ""));
+        add(outages.current(etcdRevision));
         commit();
         currentAtMs = OptionalLong.empty();
         return true;
     }
 
+    /// @param lease the one that the key gets at the server
     void put(KeyValue original, long lease) {
-        add(new Write(original.getKey(), Optional.of(original.getValue()), lease));
+        addCopied(new Write(original.getKey(), Optional.of(original.getValue()), lease), original.getLease());
     }
 
     public void delete(ByteString key) {
-        add(new Write(key, Optional.empty(), 0));
+        addCopied(Write.delete(key), 0);
+    }
+
+    private void addCopied(Write change, long leaseInEtcd) {
+        add(Stream.concat(Stream.of(change), leases.set(change.key(), leaseInEtcd).stream())
+                .toList());
+        hasCopiedKeys = true;
+    }
+
+    private void commitAlone(Write record) {
+        add(record);
+        commit();
     }
 
     private void add(Write change) {
-        ByteString key = change.key();
-        int bytes = key.size() + change.value().map(ByteString::size).orElse(0);
-        if (changes.size() == CHANGES_MAX
-                || changes.containsKey(key)
+        add(List.of(change));
+    }
+
+    /// Adds writes that must be in one transaction.
+    private void add(List<Write> writes) {
+        int bytes = writes.stream()
+                .mapToInt(
+                        it -> it.key().size() + it.value().map(ByteString::size).orElse(0))
+                .sum();
+        if (changes.size() + writes.size() > CHANGES_MAX
+                || writes.stream().anyMatch(it -> changes.containsKey(it.key()))
                 || (!changes.isEmpty() && changedBytes + bytes > BYTES_MAX)) {
             commit();
         }
-        changes.put(key, change);
+        writes.forEach(it -> changes.put(it.key(), it));
         changedBytes += bytes;
     }
 
@@ -304,7 +450,9 @@ public final class LiveCopy implements AutoCloseable {
         checkpoint = checkpoint.next(guard.checked());
         String encoded = checkpoint.encode();
         changes.put(checkpointKey, Write.put(checkpointKey, encoded));
-        inFlight.add(new Sent(session.commit(conditions, List.copyOf(changes.values())), changedBytes));
+        inFlight.add(new Sent(
+                send(conditions, List.copyOf(changes.values())), changedBytes, hasCopiedKeys ? earliestMs : UNDATED));
+        hasCopiedKeys = false;
         inFlightBytes += changedBytes;
         sent = encoded;
         committedNanos = System.nanoTime();
@@ -312,9 +460,13 @@ public final class LiveCopy implements AutoCloseable {
         changedBytes = 0;
         while (inFlight.size() > IN_FLIGHT_MAX
                 || inFlightBytes > IN_FLIGHT_BYTES_MAX
-                || (!inFlight.isEmpty() && inFlight.element().revision().isDone())) {
+                || (!inFlight.isEmpty() && inFlight.element().answer().isDone())) {
             awaitFirst();
         }
+    }
+
+    private CompletableFuture<Answer> send(List<Expected> conditions, List<Write> writes) {
+        return session.commit(conditions, writes).thenApply(revision -> new Answer(revision, outages.nowMs()));
     }
 
     private List<Expected> conditions() {
@@ -327,7 +479,7 @@ public final class LiveCopy implements AutoCloseable {
     /// Waits for all commits, and makes sure that the copy is still this process's. Writes nothing.
     void confirm() {
         awaitAll(); // A transaction without writes need not wait its turn.
-        inFlight.add(new Sent(session.commit(conditions(), List.of()), 0));
+        inFlight.add(new Sent(send(conditions(), List.of()), 0, UNDATED));
         awaitAll();
         guard.checked();
     }
@@ -351,7 +503,10 @@ public final class LiveCopy implements AutoCloseable {
     private void awaitFirst() {
         Sent first = inFlight.remove();
         inFlightBytes -= first.bytes();
-        serverRevision = Sides.await(first.revision()).orElseThrow(EtcdException.Fenced::new);
+        Answer answer = Sides.await(first.answer());
+        long revision = answer.revision().orElseThrow(EtcdException.Fenced::new);
+        outages.committed(first.earliestMs(), serverRevision, revision, answer.atMs());
+        serverRevision = revision;
     }
 
     @Override

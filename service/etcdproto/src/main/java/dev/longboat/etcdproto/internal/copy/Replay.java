@@ -86,9 +86,11 @@ public final class Replay implements AutoCloseable {
         if (revision != open) {
             endRevision();
             open = revision;
+            copy.date(revision);
         }
         events++;
         if (revision == start.revision() + 1 && events <= start.events()) {
+            copy.recordLease(event.getKv());
             return;
         }
         if (event.getType() == Event.EventType.DELETE) {

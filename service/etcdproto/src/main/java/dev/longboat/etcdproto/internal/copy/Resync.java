@@ -41,6 +41,7 @@ public final class Resync {
         if (hasGap) {
             copy.openGap();
         }
+        copy.dateGap();
         comparison.onlyAtServer().forEach(version -> copy.delete(version.key()));
         List<Comparison.Entry> due = comparison.entries().stream()
                 .filter(entry -> entry.lease() != 0 || !isCopied(entry, 0))
@@ -58,6 +59,7 @@ public final class Resync {
             }
         }
 
+        copy.recordLeases(comparison);
         copy.closeGap();
         long differing = comparison.differing().count();
         if (hasGap) {

@@ -105,6 +105,13 @@ public record StandIns(List<Gap> gaps, List<Loss> losses, History history) {
         }
     }
 
+    /// Whether a salvage after a revision may have lost what a key was then.
+    boolean mayBeLost(ByteString key, long revision) {
+        return losses.stream()
+                        .anyMatch(it -> revision < it.revision() && it.keys().contains(key))
+                && has(key, revision, true);
+    }
+
     private boolean isDoubtful(Change then, Optional<Change> next, long moment, List<Loss> own) {
         return repairs().anyMatch(it -> next.map(it::contains).orElse(it.until() == Long.MAX_VALUE))
                 || own.stream()

@@ -2,9 +2,12 @@
 ///
 /// A [Follower] keeps a [LiveCopy] up to date: by a [Comparison] and a [Resync] at first and after
 /// a gap, and otherwise by a [Replay] of etcd's changes. All state is in the store: the
-/// [Checkpoint], the [ImportLock], the [CopyStatus] and the gaps. The thread `import-guard` of the
-/// [CopyGuard] notices other writers. If the store was restored or salvaged, which [Jumps] finds
-/// out, a [JumpAudit] and a [JumpRepair] come first.
+/// [Checkpoint], the [ImportLock], the [CopyStatus], the gaps, the [Outage]s and the
+/// [LeaseRecords]. The thread `import-guard` of the [CopyGuard] notices other writers. If the store
+/// was restored or salvaged, which [Jumps] finds out, a [JumpAudit] and a [JumpRepair] come first.
+///
+/// An [EtcdRevert] writes the past back to etcd. A [TimeDoubt] keeps it from a time that the copy
+/// cannot turn into a revision.
 @NullMarked
 package dev.longboat.etcdproto.internal.copy;
 

@@ -30,8 +30,13 @@ export function CopyNotice({ moment, prefix }) {
     <p class="notice live-copy">${text.etcd.copy(brief(copy.prefix))} ${copy.refuses_writes ? text.etcd.refused : text.etcd.ends}</p>`;
 }
 
+/** The options of lbclient for a moment of the address, which is a revision or a time. */
+export const momentWords = (/** @type {string} */ at) => (at[0] === 'r' ? ['--at-rev', at.slice(1)] : ['--as-of', at]);
+
+const names = (/** @type {{ key: string }[]} */ keys) => keys.slice(0, 10).map(({ key }) => brief(key, 60)).join(', ');
+
 const leftAlone = (/** @type {{ left: number, left_keys: { key: string }[] }} */ { left, left_keys: keys }) =>
-  (left > 0 ? text.etcd.left(left, keys.slice(0, 10).map(({ key }) => brief(key, 60)).join(', ')) : '');
+  (left > 0 ? text.etcd.left(left, names(keys)) : '');
 
 /**
  * Shows what an undo or a revert would write to etcd, and writes exactly that.
@@ -58,7 +63,8 @@ export function EtcdPlan({ question, line, moment, onClose, onDone }) {
       ${plan && html`
         <${Gaps} moment=${moment} prefix=${question.key ?? question.prefix} after=${plan.revision} />
         <${LeftOut} isPlan prefixes=${plan.left_out} />
-        ${plan.leases_unknown > 0 && html`<p class="notice">${text.etcd.leases(plan.leases_unknown)}</p>`}
+        ${plan.leases_unknown > 0 && html`<p class="notice">${text.etcd.leases(plan.leases_unknown, names(plan.leases_unknown_keys))}</p>`}
+        ${plan.undated && html`<p class="notice">${text.kube.notes.OUTAGES_UNKNOWN.replace('%s', () => plan.undated)}</p>`}
         ${plan.kubernetes && html`<p class="notice">${text.etcd.kubernetes}</p>`}
         <div class="plan-items">
           ${plan.items.map((/** @type {{ key: string }} */ item) => html`<${Item} key=${item.key} item=${item} />`)}

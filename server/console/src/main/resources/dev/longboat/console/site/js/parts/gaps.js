@@ -7,6 +7,19 @@ import * as format from '../format.js';
 const namedMax = 3;
 
 /**
+ * Names the outage of a live copy in which the time that is looked at lies, unless it has left a gap.
+ *
+ * @param {{ moment?: { gaps?: Gap[], outage?: Gap }, prefix?: string }} props
+ */
+export function Outage({ moment, prefix = '' }) {
+  const outage = moment?.outage;
+  /** @param {Gap} gap */
+  const isSame = (gap) => outage && gap.after < (outage.until ?? Infinity) && outage.after < (gap.until ?? Infinity);
+  return outage && (prefix.startsWith(outage.prefix) || outage.prefix.startsWith(prefix)) && !moment.gaps?.some(isSame) && html`
+    <p class="notice copy-outage">${text.time.outage(format.moment(outage.from_ms, true), format.moment(outage.to_ms, true))}</p>`;
+}
+
+/**
  * Names the gaps of a live copy that concern the keys with a prefix, and end after the revision `after`. With the
  * address's `at`, only those that had begun by then.
  *

@@ -6,7 +6,7 @@ import { text } from '../strings.js';
 import * as format from '../format.js';
 import { Answered, Button, Dialog, explained } from './basics.js';
 import { Command, commandLine } from './command.js';
-import { CopyNotice, copyOf, EtcdPlan } from './copy.js';
+import { CopyNotice, copyOf, EtcdPlan, momentWords } from './copy.js';
 import { Gaps } from './gaps.js';
 import { LeftOut, skipWords } from './horizons.js';
 import { Item, signs } from './item.js';
@@ -32,7 +32,9 @@ function Plan({ plan, prefix, at, close, onOutdated }) {
   const present = useAnswer('/moment').data;
   const [isInEtcd, setInEtcd] = useState(false);
   const copy = copyOf(present, prefix);
-  const words = ['revert', '--prefix', prefix, '--at-rev', plan.revision, ...(keepsNewer ? ['--keep-newer'] : []), ...skipWords(plan)];
+  const wordsFor = (/** @type {string} */ when) =>
+    ['revert', '--prefix', prefix, ...momentWords(when), ...(keepsNewer ? ['--keep-newer'] : []), ...skipWords(plan)];
+  const words = wordsFor(`r${plan.revision}`);
   const wish = { prefix, at: `r${plan.revision}`, keep_newer: keepsNewer, skip_forgotten: Boolean(plan.left_out) };
   const count = plan.created + plan.changed + (keepsNewer ? 0 : plan.deleted);
   const unlisted = plan.created + plan.changed + plan.deleted - plan.items.length;
@@ -90,6 +92,6 @@ function Plan({ plan, prefix, at, close, onOutdated }) {
       ${copy?.writes_back && html`<${Button} kind="main" onClick=${() => setInEtcd(true)}>${text.etcd.open}</>`}
     </footer>
     ${isInEtcd && html`
-      <${EtcdPlan} question=${wish} line=${commandLine(...words, '--in-etcd')}
+      <${EtcdPlan} question=${{ ...wish, at }} line=${commandLine(...wordsFor(at), '--in-etcd')}
         moment=${present} onClose=${() => setInEtcd(false)} onDone=${() => go({ at: '', revert: undefined })} />`}`;
 }

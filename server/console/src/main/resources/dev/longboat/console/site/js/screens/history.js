@@ -6,8 +6,8 @@ import * as format from '../format.js';
 import { Answered, Button, Choice, Empty, KeyName, When } from '../parts/basics.js';
 import { Command, keyCommand } from '../parts/command.js';
 import { Conflicts } from '../parts/conflicts.js';
-import { CopyNotice, copyOf, EtcdPlan } from '../parts/copy.js';
-import { Gaps } from '../parts/gaps.js';
+import { CopyNotice, copyOf, EtcdPlan, momentWords } from '../parts/copy.js';
+import { Gaps, Outage } from '../parts/gaps.js';
 import { oldestOf } from '../parts/horizons.js';
 import { attempt, tell } from '../parts/receipt.js';
 import { stepTo } from '../parts/track.js';
@@ -53,6 +53,7 @@ export function History({ address, moment }) {
     </div>
     <${CopyNotice} moment=${moment} prefix=${key} />
     <${Gaps} moment=${moment} prefix=${key} />
+    <${Outage} moment=${moment} prefix=${key} />
     <${Answered} of=${answer}>${({ more }) => html`
       <div class="split">
         <ol class="versions" aria-label=${text.history.versions}>
@@ -103,6 +104,7 @@ function Compared({ event, before, now, address, place, seen, moment }) {
       const whyNot = event.lease ? text.history.leased : text.history.unreadable;
       tell({ message: unknown > 0 ? whyNot : text.history.reverted(revision), undo: revision });
     });
+  const inEtcd = address.at?.[0] === 'r' ? place : address.at || place; // Only the server can tell whether a time is in doubt.
   const command = isNow ? keyCommand('history', key) : keyCommand('revert', key, '--at-rev', place.slice(1));
   return html`
     <div class="compared">
@@ -118,7 +120,7 @@ function Compared({ event, before, now, address, place, seen, moment }) {
         ${!isNow && copyOf(moment, key)?.writes_back && html`<${Button} onClick=${() => setInEtcd(true)}>${text.etcd.open}</>`}
       </div>
       ${isInEtcd && html`
-        <${EtcdPlan} question=${{ key, at: place }} line=${keyCommand('revert', key, '--at-rev', place.slice(1), '--in-etcd')}
+        <${EtcdPlan} question=${{ key, at: inEtcd }} line=${keyCommand('revert', key, ...momentWords(inEtcd), '--in-etcd')}
           moment=${moment} onClose=${() => setInEtcd(false)} onDone=${() => { setInEtcd(false); go({ at: '' }); }} />`}
       <${Diff} before=${sides[0]} after=${sides[1]} titles=${sides.map(title)} as=${as} />
       <${Command} line=${command} />

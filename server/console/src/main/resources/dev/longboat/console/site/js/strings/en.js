@@ -58,6 +58,8 @@ export default {
     VERSION_FORGOTTEN: 'The store has forgotten this version',
   },
   time: {
+    outage: (from, to) =>
+      `The live copy had an outage from ${from} to ${to}: etcd’s changes of that time are dated too late, so this may show older values.`,
     gap: (from, to) =>
       `The live copy has a gap from ${from} to ${to}: it lacks etcd’s changes of that time, and has only their result.`,
     bar: 'Time',
@@ -90,7 +92,7 @@ export default {
     ends: 'If you change them here, etcd is unchanged and the recording ends.',
     open: 'Take back in etcd',
     note: 'Only copied keys are written. Many keys take several transactions.',
-    leases: (count) => `etcd no longer knows whether these keys had leases, and they come back without any: ${number(count)}.`,
+    leases: (count, names) => `It is unknown whether these keys had leases, and they come back without any (${number(count)}): ${names}.`,
     kubernetes: 'This writes objects of Kubernetes as plain bytes. The page of its changes knows their rules.',
     left: (count, names) => `Left alone, because they changed since, have or had a lease, or are too large, no longer kept or lost in a salvage (${number(count)}): ${names}.`,
     act: (count) => `Write ${keys(count)} to etcd`,
@@ -159,6 +161,9 @@ export default {
       SHORT_LIVED: 'It did not exist before the span',
       HELM_RECORD: 'It is a record of Helm; helm rollback takes an upgrade back',
       GAP: 'The history has a gap from %s to %s; of that time it has only the net result, dated at its end.',
+      OUTAGE: 'The live copy had an outage from %s to %s; etcd’s changes of that time are dated at its end.',
+      IN_OUTAGE: 'That time lies in an outage of the live copy, from %s to %s, so it is unknown which changes came before it. Choose a revision instead: %s is before the outage, and %s is after it. In between, these changed: %s.',
+      OUTAGES_UNKNOWN: 'The copy has no record of its outages at that time, so etcd may have made these changes before it: %s.',
       GAP_VANISHED: 'It vanished in a gap of the history, and may have had newer versions.',
       GAP_OUTCOME: 'It vanished in a gap of the history, and may have run then; --rerun-finished restores it anyway.',
       GAP_VOLUME: 'It vanished in a gap of the history, probably with its storage; --rerun-finished restores it anyway.',

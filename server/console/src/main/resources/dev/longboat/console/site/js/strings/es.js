@@ -59,6 +59,8 @@ export default {
     VERSION_FORGOTTEN: 'El almacén ha olvidado esta versión',
   },
   time: {
+    outage: (from, to) =>
+      `La copia en vivo tuvo una interrupción de ${from} a ${to}: los cambios de etcd de ese tiempo están fechados demasiado tarde, así que pueden verse valores anteriores.`,
     gap: (from, to) =>
       `La copia en vivo tiene una laguna de ${from} a ${to}: le faltan los cambios de etcd de ese tiempo, y solo tiene su resultado.`,
     bar: 'Tiempo',
@@ -94,7 +96,7 @@ export default {
     ends: 'Si las cambia aquí, etcd no cambia y la grabación termina.',
     open: 'Deshacer en etcd',
     note: 'Solo se escriben claves copiadas. Muchas claves requieren varias transacciones.',
-    leases: (count) => `etcd ya no sabe si estas claves tenían leases, y vuelven sin ninguno: ${number(count)}.`,
+    leases: (count, names) => `No se sabe si estas claves tenían leases, y vuelven sin ninguno (${number(count)}): ${names}.`,
     kubernetes: 'Esto escribe objetos de Kubernetes como simples bytes. La página de sus cambios conoce sus reglas.',
     left: (count, names) => `Sin tocar, porque cambiaron después, tienen o tenían un lease, son demasiado grandes, ya no se conservan o se perdieron en un rescate (${number(count)}): ${names}.`,
     act: (count) => `Escribir ${keys(count)} en etcd`,
@@ -163,6 +165,9 @@ export default {
       SHORT_LIVED: 'No existía antes del intervalo',
       HELM_RECORD: 'Es un registro de Helm; helm rollback deshace una actualización',
       GAP: 'El historial tiene una laguna de %s a %s; de ese tiempo solo tiene el resultado neto, fechado al final.',
+      OUTAGE: 'La copia en vivo tuvo una interrupción de %s a %s; los cambios de etcd de ese tiempo están fechados al final.',
+      IN_OUTAGE: 'Ese momento cae en una interrupción de la copia en vivo, de %s a %s, así que no se sabe qué cambios fueron anteriores. Elija una revisión: %s es anterior a la interrupción y %s es posterior. Entre ambas cambiaron: %s.',
+      OUTAGES_UNKNOWN: 'La copia no tiene registro de sus interrupciones en ese momento, así que etcd pudo hacer estos cambios antes: %s.',
       GAP_VANISHED: 'Desapareció en una laguna del historial, y pudo tener versiones más recientes.',
       GAP_OUTCOME: 'Desapareció en una laguna del historial, y pudo ejecutarse entonces; --rerun-finished lo restaura de todos modos.',
       GAP_VOLUME: 'Desapareció en una laguna del historial, probablemente con su almacenamiento; --rerun-finished lo restaura de todos modos.',

@@ -59,6 +59,8 @@ export default {
     VERSION_FORGOTTEN: 'O armazenamento esqueceu esta versão',
   },
   time: {
+    outage: (from, to) =>
+      `A cópia ao vivo teve uma interrupção de ${from} a ${to}: as alterações do etcd desse período estão datadas tarde demais, então podem aparecer valores anteriores.`,
     gap: (from, to) =>
       `A cópia ao vivo tem uma lacuna de ${from} a ${to}: faltam as alterações do etcd desse período, e só tem o seu resultado.`,
     bar: 'Tempo',
@@ -94,7 +96,7 @@ export default {
     ends: 'Se você as alterar aqui, o etcd não muda e a gravação termina.',
     open: 'Desfazer no etcd',
     note: 'Só chaves copiadas são escritas. Muitas chaves exigem várias transações.',
-    leases: (count) => `O etcd já não sabe se estas chaves tinham leases, e elas voltam sem nenhum: ${number(count)}.`,
+    leases: (count, names) => `Não se sabe se estas chaves tinham leases, e elas voltam sem nenhum (${number(count)}): ${names}.`,
     kubernetes: 'Isto escreve objetos do Kubernetes como simples bytes. A página das suas alterações conhece as suas regras.',
     left: (count, names) => `Deixadas como estão, porque mudaram depois, têm ou tinham um lease, são grandes demais, já não são guardadas ou se perderam num resgate (${number(count)}): ${names}.`,
     act: (count) => `Escrever ${keys(count)} no etcd`,
@@ -163,6 +165,9 @@ export default {
       SHORT_LIVED: 'Não existia antes do intervalo',
       HELM_RECORD: 'É um registro do Helm; helm rollback desfaz uma atualização',
       GAP: 'O histórico tem uma lacuna de %s a %s; desse período só tem o resultado líquido, datado no fim.',
+      OUTAGE: 'A cópia ao vivo teve uma interrupção de %s a %s; as alterações do etcd desse período estão datadas no fim.',
+      IN_OUTAGE: 'Esse momento cai numa interrupção da cópia ao vivo, de %s a %s, então não se sabe quais alterações vieram antes. Escolha uma revisão: %s é anterior à interrupção e %s é posterior. Entre elas mudaram: %s.',
+      OUTAGES_UNKNOWN: 'A cópia não tem registro das suas interrupções nesse momento, então o etcd pode ter feito estas alterações antes: %s.',
       GAP_VANISHED: 'Desapareceu numa lacuna do histórico, e pode ter tido versões mais recentes.',
       GAP_OUTCOME: 'Desapareceu numa lacuna do histórico, e pode ter sido executado então; --rerun-finished restaura mesmo assim.',
       GAP_VOLUME: 'Desapareceu numa lacuna do histórico, provavelmente com o seu armazenamento; --rerun-finished restaura mesmo assim.',

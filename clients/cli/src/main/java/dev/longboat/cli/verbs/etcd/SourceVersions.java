@@ -1,0 +1,37 @@
+package dev.longboat.cli.verbs.etcd;
+
+import com.google.protobuf.ByteString;
+import dev.longboat.cli.source.KeySource;
+import dev.longboat.cli.verbs.options.SourceRecords;
+import dev.longboat.client.KeyRange;
+import dev.longboat.client.KeyValue;
+import dev.longboat.client.RangeQuery;
+import dev.longboat.client.View;
+import dev.longboat.etcdproto.internal.copy.CopyHistory;
+import dev.longboat.etcdproto.internal.copy.StoredKey;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The past of a live copy at a server or in a backup, with whole values. Confined to the main
+/// thread.
+record SourceVersions(KeySource source) implements CopyHistory.Versions {
+    @Override
+    public Optional<StoredKey> get(ByteString key, long revision) {
+        RangeQuery only = RangeQuery.of(KeyRange.only(ServerStore.key(key))).in(View.at(revision));
+        try (Stream<KeyValue> found = source.range(only.valueBytesMax(Integer.MAX_VALUE))) {
+            return found.toList().stream().findFirst().map(SourceRecords::stored);
+        }
+    }
+
+    @Override
+    public Map<ByteString, StoredKey> getAll(List<ByteString> keys, long revision) {
+        return source.getAll(keys.stream().map(ServerStore::key).toList(), View.at(revision)).stream()
+                .flatMap(pair -> pair.valueOmitted()
+                        ? get(ServerStore.wire(pair.key()), revision).stream()
+                        : Stream.of(SourceRecords.stored(pair)))
+                .collect(Collectors.toMap(StoredKey::key, it -> it));
+    }
+}
