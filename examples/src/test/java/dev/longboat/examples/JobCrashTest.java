@@ -3,9 +3,11 @@ package dev.longboat.examples;
 import static dev.longboat.examples.JobQueueContract.HANG;
 import static dev.longboat.examples.JobWorkersContract.until;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.longboat.client.ClientOptions;
 import dev.longboat.client.LongboatClient;
+import dev.longboat.client.LongboatException;
 import dev.longboat.concurrent.ClaimedJob;
 import dev.longboat.concurrent.Codec;
 import dev.longboat.concurrent.JobQueue;
@@ -100,7 +102,29 @@ final class JobCrashTest {
         }
         assertThat(workers.stop(HANG)).isFalse();
         try (Store store = open(directory)) {
-            assertThat(store.map("q/open/", Codec.TEXT, Codec.TEXT).values()).containsExactly("0");
+            assertThat(store.map("q/open/", Codec.TEXT, Codec.TEXT).values()).containsExactly("0 [0,0,0,1,0]");
+        }
+    }
+
+    @Test
+    void closeOfTheStore_duringTheBackoff_leavesTheFailureCounted() throws Exception {
+        add("a");
+        FutureTask<Boolean> worker;
+        try (Store store = open(directory)) {
+            queue(store).pending().forEach(job -> store.put("q/open/" + job.id(), "9 busy"));
+            CountDownLatch thrown = new CountDownLatch(1);
+            worker = new FutureTask<>(() -> queue(store).withTries(100).runNext(HANG, _ -> {
+                thrown.countDown();
+                throw new IOException("busy");
+            }));
+            Thread thread = Thread.ofPlatform().start(worker);
+            thrown.await();
+            until(() -> worker.isDone() || thread.getState() == Thread.State.TIMED_WAITING);
+        }
+        assertThat(worker.get()).isTrue();
+        try (Store store = open(directory)) {
+            assertThat(store.map("q/open/", Codec.TEXT, Codec.TEXT).values())
+                    .containsExactly("10 java.io.IOException: busy");
         }
     }
 
@@ -133,7 +157,9 @@ final class JobCrashTest {
                     away.complete(null);
                     until(() -> !byHand.isHeld() && runs.stream().noneMatch(ClaimedJob::isHeld));
                 });
-                until(() -> producer.size() == 0);
+                await().atMost(HANG) // The client may still pause before it connects again.
+                        .ignoreExceptionsInstanceOf(LongboatException.Unavailable.class)
+                        .until(() -> producer.size() == 0);
             }
             assertThat(producer.failed()).isEmpty();
             assertThat(runs).hasSizeGreaterThanOrEqualTo(4).allMatch(job -> job.tries() == 1);

@@ -15,7 +15,6 @@ import dev.longboat.concurrent.JobWorkers;
 import dev.longboat.concurrent.WorkerOptions;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -88,44 +87,6 @@ abstract class JobWorkersContract extends JobQueueContract {
     }
 
     @Test
-    void jobsThatAlwaysFail_starveNoLoopOfRunNextOrClaim() throws InterruptedException {
-        JobQueue<String> queue = queue().withTries(100);
-        List<String> runs = new ArrayList<>();
-        JobQueue.JobHandler<String> handler = job -> {
-            runs.add(job.value());
-            if (job.value().equals("bad")) {
-                throw new IOException("never");
-            }
-        };
-        Stream.of("bad", "good").forEach(queue::add);
-        while (!runs.contains("good")) {
-            assertThat(queue.runNext(ZERO, handler)).isTrue();
-        }
-        queue.add("good");
-        while (queue.size() > 1) {
-            try (ClaimedJob<String> job = queue.claim(ZERO).orElseThrow()) {
-                if (job.value().equals("good")) {
-                    job.finish();
-                }
-            }
-        }
-        assertThat(queue.failed()).isEmpty();
-        assertThat(queue.pending().findFirst().orElseThrow().tries()).isLessThan(10);
-    }
-
-    @Test
-    void loopInAnOutage_restsForEachJobThatItSetsAside() throws InterruptedException {
-        JobQueue<String> queue = queue().withTries(1);
-        long began = 0;
-        for (int i = 0; i < 5; i++) {
-            queue.add("a");
-            began = System.nanoTime();
-            queue.runNext(HANG, job -> job.fail("down"));
-        }
-        assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThanOrEqualTo(Duration.ofMillis(400));
-    }
-
-    @Test
     void jobThatOneWorkerCannotDecode_isLeftToTheOthers_untilItsGraceIsOver() throws InterruptedException {
         String name = prefix();
         JobQueue<String> newer = store().queue(name, Codec.TEXT).withTries(1);
@@ -166,7 +127,7 @@ abstract class JobWorkersContract extends JobQueueContract {
     void outageThatTheStoreDoesNotConfirm_costsNoTry_onlyThreeTimes() throws InterruptedException {
         JobQueue<String> queue = queue().withTries(1);
         RuntimeException outage = outage();
-        String id = queue.add("a");
+        queue.add("a");
         try (ClaimedJob<String> job = queue.claim(ZERO).orElseThrow()) {
             assertThat(catchThrowable(() -> job.finish(() -> {
                         throw outage;
@@ -179,7 +140,6 @@ abstract class JobWorkersContract extends JobQueueContract {
             throw new IOException(outage);
         };
         assertThat(queue.runNext(ZERO, handler)).isTrue();
-        queue.resume(id);
         try (JobWorkers _ = queue.startWorkers(HASTY, handler)) {
             until(() -> runs.get() > 3 || queue.size() == 0);
         }

@@ -47,7 +47,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// What maps, locks and queues do on the engine and on the client alike. The tests share a store,
 /// and each has prefixes of its own.
-abstract class TypedStoreContract extends JobWorkersContract {
+abstract class TypedStoreContract extends JobLoopContract {
     record User(String name, List<String> roles) {}
 
     /// Returns the ways to change a key that are no part of a transaction, by their methods.

@@ -27,9 +27,8 @@ public interface ClaimedJob<T> extends AutoCloseable {
     /// [TypedStore#atomically], the block may run several times. If it throws, the claim stays.
     void finish(Runnable results);
 
-    /// Fails this try, and sets the job aside if it was the last. In a handler, the job then pauses
-    /// as after an exception. After [JobQueue#claim] it is free at once, but from its fifth failure
-    /// on other jobs go first.
+    /// Fails this try, and sets the job aside if it was the last. Otherwise, with `claim` and
+    /// `runNext`, the job is free at once and keeps its place; with `startWorkers` it pauses.
     ///
     /// The try does not count if `finish` has found the store away or full. With `claim` and
     /// `runNext`, it also does not count while the thread's interrupt flag is set.

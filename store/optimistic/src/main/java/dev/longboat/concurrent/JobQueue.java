@@ -17,9 +17,13 @@ import java.util.stream.Stream;
 /// written with [ClaimedJob#finish(Runnable)] is stored exactly once. Jobs are handed out by the
 /// time at which they were added, but workers who compete may take them out of order.
 ///
-/// Failures and crashes cost a job a try. A worker that is stopped, a store that is closed, away or
-/// full, and a codec that refuses the job do not. Jobs that were in two crashes in a row run one at
-/// a time in each JVM, so that only the cause is set aside.
+/// With [#claim] and [#runNext], a job that fails keeps its place until it is finished or set
+/// aside. With [#startWorkers] it pauses, and later jobs overtake it.
+///
+/// Failures and crashes cost a job a try. An interrupted worker, a store that is away or full, and
+/// a codec that refuses the job do not. Nor does a shutdown or the store's close; but `claim` and
+/// `runNext` excuse only three of those, so that a job which hangs is set aside in the end. Jobs of
+/// a queue that were in two crashes in a row take turns, so that only the cause is set aside.
 public interface JobQueue<T> {
     /// How often [#claim] and [#runNext] try a job before they set it aside, by default.
     int TRIES_DEFAULT = 5;
@@ -55,13 +59,14 @@ public interface JobQueue<T> {
     /// exception of the handler fails this try, and is logged; so is the loss of the job. The try
     /// also fails if the handler returns after a `finish` or `fail` that was not committed.
     ///
-    /// After a failed try the job pauses: for 0.4 seconds, doubled with each try up to ten. While
-    /// there is no other job, `timeout` also limits the pause, down to 50 ms, and the thread's next
-    /// call waits for its end. While many jobs fail and none succeeds, a call that sets one aside
-    /// sleeps for up to ten seconds, so that an outage does not empty the queue.
+    /// After a failed try the worker backs off: for 0.4 seconds, doubled with each try of the job
+    /// up to ten. It keeps the job meanwhile, unless the handler has called `fail`. After a job's
+    /// last try it pauses as after the first. `timeout` also limits the pause, down to 50 ms,
+    /// unless the store has been away or full for more runs than the job has tries.
     ///
     /// @return false if no job came within `timeout`
-    /// @throws InterruptedException also if an interrupt fails the handler. That costs no try.
+    /// @throws InterruptedException also if an interrupt ends the pause or fails the handler. A try
+    ///     that it fails does not count.
     boolean runNext(Duration timeout, JobHandler<T> handler) throws InterruptedException;
 
     /// Counts the jobs that wait, pause or run.

@@ -4,7 +4,7 @@ package dev.longboat.concurrent;
 public enum JobStatus {
     /// It is free for the next worker.
     WAITING,
-    /// Its last run has failed, and it waits for the end of its pause.
+    /// Its last run by `startWorkers` has failed, and it waits for the end of its pause.
     PAUSED,
     /// A worker has claimed it.
     RUNNING

@@ -47,6 +47,9 @@ public interface TypedStore {
     /// its writes are dropped. Inside another transaction, it becomes a part of that. A `transact`
     /// or a plain write inside it does not: each commits by itself, and the former cannot use maps.
     /// See [#strict].
+    ///
+    /// In Kotlin, name the type of the result, as in `atomically<Long> { … }`. Otherwise Kotlin
+    /// chooses the overload without a result. The same holds for `transact`.
     <T> T atomically(Supplier<T> function);
 
     /// Like [#atomically(Supplier)], for a block that returns nothing.

@@ -32,6 +32,7 @@ final class ClaimDriver<P> {
 
     private volatile LeaseDriver.@Nullable Held lease;
     private volatile @Nullable JobState unreported;
+    private volatile @Nullable JobState concluded;
     private volatile Thread runner = Thread.currentThread();
 
     /// The revision of the commit; 0 if it is not known.
@@ -66,10 +67,6 @@ final class ClaimDriver<P> {
         return token;
     }
 
-    Thread runner() {
-        return runner;
-    }
-
     void runOnThisThread() {
         runner = Thread.currentThread();
     }
@@ -86,8 +83,23 @@ final class ClaimDriver<P> {
         return policy.isSuspect(before);
     }
 
+    boolean isOfLoop() {
+        return policy.isLoop();
+    }
+
+    boolean isOfQueue(QueueLayout layout) {
+        return queue.layout().prefix().equals(layout.prefix());
+    }
+
+    /// Whether this suspect has to wait for the turn of another. Where a program's own loop has one
+    /// of them, that holds only within a queue, and a thread never waits for itself.
+    boolean takesTurnsWith(ClaimDriver<?> other) {
+        boolean areRivals = isOfQueue(other.queue.layout()) && !runner.equals(other.runner);
+        return other.isSuspect() && !supersedes(other) && (areRivals || !(isOfLoop() || other.isOfLoop()));
+    }
+
     /// Whether the other is an earlier claim of the same job, which has not noticed its loss.
-    boolean supersedes(ClaimDriver<?> other) {
+    private boolean supersedes(ClaimDriver<?> other) {
         return id().equals(other.id()) && job.revision() > other.job.revision();
     }
 
@@ -161,20 +173,41 @@ final class ClaimDriver<P> {
     /// Is told that the claim does not hold. That costs no try if the store was away or is closed.
     void lost() {
         if (isRunning() && lease().lost().isDone() && !lease().hasEnded()) {
-            giveUp(refunded(), 0);
+            giveUp(claims.isClosed() ? stopped() : refunded(), 0);
         } else if (isOver.compareAndSet(false, true)) {
             lease().abandon();
             settle();
         }
     }
 
-    /// Returns the state for a try that was cut short. A job that ends the JVM must use up its
-    /// tries, or it would do so for ever, and any other thread may have acted for it.
+    /// Is told how the try has failed, although the claim stays for now.
+    void concluded(JobState state) {
+        concluded = state;
+    }
+
+    /// Returns the state for a try that was cut short.
     JobState refunded() {
-        if (RunningJobsDriver.isInExit(runner)) {
+        return cutShort(false);
+    }
+
+    /// Like [#refunded], if the process ends or the store is closed under the claim. A loop has no
+    /// time limit, so that is also how a job ends that hangs, and such a job must use up its tries.
+    private JobState stopped() {
+        return cutShort(policy.isLoop());
+    }
+
+    /// A job that ends the JVM must use up its tries, or it would do so for ever, and any other
+    /// thread may have acted for it.
+    private JobState cutShort(boolean isDoubtful) {
+        JobState failed = concluded;
+        if (failed != null) {
+            return failed;
+        } else if (RunningJobsDriver.isInExit(runner)) {
             return during();
         }
-        return RunningJobsDriver.isEndingItself() ? before.doubted().orElseGet(this::during) : before;
+        return isDoubtful || RunningJobsDriver.isEndingItself()
+                ? before.doubted().orElseGet(this::during)
+                : before;
     }
 
     /// Reports a state in the background, and then ends the lease, which frees the job.
@@ -206,7 +239,7 @@ final class ClaimDriver<P> {
     void refund() {
         sent.join();
         if (lease != null && !settled.isDone()) {
-            report(Objects.requireNonNullElseGet(unreported, this::refunded));
+            report(Objects.requireNonNullElseGet(unreported, this::stopped));
         }
     }
 

@@ -5,13 +5,14 @@ import static dev.longboat.optimistic.QueueLayout.OPEN;
 import dev.longboat.optimistic.OpenJobs.Job;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
@@ -19,15 +20,13 @@ import java.util.stream.Stream;
 /// job (OC7). Safe for concurrent use.
 final class JobClaims<P> {
     private static final long PROBE_TTL_MILLIS = 100;
+    private static final long REPORT_WAIT_MILLIS = 5000;
 
     final StorePort<P> port;
     final LeaseDriver leases;
 
     /// The jobs that threads are claiming just now. The others try them last.
     final Set<String> contested = ConcurrentHashMap.newKeySet();
-
-    /// For the prefix of a queue, how many tries of `runNext` have failed since its last success.
-    final Map<String, Long> failuresInARow = new ConcurrentHashMap<>();
 
     private final Waiters<P> waiters;
     private final Set<WorkersDriver<?, ?>> workers = ConcurrentHashMap.newKeySet();
@@ -48,7 +47,7 @@ final class JobClaims<P> {
                     wasLast.set(countdown.isOver());
                     return search(queue, policy, countdown);
                 });
-        // Only a search after the timeout waits for the pauses of this thread's jobs.
+        // Only a search after the timeout trusts the clocks of other processes.
         return job.isPresent() || wasLast.get() ? job : claim(queue, policy, Duration.ZERO);
     }
 
@@ -56,6 +55,9 @@ final class JobClaims<P> {
     private <T> Waiters.Try<LeasedJob<P, T>> search(PrefixQueue<P, T> queue, RetryPolicy policy, Countdown countdown) {
         do {
             try {
+                if (policy.isLoop()) {
+                    awaitReports(queue.layout());
+                }
                 Waiters.Try<LeasedJob<P, T>> tried = new JobSearch<>(queue, policy, countdown).run();
                 if (tried.result().isEmpty()) {
                     leases.takeSpare(queue.ttl()).ifPresent(LeaseDriver.Held::abandon);
@@ -70,6 +72,20 @@ final class JobClaims<P> {
             }
         } while (!Thread.currentThread().isInterrupted());
         throw port.backend(0).failure(Backend.Reason.INTERRUPTED, "interrupted while claiming a job");
+    }
+
+    /// Waits for the jobs that loops are giving back in the background, so that none is overtaken.
+    private void awaitReports(QueueLayout layout) throws InterruptedException {
+        for (ClaimDriver<?> claim : own().filter(each -> !each.isRunning() && each.isOfLoop() && each.isOfQueue(layout))
+                .toList()) {
+            if (port.get(layout.claimKey(claim.id()), 0) != null) { // This throws while the store is away.
+                try {
+                    claim.settled().get(REPORT_WAIT_MILLIS, TimeUnit.MILLISECONDS);
+                } catch (ExecutionException | TimeoutException e) {
+                    return; // The job is free when its lease ends.
+                }
+            }
+        }
     }
 
     /// Returns the state of a free job, with what could not yet be reported about its last try.
@@ -117,8 +133,12 @@ final class JobClaims<P> {
         return !closed.await(millis, TimeUnit.MILLISECONDS);
     }
 
+    boolean isClosed() {
+        return closed.getCount() == 0;
+    }
+
     void requireOpen() {
-        if (closed.getCount() == 0) {
+        if (isClosed()) {
             throw port.backend(0).failure(Backend.Reason.CLOSED, LeaseDriver.CLOSED);
         }
     }

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 /// else to do may take the job as soon as it is due, which can be earlier.
 ///
 /// @param dueMillis since 1970, by the clock of `process`; 0 for at once
-/// @param thread the caller of `runNext`, whose next call waits for the job; otherwise 0
+/// @param thread 0, unless a loop of release 1.4.0 has paused the job
 record JobPause(long dueMillis, String process, long thread) {
     private static final Pattern FORM = Pattern.compile("pause (\\d{1,18}) (\\p{XDigit}+) (\\d{1,18})");
 
@@ -38,7 +38,7 @@ record JobPause(long dueMillis, String process, long thread) {
         return dueMillis == 0 || process.equals(JobOrderDriver.PROCESS);
     }
 
-    boolean isOfThisThread() {
-        return isExact() && thread == Thread.currentThread().threadId();
+    boolean isOfLoop() {
+        return thread != 0;
     }
 }

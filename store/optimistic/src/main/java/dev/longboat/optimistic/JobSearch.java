@@ -106,6 +106,9 @@ final class JobSearch<P, T> {
             recheckIn(refusal.plusMillis(DECODE_AGAIN_MILLIS_MIN)); // One search then serves many.
             return false;
         } else if (job.status() == JobStatus.PAUSED) {
+            if (policy.isLoop() && job.pause().orElseThrow().isOfLoop()) {
+                return true; // A job that a loop has failed keeps its place (OC10).
+            }
             paused.add(job);
         }
         return job.status() == JobStatus.WAITING;
@@ -132,18 +135,15 @@ final class JobSearch<P, T> {
         return job;
     }
 
-    /// A loop such as `while (runNext(…))` must not end before the jobs that it has failed have had
-    /// their tries. So at its timeout it waits for those, and trusts the clocks of other processes.
+    /// A loop such as `while (runNext(…))` should not end while a job is due. So at its timeout it
+    /// trusts the clocks of other processes.
     private Optional<LeasedJob<P, T>> takePaused() throws InterruptedException {
         boolean isLastChance = policy.isLoop() && timeout.isOver();
         paused.sort(Comparator.comparingLong(job -> job.pause().orElseThrow().dueMillis()));
         for (Job job : paused) {
             JobPause pause = job.pause().orElseThrow();
             long leftMillis = pause.leftMillis();
-            long waitMillisMax =
-                    pause.isOfThisThread() ? RetryPolicy.LOOP_PAUSE_MILLIS_MAX : RetryPolicy.LOOP_PAUSE_MILLIS_MIN;
-            if (isLastChance ? leftMillis <= waitMillisMax : pause.isExact() && leftMillis == 0) {
-                claims.rest(leftMillis);
+            if (leftMillis == 0 && (isLastChance || pause.isExact())) {
                 Optional<LeasedJob<P, T>> taken = take(job, () -> {});
                 if (taken.isPresent()) {
                     return taken;

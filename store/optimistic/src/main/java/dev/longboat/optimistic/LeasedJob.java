@@ -28,8 +28,11 @@ final class LeasedJob<P, T> implements ClaimedJob<T> {
     /// Why the job was taken from its handler, if it was.
     private volatile @Nullable String revocation;
 
+    /// The state that the latest setback gives the job.
+    private volatile @Nullable JobState left;
+
     /// How a try ends that has not finished the job. The times are those of [RetryPolicy].
-    private record Setback(JobState state, long yieldMillis, long dueMillis, long waitingThread) {}
+    private record Setback(JobState state, long yieldMillis, long dueMillis) {}
 
     LeasedJob(PrefixQueue<P, T> queue, RetryPolicy policy, ClaimDriver<P> claim, T value) {
         this.queue = queue;
@@ -63,10 +66,6 @@ final class LeasedJob<P, T> implements ClaimedJob<T> {
         return claim;
     }
 
-    boolean isFinished() {
-        return isFinished;
-    }
-
     /// Whether this run has cost no try, because a store was away or full.
     boolean isDeferred() {
         return isDeferred;
@@ -81,7 +80,7 @@ final class LeasedJob<P, T> implements ClaimedJob<T> {
     /// has tried in vain, the job would be gone without its results.
     void conclude() {
         if (wasEndTried) {
-            close("its handler has returned, although its finish or fail was not committed");
+            concludeFailed("its handler has returned, although its finish or fail was not committed");
         } else {
             finish();
         }
@@ -90,8 +89,33 @@ final class LeasedJob<P, T> implements ClaimedJob<T> {
     /// Ends the try of a handler that has thrown.
     void conclude(Throwable failure) {
         noteOutage(failure);
-        close(PrefixQueue.reasonOf(failure));
+        concludeFailed(PrefixQueue.reasonOf(failure));
         queue.logThrown(this, failure);
+    }
+
+    /// `runNext` keeps the claim until [#backOff] ends it, or idle workers would use up the job's
+    /// tries at once.
+    private void concludeFailed(String reason) {
+        if (isEnded) {
+            return;
+        }
+        Setback setback = setback(reason);
+        if (policy.isLoop() && !policy.isSpent(setback.state())) {
+            claim.concluded(setback.state());
+        } else {
+            closeWith(setback);
+        }
+    }
+
+    /// Lets the caller of `runNext` rest unless the job is finished, and then frees the job.
+    void backOff() throws InterruptedException {
+        if (!isFinished) {
+            try {
+                queue.claims().rest(policy.restMillis(Objects.requireNonNullElseGet(left, claim::during)));
+            } finally {
+                release();
+            }
+        }
     }
 
     @Override
@@ -123,10 +147,16 @@ final class LeasedJob<P, T> implements ClaimedJob<T> {
         end(attempt -> write(attempt, setback));
     }
 
-    /// An interrupt is how a program stops its own loop. [WorkersDriver] revokes the job instead.
     private Setback setback(String reason) {
+        Setback setback = judge(reason);
+        left = setback.state();
+        return setback;
+    }
+
+    /// An interrupt is how a program stops its own loop. [WorkersDriver] revokes the job instead.
+    private Setback judge(String reason) {
         if (policy.isLoop() && Thread.currentThread().isInterrupted()) {
-            return new Setback(claim.refunded(), 0, 0, 0);
+            return new Setback(claim.refunded(), 0, 0);
         }
         Optional<JobState> deferred = hasMetOutage ? deferred(reason) : Optional.empty();
         isDeferred = deferred.isPresent();
@@ -135,13 +165,12 @@ final class LeasedJob<P, T> implements ClaimedJob<T> {
             // The first run may have been long only because it has waited for the store.
             long ranMillis = deferrals == 1 ? 0 : clock.elapsed().toMillis();
             return new Setback(
-                    deferred.get(), policy.yieldMillis(deferrals, ranMillis), policy.deferralMillis(deferrals), 0);
+                    deferred.get(), policy.yieldMillis(deferrals, ranMillis), policy.deferralMillis(deferrals));
         }
         return new Setback(
                 claim.during().failed(reason),
                 policy.yieldMillis(tries(), clock.elapsed().toMillis()),
-                policy.dueMillis(tries()),
-                policy.isLoop() ? claim.runner().threadId() : 0);
+                policy.dueMillis(tries()));
     }
 
     /// If the queue's store is well, it may just have recovered. But the failure may also come from
@@ -155,6 +184,9 @@ final class LeasedJob<P, T> implements ClaimedJob<T> {
 
     private void write(Attempt<P> attempt, Setback setback) {
         JobState state = setback.state();
+        if (policy.isLoop()) {
+            queue.hints().moveShortcut(""); // It may lie behind this job.
+        }
         if (policy.isSpent(state)) {
             layout.setAside(id(), state.tries(), state.explanation()).forEach(attempt::write);
             attempt.afterCommit(() -> queue.logSetAside(id()));
@@ -162,8 +194,7 @@ final class LeasedJob<P, T> implements ClaimedJob<T> {
         }
         attempt.write(layout.put(OPEN, id(), state.encode()));
         if (setback.yieldMillis() > 0) {
-            long due = setback.dueMillis() == 0 ? 0 : JobOrderDriver.nowMillis() + setback.dueMillis();
-            JobPause pause = new JobPause(due, JobOrderDriver.PROCESS, setback.waitingThread());
+            JobPause pause = new JobPause(JobOrderDriver.nowMillis() + setback.dueMillis(), JobOrderDriver.PROCESS, 0);
             attempt.write(new Write.Put(layout.claimKey(id()), pause.encode(), 0, setback.yieldMillis()));
         }
     }
@@ -219,10 +250,10 @@ final class LeasedJob<P, T> implements ClaimedJob<T> {
         }
     }
 
-    /// Like [#close()], but this try does not count.
+    /// Like [#close()], but a try that has not yet failed does not count.
     void release() {
         if (!isEnded) {
-            closeWith(new Setback(claim.refunded(), 0, 0, 0));
+            closeWith(new Setback(claim.refunded(), 0, 0));
         }
     }
 

@@ -35,9 +35,6 @@ record PrefixQueue<P, T>(
     private static final Duration TTL_MIN = Duration.ofMillis(100);
     private static final int CAUSES_MAX = 20;
 
-    /// More failures in a row than so many jobs can have are taken for an outage.
-    private static final long BAD_JOBS_MAX = 4;
-
     PrefixQueue {
         if (tries.orElse(1) < 1) {
             throw new IllegalArgumentException("a job has at least 1 try, not " + tries.orElseThrow());
@@ -65,8 +62,7 @@ record PrefixQueue<P, T>(
 
     @Override
     public Optional<ClaimedJob<T>> claim(Duration timeout) throws InterruptedException {
-        return claims.claim(this, RetryPolicy.ofLoop(RetryPolicy.Call.CLAIM, tries, timeout), timeout)
-                .map(job -> job);
+        return claims.claim(this, RetryPolicy.ofLoop(tries, timeout), timeout).map(job -> job);
     }
 
     @Override
@@ -83,8 +79,7 @@ record PrefixQueue<P, T>(
     @Override
     public boolean runNext(Duration timeout, JobHandler<T> handler) throws InterruptedException {
         Objects.requireNonNull(handler, "the handler is null");
-        RetryPolicy policy = RetryPolicy.ofLoop(RetryPolicy.Call.RUN_NEXT, tries, timeout);
-        Optional<LeasedJob<P, T>> claimed = claims.claim(this, policy, timeout);
+        Optional<LeasedJob<P, T>> claimed = claims.claim(this, RetryPolicy.ofLoop(tries, timeout), timeout);
         if (claimed.isEmpty()) {
             return false;
         }
@@ -104,25 +99,8 @@ record PrefixQueue<P, T>(
             }
             job.conclude(e);
         }
-        if (job.isFinished()) {
-            claims.failuresInARow.remove(layout.prefix());
-        } else {
-            claims.rest(restMillis(job, policy));
-        }
+        job.backOff();
         return true;
-    }
-
-    /// The few tries of `runNext` take seconds, so a worker that always went on would set the whole
-    /// queue aside in a short outage. There it rests for each job that it sets aside.
-    private long restMillis(LeasedJob<P, T> job, RetryPolicy policy) {
-        if (job.isDeferred()) {
-            return 0;
-        }
-        long failures = claims.failuresInARow.merge(layout.prefix(), 1L, Long::sum);
-        return failures > BAD_JOBS_MAX * policy.triesMax()
-                        && policy.isSpent(job.claim().during())
-                ? policy.restMillis()
-                : 0;
     }
 
     static Stream<Throwable> causes(Throwable failure) {
@@ -150,7 +128,7 @@ record PrefixQueue<P, T>(
     void logSuspect(String id) {
         LOGGER.log(
                 System.Logger.Level.WARNING,
-                shown(id) + " may have ended its last worker, so the other jobs of this JVM wait for it for a while");
+                shown(id) + " may have ended its last worker, so other jobs of this JVM may have to wait for it");
     }
 
     void logLeft(String id) {

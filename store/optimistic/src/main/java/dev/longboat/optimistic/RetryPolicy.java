@@ -6,29 +6,26 @@ import dev.longboat.concurrent.JobQueue;
 import dev.longboat.concurrent.WorkerOptions;
 import java.time.Duration;
 import java.util.OptionalInt;
-import java.util.stream.IntStream;
 
 /// How often and when the jobs of one call are tried. Immutable.
 ///
-/// The *backoff* doubles with each failure, and gives a [JobPause] its two times: the job *yields*
-/// to all others until the later one, and is *due* for an idle worker at the earlier one. A
-/// *deferral* is a failure that costs no try. A *rest* is the only wait of the worker itself.
+/// The *backoff* doubles with each failure. In a program's own loop the worker *rests* for that
+/// time, and the job keeps its place (OC10). With `startWorkers` the job gets a [JobPause] instead:
+/// it *yields* to all others until the later of two times, and is *due* for an idle worker at the
+/// earlier one. A *deferral* is a failure that costs no try.
 ///
-/// @param isPolling whether the call has a timeout of zero
-/// @param dueMillisMax the longest pause while the workers have nothing else to do
+/// @param isLoop whether the program has its own loop around `claim` or `runNext`
+/// @param timeoutMillis how long the call waits for a job; 0 only if it does not wait at all
 record RetryPolicy(
-        Call call,
-        boolean isPolling,
+        boolean isLoop,
+        long timeoutMillis,
         OptionalInt chosenTries,
         long pauseMillisFirst,
         long pauseMillisMax,
-        long dueMillisMax,
         long decodeGraceMillis) {
-    static final long LOOP_PAUSE_MILLIS_MIN = 50;
-    static final long LOOP_PAUSE_MILLIS_MAX = 10_000;
-
+    private static final long LOOP_PAUSE_MILLIS_MIN = 50;
     private static final long LOOP_PAUSE_MILLIS_FIRST = 400;
-    private static final long LOOP_YIELD_MILLIS_MAX = Duration.ofMinutes(5).toMillis();
+    private static final long LOOP_PAUSE_MILLIS_MAX = 10_000;
     private static final long LOOP_DECODE_GRACE_MILLIS = Duration.ofMinutes(15).toMillis();
     private static final int WORKER_TRIES_DEFAULT = 20;
     private static final int DOUBLINGS_MAX = 31;
@@ -39,37 +36,28 @@ record RetryPolicy(
     /// Lets the lease of a pause end first, or a broken process would always get its job back.
     private static final long HEAD_START_MILLIS = 500;
 
-    enum Call {
-        CLAIM,
-        RUN_NEXT,
-        START_WORKERS
-    }
-
-    static RetryPolicy ofLoop(Call call, OptionalInt tries, Duration timeout) {
+    static RetryPolicy ofLoop(OptionalInt tries, Duration timeout) {
         return new RetryPolicy(
-                call,
-                !timeout.isPositive(),
+                true,
+                timeout.isPositive() ? Math.max(1, MILLISECONDS.convert(timeout)) : 0,
                 tries,
                 LOOP_PAUSE_MILLIS_FIRST,
                 LOOP_PAUSE_MILLIS_MAX,
-                call == Call.CLAIM ? 0 : Math.max(MILLISECONDS.convert(timeout), LOOP_PAUSE_MILLIS_MIN),
                 LOOP_DECODE_GRACE_MILLIS);
     }
 
     static RetryPolicy ofWorkers(OptionalInt tries, WorkerOptions options) {
         return new RetryPolicy(
-                Call.START_WORKERS,
                 false,
+                Long.MAX_VALUE,
                 tries,
                 options.firstPause().toMillis(),
                 options.longestPause().toMillis(),
-                Long.MAX_VALUE,
                 MILLISECONDS.convert(options.decodeGrace()));
     }
 
-    /// Whether the program has its own loop around `claim` or `runNext`.
-    boolean isLoop() {
-        return call != Call.START_WORKERS;
+    boolean isPolling() {
+        return timeoutMillis == 0;
     }
 
     int triesMax() {
@@ -87,32 +75,30 @@ record RetryPolicy(
         return state.crashes() > 1 || (state.crashes() == 1 && isSpent(state.claimed(isLoop())));
     }
 
-    /// Returns for how long the other jobs go first after a failure. A caller of `claim` paces its
-    /// tries itself, so its job keeps its place unless it fails unusually often.
+    /// Returns for how long the other jobs go first after a failure.
     long yieldMillis(int failures, long ranMillis) {
-        if (call == Call.CLAIM && failures < JobQueue.TRIES_DEFAULT) {
-            return 0;
-        }
-        return Math.clamp(
-                YIELD_FACTOR * ranMillis, backoffMillis(failures), isLoop() ? LOOP_YIELD_MILLIS_MAX : pauseMillisMax);
+        return isLoop ? 0 : Math.clamp(YIELD_FACTOR * ranMillis, backoffMillis(failures), pauseMillisMax);
     }
 
     /// Returns the pause after a failure, if there is no other job.
     long dueMillis(int failures) {
-        return Math.min(backoffMillis(failures), dueMillisMax) + (isLoop() ? 0 : HEAD_START_MILLIS);
+        return isLoop ? 0 : backoffMillis(failures) + HEAD_START_MILLIS;
     }
 
-    /// Like [#dueMillis] for a deferral. No timeout limits it, because no count of tries ends them.
+    /// Like [#dueMillis] for a deferral.
     long deferralMillis(int deferrals) {
-        return call == Call.CLAIM ? 0 : backoffMillis(deferrals);
+        return isLoop ? 0 : backoffMillis(deferrals);
     }
 
-    /// Returns somewhat more than the sum of a job's pauses, within the bound of a single one.
-    long restMillis() {
-        long pauses = IntStream.range(1, Math.min(triesMax(), DOUBLINGS_MAX))
-                .mapToLong(this::dueMillis)
-                .sum();
-        return Math.min(dueMillis(1) + pauses * 3 / 2, pauseMillisMax);
+    /// Returns how long `runNext` sleeps after a run that has left its job in this state.
+    ///
+    /// No count of tries ends deferrals. So the timeout stops limiting their rests where the tries
+    /// would have run out, or a polling worker would use up the reserve of a full store.
+    long restMillis(JobState state) {
+        int failures = isSpent(state) ? 1 : Math.max(1, state.tries() + state.deferrals());
+        return state.deferrals() > triesMax()
+                ? backoffMillis(failures)
+                : Math.min(backoffMillis(failures), Math.max(timeoutMillis, LOOP_PAUSE_MILLIS_MIN));
     }
 
     private long backoffMillis(int failures) {

@@ -2,9 +2,10 @@ package dev.longboat.optimistic;
 
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -18,6 +19,10 @@ import org.jspecify.annotations.Nullable;
 /// Each also waits for the other jobs to end, and keeps new ones from starting. All these waits are
 /// bounded, because jobs may be long or wait for each other. That for another suspect grows with
 /// each crash, so that a job which takes minutes to end its JVM is found too.
+///
+/// A program's own loop takes only a small part in this, because its jobs may wait for each other
+/// with any timeout. Its ordinary jobs wait for no suspect, and its suspects only take turns with
+/// those of the same queue.
 ///
 /// A shutdown, as by SIGTERM, is no crash. While there are claims, the hook `job-shutdown` stands
 /// ready to take their tries back.
@@ -36,11 +41,11 @@ final class RunningJobsDriver {
             .inheritInheritableThreadLocals(false)
             .unstarted(this::refundAll);
 
-    /// This and the next two fields are guarded by the lock.
-    private final Set<ClaimDriver<?>> claims = new HashSet<>();
+    /// Each claim with its age. This and the next field are guarded by the lock.
+    private final Map<ClaimDriver<?>, Countdown> claims = new HashMap<>();
 
+    /// The latest suspect of `startWorkers`.
     private @Nullable ClaimDriver<?> suspect;
-    private Countdown alone = new Countdown(Duration.ZERO);
 
     private RunningJobsDriver() {}
 
@@ -48,17 +53,21 @@ final class RunningJobsDriver {
     boolean admit(ClaimDriver<?> claim, Countdown timeout) throws InterruptedException {
         lock.lock();
         try {
-            if (!claim.isSuspect()) {
-                await(() -> suspect == null, alone, timeout);
-                add(claim);
-                return true;
-            } else if (suspect != null && hasTurn(suspect) && !claim.supersedes(suspect)) {
+            if (claim.isSuspect()
+                    && claims.keySet().stream().anyMatch(other -> claim.takesTurnsWith(other) && hasTurn(other))) {
                 return false;
+            } else if (claim.isOfLoop()) {
+                add(claim);
+            } else if (claim.isSuspect()) {
+                suspect = claim;
+                add(claim);
+                await(() -> isAlone(claim), new Countdown(DRAIN_WAIT), timeout);
+            } else {
+                if (suspect != null) {
+                    await(() -> suspect == null, clockOf(suspect), timeout);
+                }
+                add(claim);
             }
-            suspect = claim;
-            alone = new Countdown(ALONE);
-            add(claim);
-            await(() -> isAlone(claim), new Countdown(DRAIN_WAIT), timeout);
             return true;
         } catch (InterruptedException e) {
             claim.withdraw();
@@ -70,11 +79,15 @@ final class RunningJobsDriver {
 
     private boolean hasTurn(ClaimDriver<?> claim) {
         Duration turn = TURNS.get(Math.clamp(claim.before().crashes() - 2L, 0, TURNS.size() - 1));
-        return claim.isRunning() && alone.elapsed().compareTo(turn) < 0;
+        return claim.isRunning() && clockOf(claim).elapsed().compareTo(turn) < 0;
+    }
+
+    private Countdown clockOf(ClaimDriver<?> claim) {
+        return Objects.requireNonNull(claims.get(claim));
     }
 
     private boolean isAlone(ClaimDriver<?> claim) {
-        return claims.stream()
+        return claims.keySet().stream()
                 .allMatch(other -> !other.isRunning() || other.id().equals(claim.id()));
     }
 
@@ -86,7 +99,7 @@ final class RunningJobsDriver {
     }
 
     private void add(ClaimDriver<?> claim) {
-        if (claims.add(claim) && claims.size() == 1) {
+        if (claims.put(claim, new Countdown(ALONE)) == null && claims.size() == 1) {
             changeHooks(() -> Runtime.getRuntime().addShutdownHook(hook));
         }
     }
@@ -97,7 +110,7 @@ final class RunningJobsDriver {
             if (claim.equals(suspect)) {
                 suspect = null;
             }
-            if (claims.remove(claim) && claims.isEmpty()) {
+            if (claims.remove(claim) != null && claims.isEmpty()) {
                 changeHooks(() -> Runtime.getRuntime().removeShutdownHook(hook));
             }
             removed.signalAll();
@@ -119,7 +132,7 @@ final class RunningJobsDriver {
     List<ClaimDriver<?>> all() {
         lock.lock();
         try {
-            return List.copyOf(claims);
+            return List.copyOf(claims.keySet());
         } finally {
             lock.unlock();
         }

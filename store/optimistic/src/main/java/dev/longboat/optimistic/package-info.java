@@ -28,8 +28,10 @@
 /// - OC5. A waiter misses no change, and asks the store nothing while there is none.
 /// - OC6. A lock has one holder at a time, and each has a higher token than the last.
 /// - OC7. A job has one claim at a time, and only a commit under that claim finishes it.
-/// - OC8. A try that a stop or an outage of the store cuts short is given back.
+/// - OC8. A try that a stop or an outage of the store cuts short is given back; in a loop around
+///   `claim` or `runNext`, only three stops of a job are.
 /// - OC9. Of the jobs that may have caused crashes, a process runs one at a time, for a while.
+/// - OC10. A job that fails in a loop around `claim` or `runNext` keeps its place.
 @NullMarked
 package dev.longboat.optimistic;
 

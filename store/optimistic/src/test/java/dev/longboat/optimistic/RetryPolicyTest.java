@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// The tries and pauses of jobs, and how they are stored.
@@ -16,18 +17,23 @@ final class RetryPolicyTest {
     private static final RetryPolicy WORKERS = RetryPolicy.ofWorkers(OptionalInt.empty(), WorkerOptions.of(1));
 
     private static RetryPolicy runNext(int timeoutSeconds) {
-        return RetryPolicy.ofLoop(RetryPolicy.Call.RUN_NEXT, OptionalInt.empty(), Duration.ofSeconds(timeoutSeconds));
+        return RetryPolicy.ofLoop(OptionalInt.empty(), Duration.ofSeconds(timeoutSeconds));
     }
 
     @Test
-    void pauseOfRunNext_doublesUpToTheTimeout() {
-        assertThat(IntStream.of(1, 2, 3, 64).mapToObj(runNext(30)::dueMillis))
-                .containsExactly(400L, 800L, 1600L, 10_000L);
-        assertThat(runNext(1).dueMillis(3)).isEqualTo(1000);
-        assertThat(runNext(0).dueMillis(3)).isEqualTo(50);
-        assertThat(runNext(0).yieldMillis(3, 0)).isEqualTo(1600);
-        assertThat(runNext(0).yieldMillis(3, 2000)).isEqualTo(18_000);
-        assertThat(runNext(30).restMillis()).isEqualTo(9400);
+    void restOfRunNext_doublesUpToTheTimeout_andIsShortAfterTheLastTry() {
+        assertThat(IntStream.rangeClosed(1, 5).mapToObj(tries -> runNext(30).restMillis(JobState.plain(tries, "no"))))
+                .containsExactly(400L, 800L, 1600L, 3200L, 400L);
+        assertThat(runNext(1).restMillis(JobState.plain(3, "no"))).isEqualTo(1000);
+        assertThat(runNext(0).restMillis(JobState.plain(3, "no"))).isEqualTo(50);
+    }
+
+    @Test
+    void restOfRunNext_outgrowsTheTimeout_whileTheStoreStaysFull() {
+        assertThat(Stream.iterate(JobState.NEW.deferred("full"), state -> state.deferred("full"))
+                        .limit(7)
+                        .map(runNext(0)::restMillis))
+                .containsExactly(50L, 50L, 50L, 50L, 50L, 10_000L, 10_000L);
     }
 
     @Test

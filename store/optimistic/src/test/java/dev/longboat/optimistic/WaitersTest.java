@@ -131,8 +131,11 @@ final class WaitersTest {
     void claimWhoseAnswerIsLost_isMadeAnew_andALostFinishIsNotRepeated() throws InterruptedException {
         JobQueue<String> queue = store.queue("q/", Codec.TEXT);
         queue.add("a");
+        String later = queue.add("b");
         port.losesNextResponse.set(true);
         try (ClaimedJob<String> job = queue.claim(Duration.ofMinutes(5)).orElseThrow()) {
+            assertThat(job.value()).isEqualTo("a");
+            queue.cancel(later);
             assertThat(job.tries()).isOne();
             port.losesNextResponse.set(true);
             assertThatThrownBy(job::finish).hasMessage("no response");

@@ -11,12 +11,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 
 /// Measures what failing jobs cost the good ones, for [JobsExperiment]. Confined to one thread.
 final class FailingJobs {
@@ -38,21 +33,18 @@ final class FailingJobs {
         this.store = store;
     }
 
-    void measure() throws InterruptedException, ExecutionException {
+    void measure() throws InterruptedException {
         measureClaims();
-        for (boolean isLoop : List.of(false, true)) {
-            double beside = rate(WORKERS, isLoop);
-            double alone = rate(0, isLoop);
-            System.out.printf(
-                    Locale.ROOT,
-                    "%s, %s: %.1f good jobs a second, %.1f beside %d that always fail, ratio %.2f%n",
-                    system,
-                    isLoop ? "runNext" : "startWorkers",
-                    alone,
-                    beside,
-                    WORKERS,
-                    beside / alone);
-        }
+        double beside = rate(WORKERS);
+        double alone = rate(0);
+        System.out.printf(
+                Locale.ROOT,
+                "%s, startWorkers: %.1f good jobs a second, %.1f beside %d that always fail, ratio %.2f%n",
+                system,
+                alone,
+                beside,
+                WORKERS,
+                beside / alone);
     }
 
     private JobQueue<String> newQueue(int badJobs) {
@@ -66,7 +58,7 @@ final class FailingJobs {
         store.atomically(() -> Collections.nCopies(count, job).forEach(queue::add));
     }
 
-    private double rate(int badJobs, boolean isLoop) throws InterruptedException, ExecutionException {
+    private double rate(int badJobs) throws InterruptedException {
         JobQueue<String> queue = newQueue(badJobs);
         add(queue, GOOD_JOBS, GOOD);
         CountDownLatch left = new CountDownLatch(GOOD_JOBS);
@@ -80,31 +72,12 @@ final class FailingJobs {
             }
         };
         long began = System.nanoTime();
-        if (isLoop) {
-            loop(queue, handler, left);
-        } else {
-            try (JobWorkers _ = queue.startWorkers(WORKERS, handler)) {
-                left.await();
-            }
+        try (JobWorkers _ = queue.startWorkers(WORKERS, handler)) {
+            left.await();
         }
         double seconds = (System.nanoTime() - began) / 1e9;
         requireSize(queue, badJobs);
         return GOOD_JOBS / seconds;
-    }
-
-    private static void loop(JobQueue<String> queue, JobQueue.JobHandler<String> handler, CountDownLatch left)
-            throws InterruptedException, ExecutionException {
-        Callable<Boolean> worker = () -> {
-            while (left.getCount() > 0) {
-                queue.runNext(WORK, handler);
-            }
-            return true;
-        };
-        try (ExecutorService threads = Executors.newFixedThreadPool(WORKERS)) {
-            for (Future<Boolean> each : threads.invokeAll(Collections.nCopies(WORKERS, worker))) {
-                each.get();
-            }
-        }
     }
 
     /// The queues take turns, and the first round only warms up.
