@@ -87,6 +87,11 @@ final class QueueVerbTest {
     }
 
     @Test
+    void retry_ofABackup_namesTheWayForAStoppedStore() {
+        assertThat(it.run(2, "queue retry mail/ --all --backup BACKUP")).contains("only reads", "lbserver --data");
+    }
+
+    @Test
     void discard_takesOnlyWhatIsNamed_andNoRunningJob() {
         for (String wrong : List.of(
                 "",

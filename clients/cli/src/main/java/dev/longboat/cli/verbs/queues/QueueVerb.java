@@ -100,9 +100,12 @@ public final class QueueVerb implements Verb {
             throw new UsageException("give either the IDs of jobs or --all");
         } else if (limit != null && limit < 0) {
             throw new UsageException("--limit: a limit is never negative: %d", limit);
+        } else if (changes && backup.isGiven()) {
+            throw new UsageException(
+                    "%s changes the queue, and --backup only reads. For a stopped embedded store, start lbserver --data DIRECTORY, repeat this command without --backup, and stop the server",
+                    action);
         }
         refuseIf(!changes && !ids.isEmpty(), "ID");
-        refuseIf(changes && backup.isGiven(), "--backup");
         refuseIf(action != Action.list && limit != null, "--limit");
         refuseIf(state != null && (action == Action.count || !ids.isEmpty()), "--state");
         refuseIf(
