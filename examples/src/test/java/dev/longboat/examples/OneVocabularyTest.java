@@ -18,9 +18,11 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -49,6 +51,12 @@ final class OneVocabularyTest {
             Map.entry("RangeQuery", "only a server leaves long values out"),
             Map.entry("Transaction", "only in the same process can replaced values be kept for a caller"),
             Map.entry("WatchQuery", "only a server leaves values out: the engine reads them when they are asked for"));
+
+    private static final List<String> RECIPE_PAGES =
+            List.of("recipes.md", "locks.md", "queues.md", "reference/java-api.md");
+
+    /// A block of statements, and perhaps the block with what they print.
+    private static final Pattern EXAMPLE = Pattern.compile("```java\n(?!import)([^`]*)```(?:\n\n```text\n([^`]*)```)?");
 
     @TempDir
     private Path directory;
@@ -101,22 +109,29 @@ final class OneVocabularyTest {
     /// Runs the programs and the recipes of the manual against one of the two store classes.
     private <T> String written(Class<T> type, T store, String imports) throws Exception {
         StringBuilder all = new StringBuilder();
-        for (String name : List.of("Diary", "Everyday", "Recipes")) {
-            String text = program(name)
-                    .replace("$IMPORTS", imports)
-                    .replace("$STORE", type.getSimpleName())
-                    .replace("$RECIPES", recipes(type == Store.class ? "java(?: embedded)?" : "java"));
+        for (String name : List.of("Diary", "Everyday")) {
+            String text = program(name).replace("$IMPORTS", imports).replace("$STORE", type.getSimpleName());
             all.append(output(name, text, "write", type, store));
         }
+        StringBuilder code = new StringBuilder();
+        StringBuilder shown = new StringBuilder();
+        for (String page : RECIPE_PAGES) {
+            Matcher example = EXAMPLE.matcher(Files.readString(Path.of("../docs", page)));
+            while (example.find()) {
+                if (type == Store.class || !example.group(1).contains("needs an embedded store")) {
+                    code.append("{\n").append(example.group(1)).append("}\n");
+                    shown.append(Objects.requireNonNullElse(example.group(2), ""));
+                }
+            }
+        }
+        String recipes = program("Recipes")
+                .replace("$IMPORTS", imports)
+                .replace("$STORE", type.getSimpleName())
+                .replace("$RECIPES", code.toString().replace("System.out.", "out."));
+        assertThat(output("Recipes", recipes, "write", type, store))
+                .isNotEmpty()
+                .isEqualTo(shown.toString());
         return all.toString();
-    }
-
-    private static String recipes(String language) throws IOException {
-        return Pattern.compile("(?s)```" + language + "\n(.*?)```")
-                .matcher(Files.readString(Path.of("../docs/recipes.md")))
-                .results()
-                .map(block -> block.group(1))
-                .collect(Collectors.joining());
     }
 
     /// Compiles a class, calls one of its methods, and returns what that prints.
