@@ -1,8 +1,5 @@
 package dev.longboat.releases;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
@@ -23,10 +20,6 @@ final class Facts {
     private static final String COMMENT = "#";
 
     private final NavigableMap<String, NavigableSet<String>> bySubject = new TreeMap<>();
-
-    static Facts read(Path file) throws IOException {
-        return parse(Files.readString(file));
-    }
 
     static Facts parse(String text) {
         Facts facts = new Facts();

@@ -98,6 +98,8 @@ final class Programs {
             for (String name : names) {
                 if (name.startsWith("Remote")) {
                     runToEnd(EXAMPLES + name, "127.0.0.1:" + server.port());
+                } else if (name.equals("QueueTour")) {
+                    runToEnd(name + " served", EXAMPLES + name, List.of("127.0.0.1:" + server.port()));
                 }
             }
         }
@@ -108,6 +110,8 @@ final class Programs {
                 runToEnd(EXAMPLES + name);
             } else if (name.equals("PostOffice")) {
                 runToEnd(EXAMPLES + name, "post-data", "post-backups");
+            } else if (name.equals("QueueTour")) {
+                runToEnd(name + " embedded", EXAMPLES + name, List.of("queue-data"));
             } else if (name.equals("Lighthouse")) {
                 runLighthouse();
             } else if (!name.startsWith("Remote")) {
@@ -117,16 +121,22 @@ final class Programs {
     }
 
     private void runToEnd(String program, String... arguments) throws IOException, InterruptedException {
-        Process process = start(program, arguments);
+        runToEnd(program, program, List.of(arguments));
+    }
+
+    /// @param subject names this run among the facts
+    private void runToEnd(String subject, String program, List<String> arguments)
+            throws IOException, InterruptedException {
+        Process process = start(program, arguments.toArray(String[]::new));
         try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
             List<String> lines = output.lines().toList();
             if (process.waitFor() != 0) {
                 throw failure(program);
             }
-            facts.add(program, "ends well");
+            facts.add(subject, "ends well");
             for (int i = 0; i < lines.size(); i++) {
                 facts.add(
-                        program, "line %02d: %s".formatted(i + 1, lines.get(i)).strip());
+                        subject, "line %02d: %s".formatted(i + 1, lines.get(i)).strip());
             }
         } finally {
             process.destroyForcibly();

@@ -37,7 +37,7 @@ record Recording(String release, String name) {
             "91d0823c",
             "4f2725c0cfc96e9d2f69ceb9d94bba9792fb139cc77ff2172d6455a05423ce4f",
             "91a0c668",
-            "2daad8c3f9d98d1c10ad37d6309f8fd84803f4a5938f1fbb78fd3b781b5b62dc",
+            "e8ba82b985ace8a6f258c508a9bbcd8c549151f1ef72c12ed398761796df3141",
             "7b33b3b1",
             "0d642594f9d97e75076884696c09b3b8237d047b8559f83ee84df9135b5b92cc");
 

@@ -110,18 +110,21 @@ final class ReleasedInterfacesTest {
     /// Returns the facts of a release that the present build lacks, and the waivers that excuse
     /// nothing.
     private static List<String> broken(String release, String list, Facts present) throws IOException {
-        Facts released = Facts.read(RELEASES.resolve(release + "/interfaces/" + list + ".txt"));
+        Path folder = RELEASES.resolve(release + "/interfaces");
+        Facts released = read(List.of(folder.resolve(list + ".txt"), folder.resolve(list + "-added.txt")));
         assertThat(released.lines()).isNotEmpty();
-        Facts waived = waivers(release, list);
+        Facts waived = read(List.of(
+                RELEASES.resolve(release + "/waived/" + list + ".txt"),
+                LATER_WAIVERS.resolve(release + "/" + list + ".txt")));
         Facts missing = released.without(present);
         Stream<String> needless = waived.without(missing).lines().stream().map(line -> "needlessly waived: " + line);
         return Stream.concat(missing.without(waived).lines().stream(), needless).toList();
     }
 
-    private static Facts waivers(String release, String list) throws IOException {
+    /// Returns the facts of those files that exist.
+    private static Facts read(List<Path> files) throws IOException {
         StringBuilder text = new StringBuilder();
-        for (Path folder : List.of(RELEASES.resolve(release + "/waived"), LATER_WAIVERS.resolve(release))) {
-            Path file = folder.resolve(list + ".txt");
+        for (Path file : files) {
             if (Files.exists(file)) {
                 text.append(Files.readString(file));
             }
