@@ -1,9 +1,11 @@
 package dev.longboat.releases;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.rig.Ports;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -23,8 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Builds the example for Spring Boot under Boot's own versions of all libraries, and runs its fat
-/// jar. Longboat's artifacts are the poms and the classes of this build.
+/// Builds the examples for Spring Boot under Boot's own versions of all libraries, and runs their
+/// fat jars. Longboat's artifacts are the poms and the classes of this build.
 @Tag("ci")
 final class SpringBootTest {
     private static final Path ROOT = MavenProjectsTest.root();
@@ -42,7 +44,7 @@ final class SpringBootTest {
     @BeforeAll
     static void stage() throws IOException {
         stagePom(ROOT, "longboat");
-        Matcher needed = Pattern.compile("<module>(store/\\w+|\\w+/(?:proto|text|alias|client))<")
+        Matcher needed = Pattern.compile("<module>(store/\\w+|\\w+/(?:proto|text|alias|client|certs|s3))<")
                 .matcher(Files.readString(ROOT.resolve("pom.xml")));
         while (needed.find()) {
             Path module = ROOT.resolve(needed.group(1));
@@ -75,11 +77,10 @@ final class SpringBootTest {
         compileTheClientAgainstTheFatJar();
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"3.5.7", "4.1.0"})
-    void example_runsOnTheEngine_withOnlyItsDependencyAndItsBeanChanged(String boot) throws IOException {
+    @Test
+    void example_runsOnTheEngine_withOnlyItsDependencyAndItsBeanChanged() throws IOException {
         build(
-                boot,
+                "3.5.7",
                 text -> text.replace("longboat-client", "longboat-engine")
                         .replace("<java.version>21", "<java.version>25")
                         .replace("client.LongboatClient;", "engine.*; import java.nio.file.Path;")
@@ -87,6 +88,45 @@ final class SpringBootTest {
                                 "LongboatClient.connect(location)",
                                 "Store.open(Path.of(location), StoreOptions.defaults())"));
         assertThat(run("data")).contains(WORKDAY);
+    }
+
+    /// Without `@DependsOn`, Spring closes the backups before the workers.
+    @Test
+    void embeddedExample_backsUpTheJobThatRunsAtSigterm() throws IOException {
+        MavenProject project = project();
+        for (String file : List.of("pom.xml", "src/main/java/com/example/shop/Application.java")) {
+            String text = Files.readString(ROOT.resolve("examples/spring-boot-embedded", file));
+            project.write(file, text.replace("@DependsOn(\"backups\")", ""));
+        }
+        project.build();
+
+        assertThat(stopWhilePacking("first")).contains("shipped so far: 0");
+        assertThat(stopWhilePacking("second")).contains("shipped so far: 1");
+    }
+
+    private String stopWhilePacking(String data) throws IOException {
+        Process shop = new ProcessBuilder(
+                        JDK + "/bin/java",
+                        "-XX:TieredStopAtLevel=1",
+                        "-jar",
+                        "target/shop-1.jar",
+                        "--longboat.data=" + data,
+                        "--longboat.backups=backups")
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .start();
+        try (BufferedReader lines = shop.inputReader(UTF_8)) {
+            StringBuilder printed = new StringBuilder();
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                printed.append(line).append('\n');
+                if (printed.indexOf("packing: ") >= 0 && printed.indexOf("shipped so far: ") >= 0) {
+                    shop.toHandle().destroy(); // Unlike Process.destroy, this leaves the output open.
+                }
+            }
+            return printed.toString();
+        } finally {
+            shop.destroyForcibly();
+        }
     }
 
     @Test
@@ -99,9 +139,12 @@ final class SpringBootTest {
                 .hasMessageContaining("protobuf-java " + MavenProjectsTest.ofRootPom("protoc.version") + " or later");
     }
 
+    private MavenProject project() {
+        return new MavenProject(directory, JDK, Runtime.version().feature(), scratch.resolve("repository"));
+    }
+
     private void build(String boot, UnaryOperator<String> edit) throws IOException {
-        MavenProject project =
-                new MavenProject(directory, JDK, Runtime.version().feature(), scratch.resolve("repository"));
+        MavenProject project = project();
         for (String file : List.of("pom.xml", SOURCES + "Application.java", SOURCES + "Warehouse.java")) {
             String text = Files.readString(ROOT.resolve("examples/spring-boot", file));
             project.write(file, edit.apply(text.replaceFirst("<version>[^<]+", "<version>" + boot)));

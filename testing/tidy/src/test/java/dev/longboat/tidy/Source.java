@@ -22,10 +22,10 @@ record Source(String path, String text) {
         return fileName().replace(".java", "");
     }
 
-    /// Whether it is Java of a module. The example for Spring Boot is a project of its own.
+    /// Whether it is Java of a module. The examples for Spring Boot are projects of their own.
     boolean isJava() {
         return path.endsWith(".java")
-                && !path.startsWith("examples/spring-boot/")
+                && !path.startsWith("examples/spring-boot")
                 && (path.contains("/src/main/") || path.contains("/src/test/"));
     }
 
