@@ -61,7 +61,7 @@ final class AwsKeys implements AutoCloseable {
                 .orElseThrow(() -> new IllegalArgumentException(
                         "there are no keys: set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or AWS_ROLE_ARN and"
                                 + " AWS_WEB_IDENTITY_TOKEN_FILE; put them into the profile " + settings.profileName()
-                                + "; or give --s3-instance-role"));
+                                + "; or give --s3-instance-role (in Java, BackupPlan.s3InstanceRole())"));
     }
 
     private static Optional<AwsCredentialsProvider> fixed(Function<String, Optional<String>> setting) {

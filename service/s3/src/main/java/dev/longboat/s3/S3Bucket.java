@@ -1,6 +1,7 @@
 package dev.longboat.s3;
 
 import dev.longboat.backup.ObjectStore;
+import dev.longboat.backup.internal.ShutdownLogger;
 import dev.longboat.disk.Clock;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -77,7 +78,7 @@ final class S3Bucket implements ObjectStore {
     ///
     /// @param prefix empty, or ends with a slash
     static ObjectStore open(String bucket, String prefix, S3Options options) throws BucketException {
-        return open(bucket, prefix, options, S3Timeouts.DEFAULTS, System.getLogger("dev.longboat.s3"));
+        return open(bucket, prefix, options, S3Timeouts.DEFAULTS, new ShutdownLogger("dev.longboat.s3"));
     }
 
     static S3Bucket open(String bucket, String prefix, S3Options options, S3Timeouts timeouts, System.Logger log)

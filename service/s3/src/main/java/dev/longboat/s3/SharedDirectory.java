@@ -1,6 +1,7 @@
 package dev.longboat.s3;
 
 import dev.longboat.backup.ObjectStore;
+import dev.longboat.backup.internal.BackupIndex;
 import dev.longboat.disk.LockedException;
 import java.io.IOException;
 import java.util.SortedMap;
@@ -17,9 +18,14 @@ record SharedDirectory(ObjectStore objects, BackupVolume volume) implements Obje
         return objects.list(folder);
     }
 
+    /// An empty mount point must not look as if all backups were gone.
     @Override
     public SortedMap<String, Long> listAfter(String folder, String name) throws IOException {
-        return objects.listAfter(folder, name);
+        SortedMap<String, Long> found = objects.listAfter(folder, name);
+        if (found.isEmpty() && folder.equals(BackupIndex.FOLDER) && name.equals(BackupIndex.digits(0))) {
+            volume.requireMounted();
+        }
+        return found;
     }
 
     @Override

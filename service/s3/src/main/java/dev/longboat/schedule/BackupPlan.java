@@ -100,12 +100,14 @@ public final class BackupPlan {
     }
 
     /// Takes `AWS_ACCESS_KEY_ID`, `AWS_REGION` and all other variables from this map, and none from
-    /// the environment of the process.
+    /// the environment of the process. The exception is [#s3InstanceRole()]: AWS's SDK reads the
+    /// variables of a container's or a machine's role from the process.
     public BackupPlan s3Environment(Map<String, String> variables) {
         return with(new S3Options(variables, s3.endpoint(), s3.instanceRole()));
     }
 
-    /// Lets the role of the machine or the container give the keys for the bucket.
+    /// Lets the role of the machine or the container give the keys for the bucket. Without this,
+    /// no metadata service is asked.
     public BackupPlan s3InstanceRole() {
         return with(new S3Options(s3.environment(), s3.endpoint(), true));
     }

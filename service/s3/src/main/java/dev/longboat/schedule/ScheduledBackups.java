@@ -4,6 +4,7 @@ import dev.longboat.api.BackupException;
 import dev.longboat.backup.Restored;
 import dev.longboat.backup.internal.BackupStatus;
 import dev.longboat.backup.internal.ScheduleSlot;
+import dev.longboat.backup.internal.ShutdownLogger;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.DataDirectory;
 import dev.longboat.disk.FileErrors;
@@ -21,7 +22,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
@@ -104,11 +104,10 @@ public final class ScheduledBackups implements AutoCloseable {
 
     /// Says why backups cannot be taken, pruned or checked now, that one is damaged, or that
     /// [#restoreIfEmpty] could not choose one. After the close, it says why the last one was not
-    /// taken. Empty if all is well.
+    /// taken, or lacks writes. Empty if all is well.
     public Optional<String> failure() {
         BackupSchedule schedule = run.driver.schedule();
-        return run.outcome
-                .getNow(schedule.failure())
+        return (run.hasEnded ? run.outcome : schedule.failure())
                 .or(schedule.upkeep()::damage)
                 .or(schedule::overlap)
                 .or(() -> schedule.coverage()
@@ -119,6 +118,9 @@ public final class ScheduledBackups implements AutoCloseable {
 
     /// Takes a last backup of what has been acknowledged, and ends the schedule. The store stays
     /// open. A program that closes the store need not call this.
+    ///
+    /// If the store takes more writes, its close warns that no backup has them. But if this is called
+    /// while the JVM shuts down, as Spring does, the store's close takes one more backup.
     @Override
     public void close() {
         slot.end(run);
@@ -166,13 +168,20 @@ public final class ScheduledBackups implements AutoCloseable {
     private static final class Run implements ScheduleSlot.Running {
         private final AtomicReference<BackupStatus> status = new AtomicReference<>(BackupStatus.UNKNOWN);
 
-        /// Completes after the last backup, with the reason if it has failed.
-        private final CompletableFuture<Optional<String>> outcome = new CompletableFuture<>();
-
+        private final StoreImages images;
         private final BackupDriver driver;
         private final Duration timeout;
 
+        /// Why the last backup has failed, once the schedule has ended.
+        private volatile Optional<String> outcome = Optional.empty();
+
+        private volatile boolean hasEnded;
+
+        /// The last write of which the end has taken account. Guarded by the slot.
+        private long endedWrite;
+
         Run(Store store, Path data, BackupPlan plan) {
+            this.images = new StoreImages(store);
             this.timeout = plan.onClose;
             this.driver = new BackupDriver(
                     new BackupOrigin.OfServer(store, data), data, plan.location(), plan.s3, plan.policy, status::set);
@@ -181,9 +190,28 @@ public final class ScheduledBackups implements AutoCloseable {
         @Override
         public void end(boolean isStoreClosing) {
             String event = isStoreClosing ? "the store closes" : "the schedule ends";
-            try (driver) {
-                outcome.complete(driver.finish(new BackupDriver.Stop(event, timeout, "closeTimeout", isStoreClosing)));
+            long write = images.lastWrite();
+            try {
+                if (!hasEnded || (write > endedWrite && isUnsaved(write))) {
+                    endedWrite = write;
+                    outcome = driver.finish(new BackupDriver.Stop(event, timeout, "closeTimeout", isStoreClosing));
+                    hasEnded = true;
+                }
+            } finally {
+                // A shutdown closes the parts of a program in an order that nobody has chosen.
+                if (isStoreClosing || !ShutdownLogger.isShuttingDown()) {
+                    release();
+                }
             }
+        }
+
+        private boolean isUnsaved(long write) {
+            return driver.schedule().coverage().gap(write).isPresent();
+        }
+
+        @Override
+        public void release() {
+            driver.close();
         }
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.backup.ObjectStore;
+import dev.longboat.backup.internal.BackupListing;
 import dev.longboat.testkit.SimDisk;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -96,5 +97,16 @@ final class BackupVolumeTest {
 
         assertThatThrownBy(() -> objects.create("f/second", new byte[1])).hasMessageContaining("not mounted");
         assertThat(objects.list("f")).containsOnlyKeys("first");
+    }
+
+    /// A stop would otherwise say that no revision at all has a backup.
+    @Test
+    void emptyMountPoint_isNotTakenForALossOfAllBackups() throws IOException {
+        Files.writeString(system.resolve("etc/fstab"), line);
+        ObjectStore objects = new SharedDirectory(ObjectStore.on(new SimDisk()), new BackupVolume(point, system));
+
+        assertThatThrownBy(() -> BackupListing.of(objects)).hasMessageContaining("not mounted");
+        mount(mounted);
+        assertThat(BackupListing.of(objects).isEmpty()).isTrue();
     }
 }

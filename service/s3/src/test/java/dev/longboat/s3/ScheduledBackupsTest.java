@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -253,6 +254,18 @@ final class ScheduledBackupsTest {
             assertThat(logged).anyMatch(line -> line.startsWith("WARNING the store closes"));
             open().close();
         }
+    }
+
+    @Test
+    void missingKeys_nameTheMethodForARole() {
+        String none = directory.resolve("none").toString();
+        BackupPlan bucket = BackupPlan.to("s3://bucket/shop")
+                .s3Environment(Map.of(
+                        "AWS_ENDPOINT_URL", "http://127.0.0.1:22999",
+                        "AWS_CONFIG_FILE", none,
+                        "AWS_SHARED_CREDENTIALS_FILE", none));
+        assertThatThrownBy(() -> ScheduledBackups.restoreIfEmpty(bucket, data))
+                .hasMessageContainingAll("there are no keys", "BackupPlan.s3InstanceRole()");
     }
 
     @Test

@@ -109,6 +109,12 @@ public final class StoreImages {
         return last.orElseThrow().commitMillis();
     }
 
+    /// Returns the newest revision that did more than end a lease, as far as this run knows. Any
+    /// thread may call this.
+    public long lastWrite() {
+        return store.parts.lessor().ends().lastWriteUpTo(store.revision());
+    }
+
     /// Whether the store has applied an entry above this index.
     public boolean hasEntryAfter(long entry) {
         return store.parts.state().index() > entry;

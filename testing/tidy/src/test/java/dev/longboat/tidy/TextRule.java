@@ -131,7 +131,9 @@ enum TextRule {
             new Source("engine/src/main/java/A.java", "        System.o" + "ut.println(1);\n")) {
         @Override
         Stream<String> violations(Source source) {
-            boolean silent = !source.isTest() && !Repository.COMPOSERS.contains(source.module());
+            boolean silent = !source.isTest()
+                    && !Repository.COMPOSERS.contains(source.module())
+                    && !source.className().equals("ShutdownLogger"); // The log may be gone by then.
             return lines(
                     source,
                     line -> silent

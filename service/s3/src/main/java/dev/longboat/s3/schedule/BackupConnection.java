@@ -26,6 +26,9 @@ public final class BackupConnection implements ObjectStore {
     private volatile @Nullable Pending pending;
     private volatile boolean isStopped;
 
+    /// Outlasts a close, because other threads name the place in their messages.
+    private volatile String description = "the destination";
+
     /// Opens the place.
     public interface Opener {
         ObjectStore open() throws IOException;
@@ -52,6 +55,7 @@ public final class BackupConnection implements ObjectStore {
         }
         close();
         objects = watched("open the place", opener::open);
+        description = objects.toString();
         openedNanos = clock.monotonicNanos();
         return true;
     }
@@ -139,6 +143,6 @@ public final class BackupConnection implements ObjectStore {
 
     @Override
     public String toString() {
-        return String.valueOf(objects);
+        return description;
     }
 }

@@ -3,6 +3,7 @@ package dev.longboat.s3.schedule;
 import dev.longboat.api.StoreException;
 import dev.longboat.backup.internal.BackupStatus;
 import dev.longboat.backup.internal.IndexHeader;
+import dev.longboat.backup.internal.ShutdownLogger;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.LinuxDisk;
 import dev.longboat.engine.Store;
@@ -24,16 +25,16 @@ public final class BackupDriver implements AutoCloseable {
     private static final Duration SEND_STEP = Duration.ofMillis(50);
     private static final Duration OTHER_STEP = Duration.ofMillis(200);
 
+    /// This is half of the time after which `docker stop` kills a process.
+    private static final Duration SLOW_SHUTDOWN = Duration.ofSeconds(5);
+
     private final Thread.Builder threads = Thread.ofPlatform().daemon().name("lb-backup-", 1);
     private final Store store;
     private final BackupLocation place;
     private final BackupSchedule schedule;
     private final Optional<BackupRepair> repair;
 
-    /// Completes after the last backup, with the reason if it has failed.
-    private final CompletableFuture<Optional<String>> finished = new CompletableFuture<>();
-
-    private volatile Optional<Stop> finishing = Optional.empty();
+    private volatile Optional<LastBackup> finishing = Optional.empty();
     private volatile boolean isClosed;
 
     /// How the schedule ends. Immutable.
@@ -43,6 +44,9 @@ public final class BackupDriver implements AutoCloseable {
     /// @param setting what the user calls that time
     /// @param isStoreClosing whether no write can be acknowledged any more
     public record Stop(String event, Duration timeout, String setting, boolean isStoreClosing) {}
+
+    /// @param outcome completes after the backup, with the reason if it has failed
+    private record LastBackup(boolean isStoreClosing, CompletableFuture<Optional<String>> outcome) {}
 
     /// @param data the directory of the store
     /// @param listener is told each new status, the first one at once
@@ -68,10 +72,11 @@ public final class BackupDriver implements AutoCloseable {
     }
 
     private void send() {
-        if (finishing.isEmpty()) {
+        Optional<LastBackup> last = finishing;
+        if (last.isEmpty()) {
             schedule.step();
-        } else if (!finished.isDone()) {
-            finished.complete(schedule.finish(finishing.orElseThrow().isStoreClosing()));
+        } else if (!last.get().outcome().isDone()) {
+            last.get().outcome().complete(schedule.finish(last.get().isStoreClosing()));
         }
     }
 
@@ -113,19 +118,21 @@ public final class BackupDriver implements AutoCloseable {
         }
     }
 
-    /// Takes a last backup, and logs what the backups lack.
+    /// Takes a last backup, and logs what the backups lack. No backup follows by the clock, but
+    /// this may be called again. After [#close], it only logs.
     ///
     /// @return why none was taken; empty if one was, or if that is left to another node
     public Optional<String> finish(Stop stop) {
-        if (isClosed || store.failure().isDone()) {
-            return Optional.of("the store has ended before the last backup");
-        }
         long revision = store.revision();
         Optional<String> failure = Optional.empty();
-        if (schedule.coverage().isSender()) {
+        if (store.failure().isDone()) {
+            failure = Optional.of("the store has ended before the last backup");
+        } else if (isClosed) {
+            failure = Optional.of("the schedule was closed before the store, which then took more writes");
+        } else if (schedule.coverage().isSender()) {
             failure = stop.timeout().isZero() ? Optional.of(stop.setting() + " is off") : takeLast(stop, revision);
         }
-        report(stop, schedule.coverage(), revision, failure);
+        report(stop, schedule.coverage(), Math.min(revision, schedule.revisionToSave()), failure);
         return failure;
     }
 
@@ -161,12 +168,30 @@ public final class BackupDriver implements AutoCloseable {
                 .ifPresent(gap -> BackupLog.LOGGER.log(
                         Level.INFO, "taking a last backup, for at most " + limit + ": so far " + gap));
         schedule.beginStop();
-        finishing = Optional.of(stop);
-        return finished.completeOnTimeout(
+        CompletableFuture<Optional<String>> finished = new CompletableFuture<Optional<String>>()
+                .completeOnTimeout(
                         Optional.of("the last backup took more than " + limit + " (" + stop.setting() + ")"),
                         stop.timeout().toMillis(),
-                        TimeUnit.MILLISECONDS)
-                .join();
+                        TimeUnit.MILLISECONDS);
+        finishing = Optional.of(new LastBackup(stop.isStoreClosing(), finished));
+        if (ShutdownLogger.isShuttingDown()) {
+            warnIfSlow(finished, revision);
+        }
+        return finished.join();
+    }
+
+    /// A shutdown may have ended the log, and a kill may come before the timeout.
+    private void warnIfSlow(CompletableFuture<?> finished, long revision) {
+        if (!finished.thenApply(_ -> true)
+                .completeOnTimeout(false, SLOW_SHUTDOWN.toMillis(), TimeUnit.MILLISECONDS)
+                .join()) {
+            schedule.coverage()
+                    .gap(revision)
+                    .ifPresent(gap -> BackupLog.LOGGER.log(
+                            Level.WARNING,
+                            "the last backup to " + place + " is still under way. If this process is killed now, "
+                                    + gap));
+        }
     }
 
     /// Lets go of the store. A request to the bucket is not waited for.

@@ -3,6 +3,7 @@ package dev.longboat.s3.schedule;
 import dev.longboat.backup.ObjectStore;
 import dev.longboat.backup.internal.BackupStatus;
 import dev.longboat.backup.internal.IndexHeader;
+import dev.longboat.backup.internal.ShutdownLogger;
 import dev.longboat.disk.Clock;
 import java.lang.System.Logger.Level;
 import java.util.OptionalLong;
@@ -12,7 +13,7 @@ import java.util.function.Consumer;
 /// Tells the log and the metrics how scheduled backups go. Every failure is counted, but the same
 /// one is logged once a minute, and so is success. Safe for concurrent use.
 public final class BackupLog {
-    public static final System.Logger LOGGER = System.getLogger("dev.longboat.server.BackupSchedule");
+    public static final System.Logger LOGGER = new ShutdownLogger("dev.longboat.server.BackupSchedule");
 
     private static final long REPEAT_NANOS = TimeUnit.MINUTES.toNanos(1);
 

@@ -94,6 +94,7 @@ public final class BackupSchedule {
     private volatile BackupCoverage coverage = BackupCoverage.UNKNOWN;
     private volatile boolean isStopping;
     private volatile boolean hasOverlap;
+    private volatile boolean isRetired;
     private volatile Optional<String> lastFailure = Optional.empty();
 
     /// The barrier that a step waits for.
@@ -228,16 +229,20 @@ public final class BackupSchedule {
             lineage.forgetRival();
         }
         Optional<BackupIndex> own = isOwn ? indexOf(last.orElseThrow()) : Optional.empty();
+        isRetired = last.filter(it -> lineage.isRetired(lines, it)).isPresent();
         boolean isUrgent = last.isEmpty()
-                || (isOwn && (lineage.reportRival(lines, last.get()) || isSpoilt(own) || isHealedSince(last.get())));
+                || (isOwn
+                        && (lineage.reportRival(lines, last.get(), isRetired)
+                                || isSpoilt(own)
+                                || isHealedSince(last.get())));
         boolean hasChanged = isUrgent || hasChanged(last.orElseThrow());
-        if (!hasChanged && last.orElseThrow().isSound()) {
+        if ((isRetired || !hasChanged) && last.orElseThrow().isSound()) {
             confirmedMillis = beganMillis;
         }
         reportAge();
         own.ifPresentOrElse(
                 index -> upkeep.tend(lines.prunable(index.header().series(), beganMillis), index), upkeep::pause);
-        if (last.filter(it -> lineage.isRetired(lines, it)).isPresent()) {
+        if (isRetired) {
             return everyMillis;
         }
         long millisLeft = isUrgent || isStopping ? 0 : millisUntilNext(last.orElseThrow());
@@ -397,6 +402,12 @@ public final class BackupSchedule {
 
     public BackupCoverage coverage() {
         return coverage;
+    }
+
+    /// Returns the revision that a backup must have. After a successor has taken over, the ends of
+    /// leases do not count, because it ends them too. Any thread may call this.
+    long revisionToSave() {
+        return isRetired ? images.lastWrite() : origin.store().revision();
     }
 
     /// Says that the server takes no more calls, and ends the wait of a step for a leader.

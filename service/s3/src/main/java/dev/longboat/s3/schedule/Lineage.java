@@ -22,6 +22,7 @@ import java.util.UUID;
 /// written there. Nothing tells which, so it begins a *fork*: a line that replaces no other.
 final class Lineage {
     private static final String FORK = "-fork";
+    private static final String RIVAL = "is of a copy or a successor of this store";
 
     /// An original counts as living for this long after its last backup.
     private static final Duration LIVING = Duration.ofHours(1);
@@ -72,8 +73,9 @@ final class Lineage {
             return Optional.of(conflict(original.get(), "has changes that this copy of its store lacks"));
         }
         long first = own.map(lines::first).orElse(Long.MAX_VALUE);
+        long follows = own.map(lines::follows).orElse(0L);
         return lines.ends().stream()
-                .filter(end -> lines.first(end) < first && end.number() > first)
+                .filter(end -> lines.first(end) < first && end.number() > first && !lines.hasEndedBy(end, follows))
                 .filter(end -> nowMillis - end.takenMillis() < LIVING.toMillis())
                 .findFirst()
                 .map(end -> conflict(end, "shows that the original of this store has gone on within the last hour"));
@@ -142,19 +144,27 @@ final class Lineage {
 
     /// Reports a younger line that has been written since the last backup of this one.
     ///
+    /// @param isRetired what [#isRetired] says
     /// @return whether that has replaced this line while this server ran. The next backup then
     ///     shows the copy that its original lives
-    boolean reportRival(Lines lines, IndexHeader own) {
+    boolean reportRival(Lines lines, IndexHeader own, boolean isRetired) {
         IndexHeader newest = lines.ends().getLast();
         rival = lines.first(newest) > lines.first(own)
-                ? Optional.of(conflict(newest, "is of a copy or a successor of this store"))
+                ? Optional.of(isRetired ? succession(newest) : conflict(newest, RIVAL))
                 : Optional.empty();
-        if (rival.isPresent() && reportedRivals.add(newest.series())) {
-            log.failure(Level.ERROR, rival.get());
+        if (rival.isPresent() && reportedRivals.add(newest.series() + " " + isRetired)) {
+            log.failure(isRetired ? Level.WARNING : Level.ERROR, rival.get());
         }
-        boolean isReplaced = own.number() <= lines.replacedUpTo();
+        boolean isReplaced = lines.hasEndedBy(own, lines.replacedUpTo());
         wasCurrent |= !isReplaced;
         return isReplaced && wasCurrent;
+    }
+
+    private String succession(IndexHeader other) {
+        return "in " + place + ", " + other.describe() + " " + RIVAL + ", and restores now use that line."
+                + " This store has no later writes, so it takes no backup. If it is being replaced, stop it before it"
+                + " writes again. Otherwise give the copy another --backup-to (in Java, BackupPlan.to), and delete the"
+                + " copy's line; lbclient backups " + place + " lists them";
     }
 
     /// Leaves it to the node that sends the backups now to report a rival.
@@ -167,12 +177,11 @@ final class Lineage {
         return rival;
     }
 
-    /// Whether the line was replaced before this run, and the store has no new revision. So a lost
-    /// machine that merely boots again does not disturb its successor.
+    /// Whether the line was replaced, and nobody has written to the store since its last backup. So
+    /// neither the old instance of a rolling update nor a lost machine that merely boots again
+    /// disturbs its successor.
     boolean isRetired(Lines lines, IndexHeader last) {
-        return !wasCurrent
-                && last.number() <= lines.replacedUpTo()
-                && origin.store().revision() == last.revision();
+        return lines.hasEndedBy(last, lines.replacedUpTo()) && images.lastWrite() <= last.revision();
     }
 
     /// Returns the number up to which a new line replaces others. It replaces none that went on

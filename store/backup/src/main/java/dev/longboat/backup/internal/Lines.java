@@ -57,6 +57,14 @@ public record Lines(List<IndexHeader> headers) {
         return ends().stream().mapToLong(this::follows).max().orElse(0);
     }
 
+    /// Whether a line had all its changes by the backup of a number. Its later backups may have
+    /// other files, as when an idle store is closed after its successor has begun.
+    ///
+    /// @param end the newest backup of the line
+    public boolean hasEndedBy(IndexHeader end, long number) {
+        return of(end.series()).stream().anyMatch(it -> it.number() <= number && it.revision() == end.revision());
+    }
+
     /// Returns the newest backup of each history that nothing has replaced. A manual backup counts
     /// as part of the line that it continues, and otherwise only if no line could have its changes.
     public List<IndexHeader> current() {
@@ -66,7 +74,7 @@ public record Lines(List<IndexHeader> headers) {
                 .filter(it -> it.number() > replaced)
                 .filter(it -> it.equals(headers.getLast()) || ends.stream().allMatch(end -> first(end) > it.number()));
         return Stream.concat(
-                        ends.stream().filter(end -> end.number() > replaced).map(this::tip), manual.stream())
+                        ends.stream().filter(end -> !hasEndedBy(end, replaced)).map(this::tip), manual.stream())
                 .distinct()
                 .toList();
     }

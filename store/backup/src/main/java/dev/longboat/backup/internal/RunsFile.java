@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 /// crc32c 89abcdef
 /// ```
 public final class RunsFile {
-    private static final System.Logger LOGGER = System.getLogger("dev.longboat.engine");
+    private static final System.Logger LOGGER = new ShutdownLogger("dev.longboat.engine");
     private static final String TITLE = "Longboat runs\nformat 1\n";
     private static final Pattern HEADER = Pattern.compile(TITLE + "inode (-?\\d{1,19})\n");
     private static final Pattern LINE = Pattern.compile("(run|start) ([0-9a-f]{16}) (\\d{1,19})\n");

@@ -11,13 +11,20 @@ import java.util.function.Supplier;
 /// monitor, which is held during the last backup, so that every call of `close` waits for that.
 public final class ScheduleSlot {
     private final Disk disk;
-    private Optional<Running> running = Optional.empty();
+
+    /// The schedule that was started last. It stays after its end, to learn of later writes.
+    private Optional<Running> last = Optional.empty();
+
+    private boolean isRunning;
     private boolean isClosed;
 
     /// A schedule that has been started.
     public interface Running {
-        /// Takes the last backup, and lets go of the store.
+        /// Takes the last backup. If the store goes on, this is called again at its close.
         void end(boolean isStoreClosing);
+
+        /// Lets go of the store after an end, because another schedule begins.
+        void release();
     }
 
     public ScheduleSlot(Disk disk) {
@@ -33,18 +40,20 @@ public final class ScheduleSlot {
     public synchronized <T extends Running> T start(Supplier<T> starting) {
         if (isClosed) {
             throw new StoreClosedException("the store is closed");
-        } else if (running.isPresent()) {
+        } else if (isRunning) {
             throw new IllegalStateException("this store has scheduled backups already: close those first");
         }
+        last.ifPresent(Running::release);
         T started = starting.get();
-        running = Optional.of(started);
+        last = Optional.of(started);
+        isRunning = true;
         return started;
     }
 
     /// Ends a schedule while the store goes on. Does nothing if it has ended.
     public synchronized void end(Running schedule) {
-        if (running.equals(Optional.of(schedule))) {
-            running = Optional.empty();
+        if (isRunning && last.equals(Optional.of(schedule))) {
+            isRunning = false;
             schedule.end(false);
         }
     }
@@ -53,10 +62,11 @@ public final class ScheduleSlot {
     ///
     /// @param endWrites is run first, so that the last backup has all that was acknowledged
     public synchronized void close(Runnable endWrites) {
-        Optional<Running> last = running;
+        Optional<Running> ending = last;
         isClosed = true;
-        running = Optional.empty();
-        last.ifPresent(schedule -> {
+        isRunning = false;
+        last = Optional.empty();
+        ending.ifPresent(schedule -> {
             endWrites.run();
             schedule.end(true);
         });

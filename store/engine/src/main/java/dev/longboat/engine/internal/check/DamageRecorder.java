@@ -2,6 +2,7 @@ package dev.longboat.engine.internal.check;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.longboat.api.ScrubFinding;
+import dev.longboat.backup.internal.ShutdownLogger;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
 import dev.longboat.disk.FileErrors;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
 /// The list is *complete* if no finding can have been forgotten. One that is missing or torn is
 /// not: an earlier release may have served the store, or it may be a copy.
 public final class DamageRecorder {
-    private static final System.Logger LOGGER = System.getLogger("dev.longboat.engine");
+    private static final System.Logger LOGGER = new ShutdownLogger("dev.longboat.engine");
 
     /// The line that marks a list as not complete.
     private static final String INCOMPLETE = "incomplete";

@@ -1,5 +1,6 @@
 package dev.longboat.engine.internal.check;
 
+import dev.longboat.backup.internal.ShutdownLogger;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.DataDirectory;
 import dev.longboat.disk.FileErrors;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// only leaves the marker behind. Confined to the store-marker thread while that runs, and
 /// otherwise to the thread that opens or closes the store.
 public final class EndRecorder {
-    private static final System.Logger LOGGER = System.getLogger("dev.longboat.engine");
+    private static final System.Logger LOGGER = new ShutdownLogger("dev.longboat.engine");
     private static final long EVERY_MILLIS = 200;
 
     private final DataDirectory directory;

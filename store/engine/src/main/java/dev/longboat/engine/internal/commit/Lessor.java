@@ -74,6 +74,7 @@ public final class Lessor implements Leases.Listener {
     private final Leases stored;
     private final Writer writer;
     private final EmptyLeases emptyLeases;
+    private final LeaseEnds ends = new LeaseEnds();
 
     /// The time that a lease has left. Guarded by its lessor.
     private static final class Countdown {
@@ -375,8 +376,13 @@ public final class Lessor implements Leases.Listener {
         CompletableFuture<Commit> done = new CompletableFuture<>();
         Transaction revocation = Transaction.of(
                 new Operation.Revoke(countdown.lease.id(), Operation.Revoke.KEYS_MAX, countdown.lease.revision()));
+        ends.expect(done);
         writer.proposeOwn(new Proposal.Transact(revocation, new Caller(), 0, done));
         return done;
+    }
+
+    public LeaseEnds ends() {
+        return ends;
     }
 
     private synchronized List<Countdown> takeDue() {
