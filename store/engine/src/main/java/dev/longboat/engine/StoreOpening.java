@@ -164,7 +164,7 @@ final class StoreOpening implements FrameVisitor {
             manifest = owned(Manifest.open(disk, directory.identity().store()));
             checkKind();
             valueCache = owned(new SlabCache(ports.isInMemory() ? 0 : budget.valueCacheBytes()));
-            blockCache = owned(new BlockCache(budget.blockCacheBytes()));
+            blockCache = owned(new BlockCache(budget.blockCacheBytes(), valueCache));
             values = new ValueReader(valueCache, SlabCache.ENTRY_BYTES_MAX, compressions);
             released = new ReleasedTables(ports.threads());
             files = new TableFiles(

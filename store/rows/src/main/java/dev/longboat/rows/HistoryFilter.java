@@ -80,13 +80,13 @@ public final class HistoryFilter {
 
     /// Takes the next row.
     ///
-    /// @param rowKey lent for this call only
+    /// @param rowKey an array that is not changed any more
     /// @return whether the row stays
     public boolean row(byte[] rowKey, Change change) throws IOException {
         boolean newest = !Arrays.equals(key, rowKey) || endsEarlierLife(rowKey, change);
         if (newest) {
             end();
-            key = rowKey.clone();
+            key = rowKey;
             reach = ofStore.of(rowKey);
             lastOrdinal = change.at().ordinal();
         }

@@ -1,9 +1,12 @@
 package dev.longboat.rows;
 
 import dev.longboat.journal.Pointer;
+import dev.longboat.table.RowDecoder;
+import dev.longboat.table.Varint;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 
 /// Encodes and decodes the payload of a row. This is a [Change] without its key, revision, ordinal
 /// and stamp, which have columns of their own.
@@ -25,6 +28,9 @@ import java.nio.ByteOrder;
 ///
 /// Memtables and tables hold the same bytes. Immutable; holds no state.
 public final class RowCodec {
+    /// Reads changes from their rows, like [#decode(long, long, long, ByteBuffer)].
+    public static final RowDecoder<Change> DECODER = RowCodec::decode;
+
     public static final int PUT = 1;
     static final int DELETE = 2;
     static final int REMOVAL = 3;
@@ -48,27 +54,29 @@ public final class RowCodec {
 
     private RowCodec() {}
 
+    /// Returns the most bytes that the payload of a change takes.
+    public static int bytesMax(Change change) {
+        return FIXED_BYTES_MAX + (change instanceof Change.Put put ? inlineBytes(put.value()) : 0);
+    }
+
     public static byte[] encode(Change change) {
-        int inline = change instanceof Change.Put put ? inlineBytes(put.value()) : 0;
-        ByteBuffer target = ByteBuffer.allocate(FIXED_BYTES_MAX + inline).order(ByteOrder.LITTLE_ENDIAN);
-        switch (change) {
-            case Change.Put put -> {
-                begin(target, PUT, put.at());
-                Varint.put(target, put.createRevision());
-                Varint.put(target, put.version());
-                Varint.put(target, put.lease());
-                encode(target, put.value());
-            }
-            case Change.Delete delete -> begin(target, DELETE, delete.at());
-            case Change.Removal removal -> {
-                begin(target, REMOVAL, removal.at());
-                Varint.put(target, removal.from());
-                Varint.put(target, removal.to());
-            }
+        byte[] target = new byte[bytesMax(change)];
+        return Arrays.copyOf(target, encode(change, target, 0));
+    }
+
+    /// Writes the payload of a change at an offset, behind which [#bytesMax] bytes must be free.
+    ///
+    /// @return the offset after it
+    public static int encode(Change change, byte[] target, int offset) {
+        int at = begin(change, target, offset);
+        if (change instanceof Change.Put put) {
+            at = Varint.put(target, at, put.createRevision());
+            at = Varint.put(target, at, put.version());
+            return encode(put.value(), target, Varint.put(target, at, put.lease()));
         }
-        byte[] payload = new byte[target.position()];
-        target.flip().get(payload);
-        return payload;
+        return change instanceof Change.Removal removal
+                ? Varint.put(target, Varint.put(target, at, removal.from()), removal.to())
+                : at;
     }
 
     private static int inlineBytes(Stored value) {
@@ -83,97 +91,98 @@ public final class RowCodec {
     ///
     /// @throws IllegalArgumentException when the bytes are not a valid payload
     public static Change decode(long revision, long ordinal, long stamp, ByteBuffer payload) {
-        ByteBuffer source = payload.duplicate().order(ByteOrder.LITTLE_ENDIAN);
+        byte[] bytes = new byte[payload.remaining()];
+        payload.get(payload.position(), bytes);
+        return decode(revision, ordinal, stamp, bytes, 0, bytes.length);
+    }
+
+    private static Change decode(long revision, long ordinal, long stamp, byte[] bytes, int from, int to) {
+        ByteReader source = new ByteReader(bytes, from, to);
         try {
             int kind = source.get();
             Moment at = new Moment(
                     revision,
-                    Math.toIntExact(Varint.take(source)),
+                    Math.toIntExact(source.varint()),
                     ordinal,
                     stamp,
-                    Varint.take(source),
-                    Varint.take(source),
-                    (kind & AUTHORED) == 0 ? 0 : Varint.take(source),
+                    source.varint(),
+                    source.varint(),
+                    (kind & AUTHORED) == 0 ? 0 : source.varint(),
                     (kind & SETTLED) != 0);
             return switch (kind & ~(SETTLED | AUTHORED)) {
-                case PUT ->
-                    new Change.Put(
-                            at, Varint.take(source), Varint.take(source), Varint.take(source), decodeStored(source));
+                case PUT -> new Change.Put(at, source.varint(), source.varint(), source.varint(), decodeStored(source));
                 case DELETE -> new Change.Delete(at);
-                case REMOVAL -> new Change.Removal(at, Varint.take(source), Varint.take(source));
+                case REMOVAL -> new Change.Removal(at, source.varint(), source.varint());
                 default -> throw new IllegalArgumentException("a row of unknown kind " + kind);
             };
         } catch (BufferUnderflowException | ArithmeticException e) {
-            throw new IllegalArgumentException("a row payload of " + payload.remaining() + " bytes is cut off", e);
+            throw new IllegalArgumentException("a row payload of " + (to - from) + " bytes is cut off", e);
         }
     }
 
-    private static void begin(ByteBuffer target, int kind, Moment at) {
-        target.put((byte) (kind | (at.settled() ? SETTLED : 0) | (at.author() == 0 ? 0 : AUTHORED)));
-        Varint.put(target, at.subRevision());
-        Varint.put(target, at.previousRevision());
-        Varint.put(target, at.removalRevision());
-        if (at.author() != 0) {
-            Varint.put(target, at.author());
-        }
+    private static int begin(Change change, byte[] target, int offset) {
+        Moment moment = change.at();
+        int kind = change instanceof Change.Put ? PUT : change instanceof Change.Delete ? DELETE : REMOVAL;
+        target[offset] = (byte) (kind | (moment.settled() ? SETTLED : 0) | (moment.author() == 0 ? 0 : AUTHORED));
+        int at = Varint.put(target, offset + 1, moment.subRevision());
+        at = Varint.put(target, at, moment.previousRevision());
+        at = Varint.put(target, at, moment.removalRevision());
+        return moment.author() == 0 ? at : Varint.put(target, at, moment.author());
     }
 
-    private static void encode(ByteBuffer target, Stored value) {
-        switch (value) {
-            case Stored.Inline inline -> {
-                target.put((byte) INLINE);
-                Varint.put(target, inline.bytes().length);
-                target.put(inline.bytes());
-            }
-            case Stored.Framed framed -> {
-                target.put((byte) FRAMED);
-                framed.pointer().encode(target);
-            }
-            case Stored.Scattered scattered -> {
-                target.put((byte) (scattered.compressed() ? COMPRESSED_SCATTERED : SCATTERED));
-                Varint.put(target, scattered.length());
-                scattered.map().encode(target);
-            }
-            case Stored.Compressed(int compression, long length, Stored.Inline(byte[] bytes)) -> {
-                target.put((byte) COMPRESSED_INLINE).put((byte) compression);
-                Varint.put(target, length);
-                Varint.put(target, bytes.length);
-                target.put(bytes);
-            }
-            case Stored.Compressed(int compression, long length, Stored.Framed(Pointer pointer)) -> {
-                target.put((byte) COMPRESSED_FRAMED).put((byte) compression);
-                Varint.put(target, length);
-                pointer.encode(target);
-            }
-            case Stored.Compressed _, Stored.Uploaded _ -> throw new IllegalStateException(value + " is in no row");
+    private static int encode(Stored value, byte[] target, int offset) {
+        int at = offset + 1;
+        Stored place = value;
+        if (value instanceof Stored.Compressed compressed) {
+            place = compressed.bytes();
+            target[at] = (byte) compressed.compression();
+            at = Varint.put(target, at + 1, compressed.length());
         }
+        boolean isCompressed = at > offset + 1;
+        if (place instanceof Stored.Inline(byte[] bytes)) {
+            target[offset] = (byte) (isCompressed ? COMPRESSED_INLINE : INLINE);
+            at = Varint.put(target, at, bytes.length);
+            System.arraycopy(bytes, 0, target, at, bytes.length);
+            return at + bytes.length;
+        }
+        if (place instanceof Stored.Framed framed) {
+            target[offset] = (byte) (isCompressed ? COMPRESSED_FRAMED : FRAMED);
+            return encode(framed.pointer(), target, at);
+        }
+        if (value instanceof Stored.Scattered scattered) {
+            target[offset] = (byte) (scattered.compressed() ? COMPRESSED_SCATTERED : SCATTERED);
+            return encode(scattered.map(), target, Varint.put(target, at, scattered.length()));
+        }
+        throw new IllegalStateException(value + " is in no row");
     }
 
-    private static Stored decodeStored(ByteBuffer source) {
+    private static int encode(Pointer pointer, byte[] target, int at) {
+        pointer.encode(ByteBuffer.wrap(target, at, Pointer.ENCODED_BYTES).order(ByteOrder.LITTLE_ENDIAN));
+        return at + Pointer.ENCODED_BYTES;
+    }
+
+    private static Stored decodeStored(ByteReader source) {
         int where = source.get();
         return switch (where) {
             case INLINE -> inline(source);
-            case FRAMED -> new Stored.Framed(Pointer.decode(source));
+            case FRAMED -> new Stored.Framed(pointer(source));
             case SCATTERED, COMPRESSED_SCATTERED ->
-                new Stored.Scattered(Varint.take(source), Pointer.decode(source), where == COMPRESSED_SCATTERED);
+                new Stored.Scattered(source.varint(), pointer(source), where == COMPRESSED_SCATTERED);
             case COMPRESSED_INLINE ->
-                new Stored.Compressed(Byte.toUnsignedInt(source.get()), Varint.take(source), inline(source));
+                new Stored.Compressed(Byte.toUnsignedInt(source.get()), source.varint(), inline(source));
             case COMPRESSED_FRAMED ->
                 new Stored.Compressed(
-                        Byte.toUnsignedInt(source.get()),
-                        Varint.take(source),
-                        new Stored.Framed(Pointer.decode(source)));
+                        Byte.toUnsignedInt(source.get()), source.varint(), new Stored.Framed(pointer(source)));
             default -> throw new IllegalArgumentException("a value in unknown place " + where);
         };
     }
 
-    private static Stored.Inline inline(ByteBuffer source) {
-        long length = Varint.take(source);
-        if (length < 0 || length > source.remaining()) {
-            throw new BufferUnderflowException();
-        }
-        byte[] bytes = new byte[(int) length];
-        source.get(bytes);
-        return new Stored.Inline(bytes);
+    private static Pointer pointer(ByteReader source) {
+        return Pointer.decode(
+                ByteBuffer.wrap(source.bytes(Pointer.ENCODED_BYTES)).order(ByteOrder.LITTLE_ENDIAN));
+    }
+
+    private static Stored.Inline inline(ByteReader source) {
+        return new Stored.Inline(source.bytes(source.varint()));
     }
 }

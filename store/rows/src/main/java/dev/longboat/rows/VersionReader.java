@@ -427,7 +427,7 @@ public final class VersionReader {
 
     /// Returns the change in the row at the cursor.
     public static Change changeAt(RowCursor cursor) {
-        return RowCodec.decode(cursor.revision(), cursor.ordinal(), cursor.stamp(), cursor.payload());
+        return cursor.decode(RowCodec.DECODER);
     }
 
     private static Optional<Change.Put> live(Change change) {

@@ -1,6 +1,5 @@
 package dev.longboat.table;
 
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /// Builds one block after another from rows in order. Confined to the writer's thread.
@@ -60,14 +59,14 @@ final class BlockBuilder {
         return (long) bytes() + (restart ? Integer.BYTES : 0) + ROW_OVERHEAD_MAX + key.length - shared + payloadBytes;
     }
 
-    void add(byte[] key, long revision, long ordinal, long stamp, ByteBuffer payload) {
+    void add(byte[] key, long revision, long ordinal, long stamp, byte[] payload, int payloadBytes) {
         int shared = 0;
         if (isRestartDue(key)) {
             addRestart();
         } else {
             shared = sharedWith(key);
         }
-        int payloadBytes = payload.remaining();
+
         reserve((long) ROW_OVERHEAD_MAX + key.length - shared + payloadBytes);
         int at = Varint.put(bytes, length, shared);
         at = Varint.put(bytes, at, key.length - shared);
@@ -76,7 +75,7 @@ final class BlockBuilder {
         at = Varint.put(bytes, at, ordinal);
         at = Varint.put(bytes, at, stamp);
         at = Varint.put(bytes, at, payloadBytes);
-        payload.get(payload.position(), bytes, at, payloadBytes);
+        System.arraycopy(payload, 0, bytes, at, payloadBytes);
         length = at + payloadBytes;
         if (rows++ == 0) {
             firstKeyBytes = key.length;

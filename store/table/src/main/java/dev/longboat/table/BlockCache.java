@@ -18,12 +18,18 @@ import org.jspecify.annotations.Nullable;
 public final class BlockCache implements Closeable {
     private static final int SCRATCH_COUNT = 64;
 
+    /// A range needs one for each run.
+    private static final int SCRATCHES_PER_THREAD = 12;
+
     /// So many references lie between two slots, so that threads do not share a cache line.
     private static final int SCRATCH_STRIDE = 32;
 
     private static final long HEAP_BYTES_MIN = 256 << 10;
 
     private final SlabCache slabs;
+
+    /// Takes the blocks of rows for which [#slabs] has no room.
+    private final SlabCache borrowed;
     private final long heapBytesMax;
     private final AtomicLong heapBytes = new AtomicLong();
     private final AtomicLong owners = new AtomicLong();
@@ -32,12 +38,31 @@ public final class BlockCache implements Closeable {
 
     /// @param bytesMax the most native memory to use; below 1 MiB nothing is cached
     public BlockCache(long bytesMax) {
+        this(bytesMax, new SlabCache(0));
+    }
+
+    /// Makes a cache that also keeps blocks of rows in the memory of another, while that one does
+    /// not need it. So a store of short values, which lie in the rows, can use the memory for long
+    /// ones.
+    ///
+    /// @param lender an empty cache, which is closed after this one
+    public BlockCache(long bytesMax, SlabCache lender) {
         this.slabs = new SlabCache(bytesMax);
+        this.borrowed = lender.lend();
         this.heapBytesMax = Math.max(HEAP_BYTES_MIN, bytesMax / 64);
     }
 
+    /// The bytes in use include borrowed ones, and the most bytes do not.
     public CacheStatistics statistics() {
-        return slabs.statistics();
+        CacheStatistics more = borrowed.statistics();
+        CacheStatistics own = slabs.statistics();
+        return new CacheStatistics(
+                own.hits() + more.hits(),
+                own.misses() - more.hits(),
+                own.evictions() + more.evictions(),
+                own.entries() + more.entries(),
+                own.bytes() + more.bytes(),
+                own.bytesMax());
     }
 
     @Override
@@ -51,11 +76,12 @@ public final class BlockCache implements Closeable {
     }
 
     boolean get(long owner, long offset, int length, byte[] target) {
-        return slabs.get(owner, offset, target, length);
+        return slabs.get(owner, offset, target, length)
+                || (!slabs.canGrow() && borrowed.isUsable() && borrowed.get(owner, offset, target, length));
     }
 
-    int askFilter(long owner, Span span, long keyHash) {
-        return slabs.askFilter(owner, span.offset(), keyHash);
+    int askFilter(long owner, long offset, long keyHash) {
+        return slabs.askFilter(owner, offset, keyHash);
     }
 
     void putBlock(long owner, Span span, byte[] bytes) {
@@ -64,7 +90,9 @@ public final class BlockCache implements Closeable {
 
     /// Adds a block that a reader has missed, unless it would have to wait for another reader.
     void offerBlock(long owner, Span span, byte[] bytes) {
-        slabs.offer(owner, span.offset(), bytes, span.length());
+        // When both are full, the checksum serves as a coin.
+        boolean overflows = !slabs.canGrow() && (borrowed.canGrow() || (borrowed.isUsable() && span.crc32c() < 0));
+        (overflows ? borrowed : slabs).offer(owner, span.offset(), bytes, span.length());
     }
 
     void putIndex(long owner, Span span, MemorySegment bytes) {
@@ -73,6 +101,7 @@ public final class BlockCache implements Closeable {
 
     void clear(long owner) {
         slabs.clear(owner);
+        borrowed.clear(owner);
     }
 
     /// The number of bytes that are kept on the heap.
@@ -103,8 +132,9 @@ public final class BlockCache implements Closeable {
     /// Lends buffers for searching to one thread at a time, until they are returned by [#release].
     BlockScratch borrow() {
         int start = (int) Thread.currentThread().threadId();
-        for (int i = 0; i < 4; i++) {
-            BlockScratch scratch = scratches.getAndSet(slot(start + i), null);
+        for (int i = 0; i < SCRATCHES_PER_THREAD; i++) {
+            BlockScratch scratch =
+                    scratches.get(slot(start + i)) == null ? null : scratches.getAndSet(slot(start + i), null);
             if (scratch != null) {
                 return scratch;
             }
@@ -119,8 +149,8 @@ public final class BlockCache implements Closeable {
     void release(BlockScratch scratch) {
         scratch.reset();
         int start = (int) Thread.currentThread().threadId();
-        for (int i = 0; i < 4; i++) {
-            if (scratches.compareAndSet(slot(start + i), null, scratch)) {
+        for (int i = 0; i < SCRATCHES_PER_THREAD; i++) {
+            if (scratches.get(slot(start + i)) == null && scratches.compareAndSet(slot(start + i), null, scratch)) {
                 return;
             }
         }

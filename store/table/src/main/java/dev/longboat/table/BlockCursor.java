@@ -236,8 +236,8 @@ final class BlockCursor {
         return view.slice(payloadStart, rowEnd - payloadStart).order(ByteOrder.LITTLE_ENDIAN);
     }
 
-    byte[] payloadCopy() {
-        return Arrays.copyOfRange(bytes, payloadStart, rowEnd);
+    <T> T decode(RowDecoder<T> decoder) {
+        return decoder.decode(revision, ordinal, stamp, bytes, payloadStart, rowEnd);
     }
 
     /// Returns one of the spans in the payload of an index row.
@@ -254,6 +254,11 @@ final class BlockCursor {
     /// The length of the section to which the first span of an index row points.
     int lengthBelow() throws DamagedFileException {
         return Layouts.intAt(bytes, spanStart(IndexLayout.BELOW) + IndexLayout.LENGTH_OFFSET);
+    }
+
+    /// The offset of the filter to which an index row of a partition points.
+    long offsetOfFilter() throws DamagedFileException {
+        return Layouts.longAt(bytes, spanStart(IndexLayout.FILTER));
     }
 
     private int spanStart(int index) throws DamagedFileException {

@@ -1,7 +1,6 @@
 package dev.longboat.table;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -43,12 +42,7 @@ final class IndexWriter {
 
         void add(Separator separator, Contents below, Span... spans) {
             int length = IndexLayout.put(payload, below, spans);
-            rows.add(
-                    separator.key(),
-                    separator.revision(),
-                    separator.ordinal(),
-                    separator.stamp(),
-                    ByteBuffer.wrap(payload, 0, length));
+            rows.add(separator.key(), separator.revision(), separator.ordinal(), separator.stamp(), payload, length);
             contents = contents.with(below);
             last = separator;
         }

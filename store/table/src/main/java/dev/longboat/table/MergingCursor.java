@@ -15,6 +15,11 @@ import java.util.List;
 public final class MergingCursor implements RowCursor {
     private final RowCursor[] inputs;
     private final int[] heap;
+
+    /// The key of each input in the heap, and its first eight bytes, which decide most comparisons.
+    private final byte[][] keys;
+
+    private final long[] prefixes;
     private int size;
     private boolean descending;
     private boolean closed;
@@ -22,6 +27,8 @@ public final class MergingCursor implements RowCursor {
     public MergingCursor(List<RowCursor> inputs) {
         this.inputs = inputs.toArray(RowCursor[]::new);
         this.heap = new int[this.inputs.length];
+        this.keys = new byte[heap.length][];
+        this.prefixes = new long[heap.length];
     }
 
     /// An ascending cursor leaves inputs where they are that have already come as far. So a short
@@ -108,7 +115,7 @@ public final class MergingCursor implements RowCursor {
         size = 0;
         while (count > 1) {
             int second = count > 2 && isAhead(heap[2], heap[1]) ? 2 : 1;
-            if (compare(inputs[heap[second]], inputs[heap[0]]) != 0) {
+            if (compare(heap[second], heap[0]) != 0) {
                 break;
             }
             count = step(second, count);
@@ -124,11 +131,21 @@ public final class MergingCursor implements RowCursor {
             input.next();
         }
         int left = count;
-        if (!input.valid()) {
+        if (!load(heap[position])) {
             heap[position] = heap[--left];
         }
         siftDown(position, left);
         return left;
+    }
+
+    /// Notes the key of an input that has moved, and returns whether it stands on a row.
+    private boolean load(int input) {
+        if (!inputs[input].valid()) {
+            return false;
+        }
+        keys[input] = inputs[input].key();
+        prefixes[input] = KeyPrefix.of(keys[input]);
+        return true;
     }
 
     /// Changes the direction. Every input except the top moves to the nearest row on the other side
@@ -160,7 +177,7 @@ public final class MergingCursor implements RowCursor {
         descending = isDescending;
         int count = 0;
         for (int i = 0; i < inputs.length; i++) {
-            if (inputs[i].valid()) {
+            if (load(i)) {
                 heap[count++] = i;
             }
         }
@@ -193,15 +210,19 @@ public final class MergingCursor implements RowCursor {
     /// Whether input `a` comes before input `b` in the current direction. If they are on the same
     /// row, the newer input comes first.
     private boolean isAhead(int a, int b) {
-        int order = compare(inputs[a], inputs[b]);
+        int order = compare(a, b);
         if (order == 0) {
             return a < b;
         }
         return descending ? order > 0 : order < 0;
     }
 
-    private static int compare(RowCursor a, RowCursor b) {
-        return compare(a, b.key(), b.revision());
+    private int compare(int a, int b) {
+        if (prefixes[a] != prefixes[b]) {
+            return Long.compareUnsigned(prefixes[a], prefixes[b]);
+        }
+        int order = Arrays.compareUnsigned(keys[a], keys[b]);
+        return order != 0 ? order : Long.compare(inputs[b].revision(), inputs[a].revision());
     }
 
     private static int compare(RowCursor row, byte[] key, long revision) {
@@ -233,7 +254,7 @@ public final class MergingCursor implements RowCursor {
 
     @Override
     public byte[] key() {
-        return top().key();
+        return keys[source()];
     }
 
     @Override
@@ -254,6 +275,11 @@ public final class MergingCursor implements RowCursor {
     @Override
     public ByteBuffer payload() {
         return top().payload();
+    }
+
+    @Override
+    public <T> T decode(RowDecoder<T> decoder) {
+        return top().decode(decoder);
     }
 
     @Override

@@ -46,8 +46,8 @@ public interface RowCursor extends AutoCloseable {
     /// Whether the cursor is on a row. The accessors below may only be called when it is.
     boolean valid();
 
-    /// The key of the row. The array must not be changed and is valid until the cursor moves. If it
-    /// is cheap, the same array is returned as long as the key stays the same.
+    /// The key of the row. Neither the cursor nor the caller ever changes the array. If it is
+    /// cheap, the same array is returned as long as the key stays the same.
     byte[] key();
 
     long revision();
@@ -58,6 +58,14 @@ public interface RowCursor extends AutoCloseable {
 
     /// The payload of the row: a read-only little-endian view that is valid until the cursor moves.
     ByteBuffer payload();
+
+    /// Returns what a decoder makes of the row.
+    default <T> T decode(RowDecoder<T> decoder) {
+        ByteBuffer payload = payload();
+        byte[] bytes = new byte[payload.remaining()];
+        payload.get(payload.position(), bytes);
+        return decoder.decode(revision(), ordinal(), stamp(), bytes, 0, bytes.length);
+    }
 
     /// Moves to the newest row of `key` whose three clocks do not exceed these bounds. If there is
     /// none, moves to the first row of the next key. [Long#MAX_VALUE] leaves a clock without a

@@ -11,6 +11,8 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
 
 /// A cache of byte strings in native memory. The key of each entry consists of two longs: an owner
 /// and an offset.
@@ -20,8 +22,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /// bytes, with two sizes for each doubling, so that an entry wastes at most a third of its slot.
 /// Each size evicts by the clock algorithm: every hit gives an entry a chance, up to three, and the
 /// clock's hand takes either a chance or the entry. If a page has not been touched while as many
-/// bytes were put as the cache holds, it moves to a size that has too few. On the heap, each entry
-/// takes about 35 bytes.
+/// bytes were put as the cache holds, it moves to a size that has too few. An entry that is put
+/// with chances takes a page from the size that has the most, so that blocks of rows cannot starve
+/// the filters. On the heap, each entry takes about 35 bytes.
 ///
 /// Entries are returned as copies, which are made under the lock of the stripe. Nothing is lent and
 /// nothing has to be pinned, so evicting never waits. The rejected way, with pins and generations
@@ -34,6 +37,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /// **Concurrency.** The lock `slabs` guards the list of slots and pages, and is held for every
 /// change. The lock of a stripe guards the chains of the keys that hash to it and the bytes in
 /// their slots. Changing an entry takes both locks, `slabs` first. Reading takes only the stripe's.
+/// A lender takes the locks of its borrower after its own.
 public final class SlabCache implements Closeable {
     /// The length of the longest entry in bytes.
     public static final int ENTRY_BYTES_MAX = SlabPage.BYTES;
@@ -44,6 +48,9 @@ public final class SlabCache implements Closeable {
 
     /// A cache is idle if fewer than one in this many pages are used.
     private static final int IDLE_SHARE = 8;
+
+    /// A cache that lends keeps one in this many pages for itself.
+    private static final int UNLENT_SHARE = 8;
 
     /// So few pages are not worth reading their entries again.
     private static final int KEPT_PAGES = 32;
@@ -73,6 +80,16 @@ public final class SlabCache implements Closeable {
     @GuardedBy("slabs")
     private boolean closed;
 
+    /// The cache that uses this one's memory while this one needs little; null if there is none.
+    @GuardedBy("slabs")
+    private @Nullable SlabCache borrower;
+
+    /// Whether this cache has borrowed its memory, and the lender needs it. Written under `slabs`.
+    private volatile boolean isRecalled;
+
+    /// Whether all pages have been taken. Written under `slabs`.
+    private volatile boolean isFull;
+
     /// The arena of the pages. It is opened for the first page and not earlier, because closing it
     /// needs a handshake with every thread.
     @GuardedBy("slabs")
@@ -99,6 +116,35 @@ public final class SlabCache implements Closeable {
         for (int i = 0; i < CLASS_COUNT; i++) {
             classes[i] = new SlabClass();
         }
+    }
+
+    /// Returns another cache, which may use most of this one's memory while this one has taken
+    /// little. When this one grows further, the other is emptied and accepts nothing. The other is
+    /// released and closed together with this one. To be called once, before the first put.
+    SlabCache lend() {
+        synchronized (slabs) {
+            borrower = new SlabCache((long) (pages.length - pages.length / UNLENT_SHARE) * SlabPage.BYTES);
+            return borrower;
+        }
+    }
+
+    private void setRecalled(boolean isSo) {
+        synchronized (slabs) {
+            isRecalled = isSo;
+            if (isSo) {
+                release();
+            }
+        }
+    }
+
+    /// Whether the cache has any memory to use.
+    boolean isUsable() {
+        return pages.length > 0 && !isRecalled;
+    }
+
+    /// Whether the cache can take a further page.
+    boolean canGrow() {
+        return isUsable() && !isFull;
     }
 
     /// The size in bytes of a slot of this class: 256, 384, 512, 768, 1024 …
@@ -149,10 +195,10 @@ public final class SlabCache implements Closeable {
         SlabStripe stripe = stripe(hash);
         synchronized (slabs) {
             removeEntry(hash, owner, offset);
-            if (closed || length > ENTRY_BYTES_MAX) {
+            if (closed || isRecalled || length > ENTRY_BYTES_MAX) {
                 return false;
             }
-            int handle = allocate(sizeClass(length));
+            int handle = allocate(sizeClass(length), chances > 0);
             if (handle == SlabStripe.NONE) {
                 return false;
             }
@@ -339,6 +385,9 @@ public final class SlabCache implements Closeable {
             if (pageCount > KEPT_PAGES && used * IDLE_SHARE < pageCount) {
                 release();
             }
+            if (borrower != null) {
+                borrower.releaseIfIdle();
+            }
         }
     }
 
@@ -347,6 +396,9 @@ public final class SlabCache implements Closeable {
         synchronized (slabs) {
             closed = true;
             release();
+            if (borrower != null) {
+                borrower.close();
+            }
         }
     }
 
@@ -363,6 +415,10 @@ public final class SlabCache implements Closeable {
         cacheArena.ifPresent(Arena::close);
         cacheArena = Optional.empty();
         hugePages = Optional.empty();
+        isFull = false;
+        if (borrower != null) {
+            borrower.setRecalled(false);
+        }
     }
 
     private SlabStripe stripe(long hash) {
@@ -402,31 +458,58 @@ public final class SlabCache implements Closeable {
 
     /// Returns an empty slot of the class, or [SlabStripe#NONE]. If necessary, adds a page, moves a
     /// page from another class, or evicts an entry.
+    ///
+    /// @param isPreferred whether the entry is worth more than most, as a filter is
     @GuardedBy("slabs")
-    private int allocate(int sizeClass) {
+    private int allocate(int sizeClass, boolean isPreferred) {
         SlabClass own = classes[sizeClass];
         int handle = own.takeFree();
         if (handle != SlabStripe.NONE) {
             return handle;
         }
         if (pageCount < pages.length) {
+            if (borrower != null && pageCount == pages.length / UNLENT_SHARE) {
+                borrower.setRecalled(true);
+            }
             MemorySegment memory = allocatePage();
+            isFull = pageCount + 1 == pages.length;
             format(pageCount++, memory, sizeClass);
             return own.takeFree();
         }
         if (pages.length == 0) {
             return SlabStripe.NONE;
         }
+        int largest = isPreferred ? largestClass() : sizeClass;
+        if (classes[largest].pageCount() > own.pageCount() + 1) {
+            return take(coldestPage(other -> other == largest), sizeClass);
+        }
         int slotCount = SlabPage.BYTES / slotBytes(sizeClass);
         if (!own.hasPages() || own.evictedAPage(slotCount)) {
-            int coldest = coldestPage(sizeClass);
+            int coldest = coldestPage(other -> other != sizeClass);
             if (coldest >= 0 && (!own.hasPages() || turn - pages[coldest].touched() > pages.length)) {
-                empty(coldest);
-                format(coldest, pages[coldest].memory, sizeClass);
-                return own.takeFree();
+                return take(coldest, sizeClass);
             }
         }
         return evict(own, slotCount);
+    }
+
+    /// Moves a page to another class, and returns one of its slots.
+    @GuardedBy("slabs")
+    private int take(int index, int sizeClass) {
+        empty(index);
+        format(index, pages[index].memory, sizeClass);
+        return classes[sizeClass].takeFree();
+    }
+
+    @GuardedBy("slabs")
+    private int largestClass() {
+        int largest = 0;
+        for (int sizeClass = 1; sizeClass < CLASS_COUNT; sizeClass++) {
+            if (classes[sizeClass].pageCount() > classes[largest].pageCount()) {
+                largest = sizeClass;
+            }
+        }
+        return largest;
     }
 
     @GuardedBy("slabs")
@@ -441,12 +524,12 @@ public final class SlabCache implements Closeable {
                 : arena.allocate(SlabPage.BYTES, Disk.BLOCK_BYTES);
     }
 
-    /// Returns the page of another class that has not been touched for the longest time, or -1.
+    /// Returns the page of some classes that has not been touched for the longest time, or -1.
     @GuardedBy("slabs")
-    private int coldestPage(int sizeClass) {
+    private int coldestPage(IntPredicate isAmong) {
         int coldest = -1;
         for (int index = 0; index < pageCount; index++) {
-            if (pages[index].sizeClass != sizeClass
+            if (isAmong.test(pages[index].sizeClass)
                     && (coldest < 0 || pages[index].touched() - pages[coldest].touched() < 0)) {
                 coldest = index;
             }

@@ -130,14 +130,25 @@ public final class Table implements Closeable {
         if (!summary.spans(key)) {
             return false;
         }
-        pin();
-        BlockScratch scratch = file.borrow();
-        try {
-            return seekPartition(file, scratch, Target.at(key, Long.MAX_VALUE));
-        } finally {
-            file.release(scratch);
-            release();
+        try (TableSearch search = search()) {
+            return search.mayContain(Target.at(key, Long.MAX_VALUE), TableSearch.hash(key));
         }
+    }
+
+    /// Begins a search for keys. It pins the table until it is closed.
+    public TableSearch search() {
+        return search(file);
+    }
+
+    /// Begins a search that never reads the disk, for threads that must not wait. It throws
+    /// [NotCachedException] when something that is needed for an answer is not in memory.
+    public TableSearch searchInMemory() {
+        return search(memory);
+    }
+
+    private TableSearch search(TableFile source) {
+        pin();
+        return new TableSearch(this, source);
     }
 
     /// Returns the newest row of `key` whose revision is at most `revision`.
@@ -160,30 +171,18 @@ public final class Table implements Closeable {
     }
 
     private Optional<TableRow> find(TableFile source, Target target) throws IOException {
-        byte[] key = target.key();
-        if (!summary.spans(key)) {
+        if (!summary.spans(target.key())) {
             return Optional.empty();
         }
-        pin();
-        BlockScratch scratch = file.borrow();
-        try {
-            if (!seekPartition(source, scratch, target)) {
-                return Optional.empty();
-            }
-            BlockCursor partition = scratch.seekBelow(source, target, source.partitionLevel());
-            BlockCursor block = scratch.block;
-            source.openBlock(partition, block);
-            block.seek(target);
-            if (!block.valid() || block.compareKey(key) != 0) {
-                return Optional.empty();
-            }
-            ByteBuffer payload = ByteBuffer.wrap(block.payloadCopy()).asReadOnlyBuffer();
-            return Optional.of(new TableRow(
-                    block.revision(), block.ordinal(), block.stamp(), payload.order(ByteOrder.LITTLE_ENDIAN)));
-        } finally {
-            file.release(scratch);
-            release();
+        try (TableSearch search = search(source)) {
+            return Optional.ofNullable(search.find(target, TableSearch.hash(target.key()), Table::copy));
         }
+    }
+
+    private static TableRow copy(long revision, long ordinal, long stamp, byte[] bytes, int from, int to) {
+        ByteBuffer payload =
+                ByteBuffer.wrap(Arrays.copyOfRange(bytes, from, to)).asReadOnlyBuffer();
+        return new TableRow(revision, ordinal, stamp, payload.order(ByteOrder.LITTLE_ENDIAN));
     }
 
     /// Says how many rows the table has in a range of keys, and how new they are. This takes little
@@ -360,16 +359,6 @@ public final class Table implements Closeable {
         if (pins.close()) {
             file.close();
         }
-    }
-
-    /// Moves down the index to the partition where the target would be.
-    ///
-    /// @return whether there is such a partition and its filter may contain the key
-    private static boolean seekPartition(TableFile source, BlockScratch scratch, Target target) throws IOException {
-        BlockCursor above = scratch.seek(source, target, source.partitionLevel() - 1);
-        return above.valid()
-                && source.filterAdmits(
-                        above.span(IndexLayout.FILTER), above.span(IndexLayout.BELOW), XxHash64.hash(target.key()));
     }
 
     TableFile file() {

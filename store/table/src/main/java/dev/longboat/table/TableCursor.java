@@ -210,6 +210,12 @@ final class TableCursor implements RowCursor {
     }
 
     @Override
+    public <T> T decode(RowDecoder<T> decoder) {
+        requireValid();
+        return block.decode(decoder);
+    }
+
+    @Override
     public void close() {
         if (!closed) {
             closed = true;

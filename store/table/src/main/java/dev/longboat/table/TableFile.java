@@ -228,12 +228,15 @@ final class TableFile {
 
     /// Whether a partition's filter may contain the hash. If the filter has to be read from the
     /// disk, the partition, which follows it, is read at the same time.
-    boolean filterAdmits(Span filter, Span partition, long keyHash) throws IOException {
-        int answer = cache.askFilter(owner, filter, keyHash);
+    ///
+    /// @param above the index row that points to both
+    boolean filterAdmits(BlockCursor above, long keyHash) throws IOException {
+        int answer = cache.askFilter(owner, above.offsetOfFilter(), keyHash);
         if (answer >= 0) {
             return answer == 1;
         }
-        byte[] both = loadFilter(filter, partition);
+        Span filter = above.span(IndexLayout.FILTER);
+        byte[] both = loadFilter(filter, above.span(IndexLayout.BELOW));
         return Filter.mayContain(MemorySegment.ofArray(both), 0, filter.length(), keyHash);
     }
 

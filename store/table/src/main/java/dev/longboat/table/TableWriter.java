@@ -91,13 +91,23 @@ public final class TableWriter implements Closeable {
     /// @throws IllegalArgumentException when the row does not come strictly after the one before it
     ///     (T1), or has the same key and a higher ordinal or stamp (T2)
     public void add(byte[] key, long revision, long ordinal, long stamp, ByteBuffer payload) throws IOException {
-        check(key, revision, ordinal, stamp, payload);
-        boolean newest = rows == 0 || !Arrays.equals(key, lastKey);
+        byte[] bytes = new byte[payload.remaining()];
+        payload.get(payload.position(), bytes);
+        add(key.clone(), revision, ordinal, stamp, bytes, bytes.length);
+    }
+
+    /// Like [#add(byte[], long, long, long, ByteBuffer)], without copies on the way.
+    ///
+    /// @param key an array that is not changed any more
+    /// @param payload begins with the payload, and is lent for this call
+    public void add(byte[] key, long revision, long ordinal, long stamp, byte[] payload, int payloadBytes)
+            throws IOException {
+        boolean newest = check(key, revision, ordinal, stamp, payloadBytes);
         if (newest) {
             bytesOfOlder = Math.max(0, block.bytes() - newestEnd);
         }
         try {
-            if (!block.isEmpty() && !hasRoom(key, newest, payload)) {
+            if (!block.isEmpty() && !hasRoom(key, newest, payloadBytes)) {
                 cutBlock(key);
             }
         } catch (IOException failure) {
@@ -105,10 +115,10 @@ public final class TableWriter implements Closeable {
             throw failure;
         }
         if (rows == 0) {
-            firstKey = key.clone();
+            firstKey = key;
         }
         if (newest) {
-            lastKey = key.clone();
+            lastKey = key;
             lastKeyFiltered = false;
         }
         if (!lastKeyFiltered) {
@@ -116,7 +126,7 @@ public final class TableWriter implements Closeable {
             lastKeyFiltered = true;
         }
         contents.add(revision, newest);
-        block.add(key, revision, ordinal, stamp, payload);
+        block.add(key, revision, ordinal, stamp, payload, payloadBytes);
         if (newest) {
             newestEnd = block.bytes();
         }
@@ -132,20 +142,21 @@ public final class TableWriter implements Closeable {
     /// Whether the block has room for a row. For the newest row of a key, there must also be room
     /// for older rows, judging by what those of the key before took. So most keys are in one block
     /// as a whole, and the index can say that they have ended.
-    private boolean hasRoom(byte[] key, boolean newest, ByteBuffer payload) {
+    private boolean hasRoom(byte[] key, boolean newest, int payloadBytes) {
         int older = newest ? Math.min(2 * bytesOfOlder, options.blockBytes() / 8) : 0;
-        return block.bytesWith(key, payload.remaining()) + older <= block.bytesMax(options.blockBytes());
+        return block.bytesWith(key, payloadBytes) + older <= block.bytesMax(options.blockBytes());
     }
 
-    private void check(byte[] key, long revision, long ordinal, long stamp, ByteBuffer payload) {
+    /// Checks a row, and returns whether it is the first of its key.
+    private boolean check(byte[] key, long revision, long ordinal, long stamp, int payloadBytes) {
         requireOpen();
-        if (key.length > KEY_BYTES_MAX || payload.remaining() > PAYLOAD_BYTES_MAX) {
+        if (key.length > KEY_BYTES_MAX || payloadBytes > PAYLOAD_BYTES_MAX) {
             throw new IllegalArgumentException(identity.file() + ": a key of " + key.length + " bytes (at most "
-                    + KEY_BYTES_MAX + ") with a payload of " + payload.remaining() + " (at most " + PAYLOAD_BYTES_MAX
+                    + KEY_BYTES_MAX + ") with a payload of " + payloadBytes + " (at most " + PAYLOAD_BYTES_MAX
                     + ")");
         }
         if (rows == 0) {
-            return;
+            return true;
         }
         int order = Arrays.compareUnsigned(lastKey, key);
         if (order > 0 || (order == 0 && revision >= lastRevision)) {
@@ -156,6 +167,7 @@ public final class TableWriter implements Closeable {
             throw new IllegalArgumentException(identity.file() + ": row " + rows + " has ordinal " + ordinal
                     + " and stamp " + stamp + ", above the newer row's " + lastOrdinal + " and " + lastStamp);
         }
+        return order != 0;
     }
 
     /// Exempts the next row from T2, because the clocks of its key may have begun anew since. A

@@ -3,7 +3,6 @@ package dev.longboat.table;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.disk.DamagedFileException;
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
@@ -68,7 +67,7 @@ final class BlockCursorTest {
         BlockBuilder builder = new BlockBuilder(5);
         for (Rows.Row row : Rows.random(random, 40).values()) {
             if (row.payload().length < 100) {
-                builder.add(row.key(), row.revision(), row.ordinal(), row.stamp(), ByteBuffer.wrap(row.payload()));
+                builder.add(row.key(), row.revision(), row.ordinal(), row.stamp(), row.payload(), row.payload().length);
             }
         }
         return finished(builder);

@@ -2,6 +2,7 @@ package dev.longboat.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -28,6 +29,39 @@ final class SlabCacheTest {
             }
         }
         assertThat(SlabCache.slotBytes(24)).isEqualTo(SlabCache.ENTRY_BYTES_MAX);
+    }
+
+    @Test
+    void borrowerAndLender_neverTakeMoreThanTheLenderWasGiven() {
+        byte[] page = new byte[(int) MIB];
+        try (SlabCache lender = new SlabCache(16 * MIB)) {
+            SlabCache borrower = lender.lend();
+            IntStream.range(0, 20).forEach(i -> borrower.offer(1, i, page));
+            assertThat(borrower.statistics().bytes()).isEqualTo(14 * MIB);
+            for (int i = 0; i < 20; i++) {
+                lender.offer(2, i, page);
+                borrower.offer(1, i, page);
+                assertThat(lender.statistics().bytes() + borrower.statistics().bytes())
+                        .isLessThanOrEqualTo(16 * MIB);
+            }
+            assertThat(lender.statistics().bytes()).isEqualTo(16 * MIB);
+        }
+    }
+
+    @Test
+    void filters_findRoomInACacheThatBusyBlocksHaveFilled() {
+        try (SlabCache cache = new SlabCache(8 * MIB)) {
+            byte[] block = new byte[4096];
+            MemorySegment filter = MemorySegment.ofArray(new byte[6000]);
+            IntStream.range(0, 2048).forEach(i -> cache.offer(1, i, block));
+            for (int i = 0; i < 400; i++) {
+                cache.put(2, i, filter, 6000, SlabPage.CHANCES_MAX);
+                cache.offer(3, i, block);
+            }
+
+            assertThat(IntStream.range(0, 400).filter(i -> cache.get(2, i).isEmpty()))
+                    .isEmpty();
+        }
     }
 
     @Test

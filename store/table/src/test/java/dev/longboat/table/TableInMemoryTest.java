@@ -7,7 +7,9 @@ import dev.longboat.testkit.SimDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Random;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /// Look-ups for threads that must not wait: they answer from memory alone, or report that they
@@ -31,9 +33,31 @@ final class TableInMemoryTest {
         }
     }
 
+    @Test
+    void oneSearch_findsKeysInAnyOrder_acrossPartitions() throws IOException {
+        SimDisk disk = new SimDisk();
+        TableOptions small = TableOptions.defaults().withBlockBytes(128).withPartitionBytes(128);
+        try (BlockCache cache = new BlockCache(8 << 20);
+                Table table = tableOf(disk, cache, small);
+                TableSearch search = table.search()) {
+            IntStream ascending = IntStream.range(-2, 1002);
+            for (int number : IntStream.concat(ascending, new Random(1).ints(500, -9, 1009))
+                    .toArray()) {
+                byte[] key = key(number);
+                Long found =
+                        search.find(key, TableSearch.hash(key), Long.MAX_VALUE, (revision, _, _, _, _, _) -> revision);
+                assertThat(found).isEqualTo(number >= 0 && number < 1000 ? Long.valueOf(number) : null);
+            }
+        }
+    }
+
     private static Table tableOf(SimDisk disk, BlockCache cache) throws IOException {
+        return tableOf(disk, cache, TableOptions.defaults());
+    }
+
+    private static Table tableOf(SimDisk disk, BlockCache cache, TableOptions options) throws IOException {
         disk.createDirectory("tables");
-        try (TableWriter writer = TableWriter.create(disk, "tables/1.tbl", STORE, 1, TableOptions.defaults())) {
+        try (TableWriter writer = TableWriter.create(disk, "tables/1.tbl", STORE, 1, options)) {
             for (int i = 0; i < 1000; i++) {
                 writer.add(key(i), i, 1, 1, ByteBuffer.allocate(20));
             }

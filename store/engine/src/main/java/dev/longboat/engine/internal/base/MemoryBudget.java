@@ -24,7 +24,15 @@ public record MemoryBudget(long totalBytes) {
         }
     }
 
-    /// How many bytes there are for values that were read or written lately.
+    /// Returns after how many rows a memtable is flushed by default. More rows mean fewer merges,
+    /// but a longer replay. The default budget does not know the heap, so this number protects a
+    /// small one.
+    public static int memtableRowsDefault() {
+        return Math.clamp(Runtime.getRuntime().maxMemory() / 4096, 32 << 10, 64 << 10);
+    }
+
+    /// How many bytes there are for values that were read or written lately. While these need
+    /// little, blocks of rows may borrow the rest.
     public long valueCacheBytes() {
         return totalBytes / 2 - 2 * changeFeedBytes() - liveIndexBytes();
     }

@@ -2,7 +2,6 @@ package dev.longboat.engine.internal.commit;
 
 import dev.longboat.api.InvalidRequestException;
 import dev.longboat.engine.internal.base.UnreadableException;
-import dev.longboat.engine.internal.lsm.Memtable;
 import dev.longboat.engine.internal.lsm.ValueReader;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.Draft;
@@ -21,6 +20,9 @@ import java.util.TreeSet;
 
 /// Makes a [Draft] in limited memory. Confined to one thread.
 public final class DraftWriter {
+    /// The heap that a row counts for besides its key and payload: in its sheet and in the
+    /// memtable.
+    static final int ROW_OVERHEAD_BYTES = 192;
     private final ValueReader values;
     private final int sheetBytes;
     private final long bytesMax;
@@ -44,7 +46,7 @@ public final class DraftWriter {
     /// @throws InvalidRequestException when the rows take more memory than one transaction may
     public void add(byte[] storedKey, int keysDelta, long valueRevision, Change change) throws IOException {
         DraftRow row = DraftRow.of(storedKey, keysDelta, valueRevision, change);
-        bytes += storedKey.length + row.payload().remaining() + Memtable.ROW_OVERHEAD_BYTES;
+        bytes += storedKey.length + row.payload().remaining() + ROW_OVERHEAD_BYTES;
         if (bytes > bytesMax) {
             throw new InvalidRequestException(
                     InvalidRequestException.Reason.TRANSACTION_TOO_LARGE,

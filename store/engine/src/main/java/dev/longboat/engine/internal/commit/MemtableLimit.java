@@ -21,12 +21,18 @@ public final class MemtableLimit {
     /// However small the tables of merges are, a flushed one may have this many bytes.
     private static final int TABLE_BYTES_LEAST = 2 << 20;
 
+    /// Unless the program has chosen a number of rows, a memtable also ends after this many
+    /// transactions. Each may fill a block of the journal that a start must read, so only rows
+    /// that come in batches are quick to replay.
+    private static final int TRANSACTIONS_MAX = 32 << 10;
+
     private final EntryLog log;
     private final AppliedState state;
     private final Manifest manifest;
     private final long bytesMax;
     private final long tableBytesMax;
     private final long rowsMax;
+    private final long transactionsMax;
     private final long replayBytesMax;
     private final long closingBytesMin;
 
@@ -56,6 +62,7 @@ public final class MemtableLimit {
         this.bytesMax = budget.memtableBytes();
         this.tableBytesMax = Math.max(TABLE_BYTES_LEAST, options.tableBytesMax());
         this.rowsMax = options.memtableRowsMax();
+        this.transactionsMax = rowsMax == MemoryBudget.memtableRowsDefault() ? TRANSACTIONS_MAX : Long.MAX_VALUE;
         this.replayBytesMax = options.replayBytesMax();
         this.closingBytesMin = options.closingFlushBytesMin();
         this.journalBytesAtSeal = -replayedBytes;
@@ -73,7 +80,10 @@ public final class MemtableLimit {
     ///     taken
     void enforce() throws IOException {
         Memtable active = state.active();
-        if (active.bytes() >= bytesMax || active.tableBytes() >= tableBytesMax || isReached(rowsMax, replayBytesMax)) {
+        if (active.bytes() >= bytesMax
+                || active.tableBytes() >= tableBytesMax
+                || active.transactions() >= transactionsMax
+                || isReached(rowsMax, replayBytesMax)) {
             sealMemtable();
         }
     }

@@ -32,6 +32,10 @@ public final class Prefetcher {
     /// A prime, so that the sample does not keep step with writers that take turns.
     private static final int SAMPLED_EACH = 13;
 
+    /// A longer transaction is not looked at. The proposer looks its keys up as a batch, which
+    /// costs less than to find out here, key by key, what is missing.
+    private static final int KEYS_MAX = 64;
+
     private final AppliedState state;
     private final Executor readers;
     private final AtomicLong sinceMiss = new AtomicLong();
@@ -48,6 +52,9 @@ public final class Prefetcher {
     /// @param answer when it is there, keys that have not been read are dropped, because nobody
     ///     counts their memory any more
     void look(Transaction transaction, CompletableFuture<?> answer) {
+        if (transaction.conditions().size() + transaction.then().size() > KEYS_MAX) {
+            return;
+        }
         long streak = sinceMiss.incrementAndGet();
         if (streak > WARM_STREAK && streak % SAMPLED_EACH != 0) {
             return;

@@ -11,7 +11,6 @@ import dev.longboat.api.UndoBatch;
 import dev.longboat.api.Undone;
 import dev.longboat.api.View;
 import dev.longboat.engine.internal.base.Failures;
-import dev.longboat.engine.internal.lsm.Memtable;
 import dev.longboat.engine.internal.lsm.ReadState;
 import dev.longboat.engine.internal.read.WrittenKeys;
 import dev.longboat.engine.internal.read.WrittenKeys.Written;
@@ -140,7 +139,7 @@ public final class Undoer {
                 break;
             }
             keys.add(key.get());
-            left -= key.get().storedKey().length + Memtable.ROW_OVERHEAD_BYTES;
+            left -= key.get().storedKey().length + DraftWriter.ROW_OVERHEAD_BYTES;
         }
         return keys;
     }

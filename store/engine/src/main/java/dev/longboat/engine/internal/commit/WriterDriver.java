@@ -56,6 +56,9 @@ public final class WriterDriver implements Writer {
     /// Whether the thread waits for work, and none has come. Set only under the lock.
     private volatile boolean isIdle;
 
+    /// Whether a caller has taken the turn since the thread last looked.
+    private volatile boolean wasBorrowed;
+
     public WriterDriver(Committer committer, StoreHealth health, WriteBudget writeBudget, Clock clock) {
         this.committer = committer;
         this.health = health;
@@ -85,6 +88,7 @@ public final class WriterDriver implements Writer {
             return;
         }
         try {
+            wasBorrowed = true;
             waiting.stall(false);
             waiting.add(proposal);
             step();
@@ -223,6 +227,12 @@ public final class WriterDriver implements Writer {
                         turn.unlock();
                     }
                     wait(pause);
+                    // A lone writer keeps the turn. A mark between two of its steps would cost a
+                    // sync.
+                    while (isIdle && (wasBorrowed || turn.isLocked())) {
+                        wasBorrowed = false;
+                        wait(IDLE_MILLIS / 2);
+                    }
                 }
                 return closing;
             }

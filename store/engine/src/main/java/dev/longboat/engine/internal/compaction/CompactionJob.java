@@ -95,7 +95,7 @@ final class CompactionJob {
             for (read(rows::seekFirst); rows.valid(); read(next)) {
                 Change change = VersionReader.changeAt(rows);
                 if (StoredKeys.isOwn(rows.key())) {
-                    own.row(rows.key().clone(), change, sink);
+                    own.row(rows.key(), change, sink);
                 } else {
                     own.end(sink); // The store's own rows come before all others.
                     filter.row(rows.key(), change);

@@ -17,6 +17,8 @@ import dev.longboat.manifest.ManifestEdit;
 import dev.longboat.manifest.ManifestState;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.Reach;
+import dev.longboat.rows.VersionReader;
+import dev.longboat.table.RowCursor;
 import java.io.IOException;
 import java.util.List;
 
@@ -104,10 +106,11 @@ public final class Flush implements WorkerDriver.Work {
     /// Writes a memtable to a durable table, which no manifest lists yet.
     public static ManifestState.TableEntry write(Memtable.Sealed memtable, TableFiles files) throws IOException {
         Reach reach = memtable.applied().reach();
-        try (TableOutput output = files.create()) {
-            for (Memtable.Row row : memtable.rows().rows()) {
-                Change change = row.change();
-                output.add(row.key(), change, change.at().previousRevision() != 0, reach);
+        try (TableOutput output = files.create();
+                RowCursor rows = memtable.rows().cursor()) {
+            for (rows.seekFirst(); rows.valid(); rows.next()) {
+                Change change = VersionReader.changeAt(rows);
+                output.add(rows.key(), change, change.at().previousRevision() != 0, reach);
             }
             output.refer(memtable.rows().bytesPerSegment());
             return output.finish(0); // A flush leaves nothing out.

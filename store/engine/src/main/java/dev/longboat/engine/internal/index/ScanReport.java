@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// that stops early, for whatever reason, reports the part that it has passed. Confined to one
 /// thread at a time.
 public final class ScanReport implements AutoCloseable {
-    /// Evicted keys are not listed again while a scan meets no more rows than this for each.
+    /// A scan is cheap if it meets no more rows than this for each live key.
     private static final int CHEAP_ROWS_EACH = 5;
 
     /// What any scan may cost besides, for its first seek.
@@ -22,8 +22,13 @@ public final class ScanReport implements AutoCloseable {
     private final LiveIndex index;
     private final LiveIndex.AsOf asOf;
     private final Order order;
+    /// Whether the index is told of cheap spans too.
+    private boolean reportsAll;
+
     private final boolean isEvicted;
+    private boolean hasReported;
     private final List<KeySpan> unreported = new ArrayList<>();
+    private long unreportedKeyBytes;
 
     /// The part of the stretch that is in no span yet. The other fields describe its beginning.
     private KeyRange rest;
@@ -33,7 +38,19 @@ public final class ScanReport implements AutoCloseable {
     private long rows;
     private byte @Nullable [] lastKey;
 
+    /// Begins the report of a scan that has the index learn its range, such as that of a count.
     public ScanReport(LiveIndex index, Stretch.Unknown stretch, Order order, LiveIndex.AsOf asOf) {
+        this(index, stretch, order, asOf, !stretch.isEvicted());
+    }
+
+    /// Begins the report of a list. To scan a cheap range again costs no more than to look its keys
+    /// up, so the index is told of one only if it is short and was read to its end.
+    public static ScanReport ofList(LiveIndex index, Stretch.Unknown stretch, Order order, LiveIndex.AsOf asOf) {
+        return new ScanReport(index, stretch, order, asOf, false);
+    }
+
+    private ScanReport(LiveIndex index, Stretch.Unknown stretch, Order order, LiveIndex.AsOf asOf, boolean reportsAll) {
+        this.reportsAll = reportsAll;
         this.index = index;
         this.asOf = asOf;
         this.order = order;
@@ -55,7 +72,7 @@ public final class ScanReport implements AutoCloseable {
         boolean isCostly = rows >= ROWS_MAX;
         if (isCostly || keyBytes >= KeySpan.KEY_BYTES_MAX / 4 * 3) {
             endSpan(Stretch.through(key, rest, order));
-            if (isCostly || unreported.stream().mapToLong(KeySpan::keyBytes).sum() >= LiveIndex.STRETCH_BYTES_MAX) {
+            if (isCostly || unreportedKeyBytes >= LiveIndex.STRETCH_BYTES_MAX) {
                 report();
             }
         }
@@ -63,6 +80,7 @@ public final class ScanReport implements AutoCloseable {
 
     /// Notes that the stretch has no further key.
     public void reachedEnd() {
+        reportsAll |= !isEvicted && !hasReported;
         if (!rest.isEmpty()) {
             endSpan(rest);
         }
@@ -71,6 +89,7 @@ public final class ScanReport implements AutoCloseable {
     private void endSpan(KeyRange range) {
         long deadRows = Math.max(0, rows - keys.size());
         unreported.add(new KeySpan(range, LiveIndex.inOrder(keys, order), deadRows, asOf.revision()));
+        unreportedKeyBytes += unreported.getLast().keyBytes();
         rest = Stretch.behind(range, rest, order);
         keys.clear();
         keyBytes = 0;
@@ -79,11 +98,15 @@ public final class ScanReport implements AutoCloseable {
     }
 
     private void report() {
-        if (unreported.stream()
-                .anyMatch(span -> !isEvicted || span.rows() > CHEAP_ROWS_EACH * span.count() + CHEAP_ROWS)) {
-            index.add(LiveIndex.inOrder(unreported, order), asOf);
+        for (KeySpan span : unreported) {
+            if (reportsAll || span.rows() > CHEAP_ROWS_EACH * span.count() + CHEAP_ROWS) {
+                index.add(LiveIndex.inOrder(unreported, order), asOf);
+                break;
+            }
         }
         unreported.clear();
+        unreportedKeyBytes = 0;
+        hasReported = true;
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.longboat.rows.Change;
 import dev.longboat.rows.RowSource;
 import dev.longboat.table.Interest;
 import dev.longboat.table.RowCursor;
+import dev.longboat.table.RowDecoder;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -114,6 +115,11 @@ public record CountedRows(RowSource set, Meter meter) implements RowSource {
         @Override
         public ByteBuffer payload() {
             return rows.payload();
+        }
+
+        @Override
+        public <T> T decode(RowDecoder<T> decoder) {
+            return rows.decode(decoder);
         }
 
         @Override

@@ -9,14 +9,14 @@ import dev.longboat.rows.RowCodec;
 import dev.longboat.rows.StoredKeys;
 import dev.longboat.table.Interest;
 import dev.longboat.table.Table;
-import dev.longboat.table.TableRow;
+import dev.longboat.table.TableSearch;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /// A table file that may still be read. It counts the table sets and flushed memtables that hold
 /// it. When the last one lets go, the file is closed. If a synced manifest edit has retired it
@@ -114,21 +114,20 @@ public final class LiveTable {
         return interest.overlaps(entry.revisionMin(), entry.revisionMax());
     }
 
-    /// Returns the newest change of a key at or before a revision.
-    Optional<Change> find(byte[] storedKey, long revision) throws IOException {
-        return table.find(storedKey, revision).map(LiveTable::change);
+    /// Whether a key lies between the first and the last one.
+    boolean spans(byte[] storedKey) {
+        return Arrays.compareUnsigned(storedKey, lastKey) <= 0 && Arrays.compareUnsigned(firstKey, storedKey) <= 0;
     }
 
-    /// Returns the newest change of a key at or before a revision like [#find], but without reading
-    /// the disk.
-    ///
-    /// @throws dev.longboat.table.NotCachedException when the answer is not in memory
-    Optional<Change> findInMemory(byte[] storedKey, long revision) throws IOException {
-        return table.findInMemory(storedKey, revision).map(LiveTable::change);
-    }
-
-    private static Change change(TableRow row) {
-        return RowCodec.decode(row.revision(), row.ordinal(), row.stamp(), row.payload());
+    /// Returns the change that a look-up asks for; null if it is not in this table.
+    @Nullable
+    Change find(Probe probe) throws IOException {
+        if (!spans(probe.key())) {
+            return null;
+        }
+        try (TableSearch search = probe.mayRead() ? table.search() : table.searchInMemory()) {
+            return search.find(probe.key(), probe.hash(), probe.revision(), RowCodec.DECODER);
+        }
     }
 
     /// Returns to how many bytes the rows refer in each segment of the journal, by the segment's

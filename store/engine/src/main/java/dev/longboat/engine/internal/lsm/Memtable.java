@@ -1,6 +1,5 @@
 package dev.longboat.engine.internal.lsm;
 
-import dev.longboat.api.Key;
 import dev.longboat.journal.Pointer;
 import dev.longboat.manifest.Applied;
 import dev.longboat.rows.Change;
@@ -8,22 +7,24 @@ import dev.longboat.rows.Moment;
 import dev.longboat.rows.RowCodec;
 import dev.longboat.table.Interest;
 import dev.longboat.table.RowCursor;
+import dev.longboat.table.RowDecoder;
 import dev.longboat.table.Table;
+import dev.longboat.table.TableSearch;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /// The newest rows, kept in memory in the order of ascending keys and descending revisions. Only
-/// inline values are in it. A memtable takes rows, is sealed, and is flushed to a table. From then
+/// inline values are in it. The rows lie in a [RowArena], a [SkipList] orders them, and
+/// [NewestRows] finds them by key.
+///
+/// A memtable takes rows, is sealed, and is flushed to a table. From then
 /// on it keeps no rows itself, and those that still hold it read the table. So the heap has only
 /// memtables that are not flushed yet, however many reads there are and however long they take.
 ///
@@ -33,24 +34,25 @@ import java.util.stream.Stream;
 /// Safe for concurrent use: one thread adds, any thread reads. A reader must ignore rows above the
 /// revision at which it began, because some rows of those revisions may still be missing.
 public final class Memtable {
-    /// How many bytes of heap a row takes besides its key and payload: for the row itself, the
-    /// heads of its arrays, and the nodes of the skip list and the hash table.
-    public static final int ROW_OVERHEAD_BYTES = 192;
+    /// About how many bytes of heap a row takes besides its key and payload.
+    private static final int ROW_OVERHEAD_BYTES = RowArena.HEAD_BYTES + SkipList.NODE_BYTES + NewestRows.KEY_BYTES;
 
     /// How many bytes a row takes in a table besides its key and payload.
     public static final int TABLE_ROW_OVERHEAD_BYTES = 16;
 
-    /// One row in this many is marked. The number is prime, so that the marks do not keep step with
-    /// a program that writes the same keys again and again.
-    private static final int MARKED_EACH = 61;
+    /// The level of the skip list whose rows stand for all, where there are too many to count.
+    private static final int SAMPLE_LEVEL = 3;
 
-    /// If a range has at least this many marks, the marks alone tell how many rows it has.
-    private static final int MARKS_ENOUGH = 64;
+    /// If a range has at least this many rows in that level, these alone tell how many it has.
+    private static final int SAMPLES_ENOUGH = 64;
 
-    private volatile Place place =
-            new Place.Heap(new ConcurrentSkipListSet<>(), new ConcurrentSkipListSet<>(), new ConcurrentHashMap<>());
+    private volatile Place place = new Place.Heap();
+
     private final AtomicLong bytes = new AtomicLong();
     private final AtomicLong count = new AtomicLong();
+
+    /// How often a row has had a higher revision than all before it.
+    private final AtomicLong transactions = new AtomicLong();
 
     /// How many rows have an older row of their key, here or elsewhere.
     private final AtomicLong shadowing = new AtomicLong();
@@ -72,19 +74,54 @@ public final class Memtable {
 
     /// Where the rows are.
     public sealed interface Place {
-        /// The rows are on the heap.
-        ///
-        /// @param marked some of them, which stand for all where there are too many to count
-        /// @param newest the newest row of each key, so that most reads need no search
-        record Heap(NavigableSet<Row> rows, NavigableSet<Row> marked, Map<Key, Row> newest) implements Place {
-            private Optional<Change> find(byte[] storedKey, long revision) {
-                Row row = newest.get(Key.ofStored(storedKey));
-                if (row != null && row.revision() > revision) {
-                    row = rows.ceiling(Row.probe(storedKey, revision));
+        /// The rows are on the heap. Safe for concurrent use, like the memtable.
+        final class Heap implements Place {
+            private final RowArena rows = new RowArena();
+            private final SkipList order = new SkipList(rows);
+            private final NewestRows newest = new NewestRows(rows, order);
+
+            private Heap() {}
+
+            SkipList order() {
+                return order;
+            }
+
+            /// Returns a copy of a node's row.
+            Row row(int node) {
+                long address = order.address(node);
+                return rows.decode(
+                        address,
+                        (revision, ordinal, stamp, bytes, from, to) -> new Row(
+                                rows.key(address), revision, ordinal, stamp, Arrays.copyOfRange(bytes, from, to)));
+            }
+
+            long revision(int node) {
+                return rows.revision(order.address(node));
+            }
+
+            private int compareKey(int node, byte[] key) {
+                return rows.compareKey(order.address(node), key);
+            }
+
+            private @Nullable Change find(Probe probe) {
+                int node = newest.get(probe.key(), probe.hash());
+                if (node == NewestRows.UNKNOWN || (node != SkipList.NONE && revision(node) > probe.revision())) {
+                    node = order.ceiling(probe.key(), probe.revision(), 0);
+                    if (node != SkipList.NONE && compareKey(node, probe.key()) != 0) {
+                        return null;
+                    }
                 }
-                return row != null && Arrays.equals(row.key(), storedKey)
-                        ? Optional.of(row.change())
-                        : Optional.empty();
+                return node == SkipList.NONE ? null : rows.decode(order.address(node), RowCodec.DECODER);
+            }
+
+            /// Returns the nodes of a level in order, from one on.
+            private IntStream nodes(int first, int level) {
+                return IntStream.iterate(first, node -> node != SkipList.NONE, node -> order.next(node, level));
+            }
+
+            private IntStream nodes(byte[] from, byte[] to, int level) {
+                return nodes(order.ceiling(from, Long.MAX_VALUE, level), level)
+                        .takeWhile(node -> compareKey(node, to) < 0);
             }
         }
 
@@ -92,35 +129,10 @@ public final class Memtable {
         record Flushed(LiveTable table) implements Place {}
     }
 
-    /// One row. Its arrays must not be changed.
-    public record Row(byte[] key, long revision, long ordinal, long stamp, byte[] payload) implements Comparable<Row> {
-        private static final byte[] NOTHING = {};
-
-        /// Returns a row to search with.
-        static Row probe(byte[] key, long revision) {
-            return new Row(key, revision, 0, 0, NOTHING);
-        }
-
-        /// This uses no comparator objects, because a recovery compares millions of rows before the
-        /// code is compiled.
-        @Override
-        public int compareTo(Row other) {
-            int byKey = Arrays.compareUnsigned(key, other.key);
-            return byKey != 0 ? byKey : Long.compare(other.revision, revision);
-        }
-
-        @Override
-        public boolean equals(Object other) {
-            return other instanceof Row that && compareTo(that) == 0;
-        }
-
-        @Override
-        public int hashCode() {
-            return 31 * Arrays.hashCode(key) + Long.hashCode(revision);
-        }
-
-        public Change change() {
-            return RowCodec.decode(revision, ordinal, stamp, ByteBuffer.wrap(payload));
+    /// A copy of one row. Its arrays must not be changed.
+    public record Row(byte[] key, long revision, long ordinal, long stamp, byte[] payload) {
+        public <T> T decode(RowDecoder<T> decoder) {
+            return decoder.decode(revision, ordinal, stamp, payload, 0, payload.length);
         }
     }
 
@@ -174,58 +186,47 @@ public final class Memtable {
     /// Adds a row, which must not be older than any other of its key. Must not be called after the
     /// memtable has been sealed.
     public void add(byte[] storedKey, Change change) {
-        if (!(place instanceof Place.Heap(NavigableSet<Row> rows, NavigableSet<Row> marked, Map<Key, Row> newest))) {
-            throw new IllegalStateException("the memtable has been flushed");
-        }
+        Place.Heap heap = heap();
         if (change instanceof Change.Removal) {
             removals = true;
         }
         Moment at = change.at();
-        byte[] payload = RowCodec.encode(change);
-        Row row = new Row(storedKey, at.revision(), at.ordinal(), at.stamp(), payload);
-        if (rows.add(row)) {
-            newest.put(Key.ofStored(storedKey), row);
-            bytes.addAndGet((long) storedKey.length + payload.length + ROW_OVERHEAD_BYTES);
-            if (at.previousRevision() != 0) {
-                shadowing.incrementAndGet();
-            }
-            if (count.incrementAndGet() % MARKED_EACH == 0) {
-                marked.add(row);
-            }
+        long address = heap.rows.append(storedKey, change);
+        int node = heap.order.insert(address, storedKey, at.revision());
+        if (node != SkipList.NONE) {
+            heap.newest.put(storedKey, TableSearch.hash(storedKey), node);
+            // Only one thread adds, so these need no atomic addition.
+            bytes.setRelease(bytes.get() + storedKey.length + heap.rows.payloadBytes(address) + ROW_OVERHEAD_BYTES);
+            shadowing.setRelease(shadowing.get() + (at.previousRevision() == 0 ? 0 : 1));
+            count.setRelease(count.get() + 1);
         }
+
         if (at.revision() < revisionMin) {
             revisionMin = at.revision();
         }
         if (at.revision() > revisionMax) {
             revisionMax = at.revision();
+            transactions.setRelease(transactions.get() + 1);
         }
+    }
+
+    private Place.Heap heap() {
+        if (!(place instanceof Place.Heap heap)) {
+            throw new IllegalStateException("the memtable has been flushed");
+        }
+        return heap;
     }
 
     /// Returns the newest change of the key at or before the revision.
     Optional<Change> find(byte[] storedKey, long revision) throws IOException {
-        return switch (place) {
-            case Place.Heap heap -> heap.find(storedKey, revision);
-            case Place.Flushed(LiveTable table) -> table.find(storedKey, revision);
-        };
+        return Optional.ofNullable(find(new Probe(storedKey, revision, true)));
     }
 
-    /// Returns the newest change of the key at or before the revision like [#find], but without
-    /// reading the disk.
-    ///
-    /// @throws dev.longboat.table.NotCachedException when the answer is not in memory
-    Optional<Change> findInMemory(byte[] storedKey, long revision) throws IOException {
-        return switch (place) {
-            case Place.Heap heap -> heap.find(storedKey, revision);
-            case Place.Flushed(LiveTable table) -> table.findInMemory(storedKey, revision);
-        };
-    }
-
-    /// Returns all rows in order, for the flush. A cursor would search for each of them.
-    public Iterable<Row> rows() {
-        if (!(place instanceof Place.Heap heap)) {
-            throw new IllegalStateException("the memtable has been flushed");
-        }
-        return heap.rows();
+    /// Returns the change that a look-up asks for; null if it is not in this memtable.
+    @Nullable
+    Change find(Probe probe) throws IOException {
+        Place now = place;
+        return now instanceof Place.Flushed(LiveTable table) ? table.find(probe) : ((Place.Heap) now).find(probe);
     }
 
     public MemtableCursor cursor() {
@@ -256,13 +257,18 @@ public final class Memtable {
         return count.get();
     }
 
+    /// How many transactions have added rows.
+    public long transactions() {
+        return transactions.get();
+    }
+
     /// Counts the rows of interest of the keys from `from` (inclusive) to `to` (exclusive), which
     /// must be in order. If there are thousands, this is an estimate.
     public long count(byte[] from, byte[] to, Interest interest) throws IOException {
         return switch (place) {
             case Place.Heap heap -> {
                 Spread spread = Spread.of(heap, from, to, interest);
-                yield spread.rows().count() * spread.each();
+                yield spread.nodes().count() * spread.each();
             }
             case Place.Flushed(LiveTable table) ->
                 table.table().summary(from, to).rows();
@@ -275,7 +281,10 @@ public final class Memtable {
         return switch (place) {
             case Place.Heap heap -> {
                 Spread spread = Spread.of(heap, from, to, interest);
-                Optional<Row> row = spread.rows().skip(number / spread.each()).findFirst();
+                Optional<Row> row = spread.nodes()
+                        .skip(number / spread.each())
+                        .mapToObj(heap::row)
+                        .findFirst();
                 MemtableCursor cursor = cursor();
                 if (row.isPresent()) {
                     cursor.seek(row.get().key(), row.get().revision());
@@ -289,18 +298,18 @@ public final class Memtable {
         };
     }
 
-    /// The rows of interest of a range, or only the marked ones if there are many.
+    /// The rows of interest of a range, or only a sample if there are many.
     ///
     /// @param each how many rows each of them stands for
-    private record Spread(Stream<Row> rows, int each) {
+    private record Spread(IntStream nodes, int each) {
         static Spread of(Place.Heap heap, byte[] from, byte[] to, Interest interest) {
-            Row first = Row.probe(from, Long.MAX_VALUE);
-            Row end = Row.probe(to, Long.MAX_VALUE);
-            boolean isMany = heap.marked().subSet(first, end).size() >= MARKS_ENOUGH;
-            SortedSet<Row> rows = (isMany ? heap.marked() : heap.rows()).subSet(first, end);
+            boolean isMany =
+                    heap.nodes(from, to, SAMPLE_LEVEL).limit(SAMPLES_ENOUGH).count() == SAMPLES_ENOUGH;
+            int level = isMany ? SAMPLE_LEVEL : 0;
             return new Spread(
-                    rows.stream().filter(row -> interest.overlaps(row.revision(), row.revision())),
-                    isMany ? MARKED_EACH : 1);
+                    heap.nodes(from, to, level)
+                            .filter(node -> interest.overlaps(heap.revision(node), heap.revision(node))),
+                    1 << (SkipList.LEVEL_SHIFT * level));
         }
     }
 

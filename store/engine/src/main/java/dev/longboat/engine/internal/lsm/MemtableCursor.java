@@ -2,19 +2,19 @@ package dev.longboat.engine.internal.lsm;
 
 import dev.longboat.table.Interest;
 import dev.longboat.table.RowCursor;
+import dev.longboat.table.RowDecoder;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
-import java.util.NavigableSet;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Walks the rows of a memtable. It may or may not meet rows that are added meanwhile. On its way
 /// forward it passes over most rows that are not of interest.
 ///
-/// Between two steps, the cursor holds only the row on which it stands. When the memtable has been
-/// flushed, the next step finds the same place in the table and goes on there.
+/// Between two steps, the cursor holds only a copy of the row on which it stands. When the memtable
+/// has been flushed, the next step finds the same place in the table and goes on there.
 ///
 /// Confined to one thread at a time. Lifetime: its creator holds the memtable until the cursor is
 /// closed.
@@ -28,6 +28,9 @@ public final class MemtableCursor implements RowCursor {
     /// The row on which the cursor stands while the rows are on the heap.
     private Memtable.@Nullable Row current;
 
+    /// The node of that row.
+    private int node;
+
     /// The cursor in the table; null until a step has found the memtable flushed.
     private @Nullable RowCursor flushed;
 
@@ -38,12 +41,12 @@ public final class MemtableCursor implements RowCursor {
 
     /// Returns the rows on the heap, or null when they have been flushed. Then the cursor stands in
     /// the table.
-    private @Nullable NavigableSet<Memtable.Row> heap() throws IOException {
+    private Memtable.Place.@Nullable Heap heap() throws IOException {
         if (flushed != null) {
             return null;
         }
         return switch (memtable.place()) {
-            case Memtable.Place.Heap heap -> heap.rows();
+            case Memtable.Place.Heap heap -> heap;
             case Memtable.Place.Flushed(LiveTable live) -> {
                 RowCursor rows = live.table().cursor();
                 flushed = rows;
@@ -63,11 +66,11 @@ public final class MemtableCursor implements RowCursor {
 
     @Override
     public void seek(byte[] key, long revision) throws IOException {
-        NavigableSet<Memtable.Row> rows = heap();
+        Memtable.Place.Heap rows = heap();
         if (rows == null) {
             table().seek(key, revision);
         } else {
-            current = ahead(rows, rows.ceiling(Memtable.Row.probe(key, revision)));
+            moveAhead(rows, rows.order().ceiling(key, revision, 0));
         }
     }
 
@@ -75,7 +78,7 @@ public final class MemtableCursor implements RowCursor {
     /// question until one is left.
     @Override
     public void seekAtMost(byte[] key, long revision, long ordinal, long stamp) throws IOException {
-        NavigableSet<Memtable.Row> rows = heap();
+        Memtable.Place.Heap rows = heap();
         if (rows == null) {
             table().seekAtMost(key, revision, ordinal, stamp);
             return;
@@ -84,7 +87,8 @@ public final class MemtableCursor implements RowCursor {
         long beyond = revision;
         long tried = revision;
         do {
-            Memtable.Row row = rows.ceiling(Memtable.Row.probe(key, tried));
+            moveTo(rows, rows.order().ceiling(key, tried, 0));
+            Memtable.Row row = current;
             if (row != null && (row.ordinal() > ordinal || row.stamp() > stamp) && Arrays.equals(row.key(), key)) {
                 beyond = row.revision();
             } else {
@@ -97,71 +101,71 @@ public final class MemtableCursor implements RowCursor {
 
     @Override
     public void seekBefore(byte[] key, long revision) throws IOException {
-        NavigableSet<Memtable.Row> rows = heap();
+        Memtable.Place.Heap rows = heap();
         if (rows == null) {
             table().seekBefore(key, revision);
         } else {
-            current = rows.lower(Memtable.Row.probe(key, revision));
+            moveTo(rows, rows.order().lower(key, revision));
         }
     }
 
     @Override
     public void seekFirst() throws IOException {
-        NavigableSet<Memtable.Row> rows = heap();
+        Memtable.Place.Heap rows = heap();
         if (rows == null) {
             table().seekFirst();
         } else {
-            current = ahead(rows, rows.isEmpty() ? null : rows.first());
+            moveAhead(rows, rows.order().next(SkipList.NONE, 0));
         }
     }
 
     @Override
     public void seekLast() throws IOException {
-        NavigableSet<Memtable.Row> rows = heap();
+        Memtable.Place.Heap rows = heap();
         if (rows == null) {
             table().seekLast();
         } else {
-            current = rows.isEmpty() ? null : rows.last();
+            moveTo(rows, rows.order().last());
         }
     }
 
     @Override
     public void next() throws IOException {
-        NavigableSet<Memtable.Row> rows = heap();
+        Memtable.Place.Heap rows = heap();
         if (rows == null) {
             table().next();
         } else {
-            current = ahead(rows, rows.higher(row()));
+            var _ = row();
+            moveAhead(rows, rows.order().next(node, 0));
         }
     }
 
-    /// Returns the first row of interest from this one on. If that is far away, returns a row on
+    /// Moves to the first row of interest from this node on. If that is far away, moves to a row on
     /// the way to it.
-    private Memtable.@Nullable Row ahead(NavigableSet<Memtable.Row> rows, Memtable.@Nullable Row from) {
-        if (from == null || isOfInterest(from)) {
-            return from;
-        }
-        int passed = 0;
-        for (Memtable.Row row : rows.tailSet(from, false)) {
-            passed++;
-            if (passed == PASSED_MAX || isOfInterest(row)) {
-                return row;
+    private void moveAhead(Memtable.Place.Heap rows, int from) {
+        int at = from;
+        for (int passed = 0; at != SkipList.NONE && passed < PASSED_MAX; passed++) {
+            long revision = rows.revision(at);
+            if (interest.overlaps(revision, revision)) {
+                break;
             }
+            at = rows.order().next(at, 0);
         }
-        return null;
+        moveTo(rows, at);
     }
 
-    private boolean isOfInterest(Memtable.Row row) {
-        return interest.overlaps(row.revision(), row.revision());
+    private void moveTo(Memtable.Place.Heap rows, int target) {
+        node = target;
+        current = target == SkipList.NONE ? null : rows.row(target);
     }
 
     @Override
     public void previous() throws IOException {
-        NavigableSet<Memtable.Row> rows = heap();
+        Memtable.Place.Heap rows = heap();
         if (rows == null) {
             table().previous();
         } else {
-            current = rows.lower(row());
+            moveTo(rows, rows.order().lower(row().key(), row().revision()));
         }
     }
 
@@ -193,6 +197,11 @@ public final class MemtableCursor implements RowCursor {
     @Override
     public ByteBuffer payload() {
         return flushed == null ? ByteBuffer.wrap(row().payload()).order(ByteOrder.LITTLE_ENDIAN) : flushed.payload();
+    }
+
+    @Override
+    public <T> T decode(RowDecoder<T> decoder) {
+        return flushed == null ? row().decode(decoder) : flushed.decode(decoder);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.longboat.engine.internal.lsm;
 
 import dev.longboat.table.RowCursor;
+import dev.longboat.table.RowDecoder;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -130,6 +131,11 @@ public final class RunCursor implements RowCursor {
     @Override
     public ByteBuffer payload() {
         return current().payload();
+    }
+
+    @Override
+    public <T> T decode(RowDecoder<T> decoder) {
+        return current().decode(decoder);
     }
 
     @Override

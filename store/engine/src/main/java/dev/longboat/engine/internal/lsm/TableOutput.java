@@ -16,7 +16,6 @@ import dev.longboat.table.TableSummary;
 import dev.longboat.table.TableWriter;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +36,9 @@ public final class TableOutput implements Closeable {
     private long removals;
     private boolean finished;
     private byte[] lastKey = {};
+
+    /// Where each row is encoded.
+    private byte[] payload = {};
 
     /// The highest revision that a row of the last key has removed. As soon as one of its rows is
     /// no removal, this is the highest number.
@@ -69,6 +71,7 @@ public final class TableOutput implements Closeable {
     /// Adds a row after all others. One of the methods [#refer] must be told to which bytes of the
     /// journal the row refers.
     ///
+    /// @param key an array that is not changed any more
     /// @param shadows whether an older row of the key remains, in this table or an older one
     /// @param reach that of the store, at least as new as the rows
     public void add(byte[] key, Change change, boolean shadows, Reach reach) throws IOException {
@@ -77,12 +80,15 @@ public final class TableOutput implements Closeable {
         if (reach.drops(key, at) || StoredKeys.isOwn(key)) {
             writer.clocksMayRise();
         }
-        byte[] payload = RowCodec.encode(change);
-        writer.add(key, at.revision(), at.ordinal(), at.stamp(), ByteBuffer.wrap(payload));
+        if (payload.length < RowCodec.bytesMax(change)) {
+            payload = new byte[2 * RowCodec.bytesMax(change)];
+        }
+        int payloadBytes = RowCodec.encode(change, payload, 0);
+        writer.add(key, at.revision(), at.ordinal(), at.stamp(), payload, payloadBytes);
         if (!shadows) {
             writer.isOldest();
         }
-        bytes += key.length + payload.length + ROW_OVERHEAD_BYTES;
+        bytes += key.length + payloadBytes + ROW_OVERHEAD_BYTES;
         shadowing += shadows ? 1 : 0;
         switch (change) {
             case Change.Put _ -> {}

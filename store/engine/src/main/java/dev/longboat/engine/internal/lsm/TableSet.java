@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// One version of the LSM tree, which is everything that can be read at one moment: memtables and
 /// runs of tables, newest first. For any key, the rows in each of them are newer than the rows in
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
 public final class TableSet implements RowSource {
     private final Memtable active;
     private final List<Memtable.Sealed> sealed;
+    private final List<Memtable> memtables;
     private final List<SortedRun> runs;
     private final long flushedRevision;
     private final AtomicInteger holders = new AtomicInteger(1);
@@ -30,6 +32,8 @@ public final class TableSet implements RowSource {
     public TableSet(Memtable active, List<Memtable.Sealed> sealed, List<SortedRun> runs) {
         this.active = active;
         this.sealed = List.copyOf(sealed);
+        this.memtables = Stream.concat(Stream.of(active), sealed.stream().map(Memtable.Sealed::rows))
+                .toList();
         this.runs = List.copyOf(runs);
         this.flushedRevision = tables().stream()
                 .mapToLong(table -> table.entry().revisionMax())
@@ -50,8 +54,7 @@ public final class TableSet implements RowSource {
 
     /// All memtables, newest first.
     public List<Memtable> memtables() {
-        return Stream.concat(Stream.of(active), sealed.stream().map(Memtable.Sealed::rows))
-                .toList();
+        return memtables;
     }
 
     public List<SortedRun> runs() {
@@ -114,32 +117,48 @@ public final class TableSet implements RowSource {
 
     @Override
     public Optional<Change> find(byte[] storedKey, long revision) throws IOException {
-        Optional<Change> found = active.find(storedKey, revision);
-        for (int i = 0; i < sealed.size() && found.isEmpty(); i++) {
-            found = sealed.get(i).rows().find(storedKey, revision);
-        }
-        for (int i = 0; i < runs.size() && found.isEmpty(); i++) {
-            Optional<LiveTable> table = runs.get(i).tableOf(storedKey);
-            if (table.isPresent()) {
-                found = table.get().find(storedKey, revision);
-            }
-        }
-        return found;
+        return find(new Probe(storedKey, revision, true));
     }
 
     /// Like [#find], but uses only what is in memory.
     ///
     /// @throws dev.longboat.table.NotCachedException when memory alone cannot tell
     public Optional<Change> findInMemory(byte[] storedKey, long revision) throws IOException {
-        Optional<Change> found = active.findInMemory(storedKey, revision);
-        for (int i = 0; i < sealed.size() && found.isEmpty(); i++) {
-            found = sealed.get(i).rows().findInMemory(storedKey, revision);
+        return find(new Probe(storedKey, revision, false));
+    }
+
+    private Optional<Change> find(Probe probe) throws IOException {
+        Change found = findInMemtables(probe);
+        for (int i = 0; i < runs.size() && found == null; i++) {
+            found = runs.get(i).find(probe);
         }
-        for (int i = 0; i < runs.size() && found.isEmpty(); i++) {
-            Optional<LiveTable> table = runs.get(i).tableOf(storedKey);
-            if (table.isPresent()) {
-                found = table.get().findInMemory(storedKey, revision);
-            }
+        return Optional.ofNullable(found);
+    }
+
+    private @Nullable Change findInMemtables(Probe probe) throws IOException {
+        Change found = null;
+        for (int i = 0; i < memtables.size() && found == null; i++) {
+            found = memtables.get(i).find(probe);
+        }
+        return found;
+    }
+
+    /// Does [#find] for many keys at once. It goes from run to run and not from key to key, so that
+    /// the keys share the index and the filters of a table, as in RocksDB's `MultiGet`.
+    ///
+    /// @param storedKeys in ascending order
+    /// @param pulse is run for each look-up that may read the disk
+    /// @return the change of each key, or null
+    public @Nullable Change[] findAll(byte[][] storedKeys, long revision, Runnable pulse) throws IOException {
+        Probe[] probes = new Probe[storedKeys.length];
+        @Nullable Change[] found = new Change[storedKeys.length];
+        for (int i = 0; i < probes.length; i++) {
+            probes[i] = new Probe(storedKeys[i], revision, true);
+            found[i] = findInMemtables(probes[i]);
+            pulse.run();
+        }
+        for (SortedRun run : runs) {
+            run.findAll(probes, found, pulse);
         }
         return found;
     }

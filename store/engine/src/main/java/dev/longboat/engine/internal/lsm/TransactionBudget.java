@@ -161,6 +161,9 @@ public final class TransactionBudget implements CountedRows.Meter, RangeCost {
     private int batchReads;
     private long costs;
     private Limit limit = Limit.WHOLE;
+
+    /// What the transaction is known to need, whatever it has cost so far.
+    private Limit neededMin = Limit.SLIGHT;
     private long rowsMax = ROWS_MAX;
     private long rowsSearched;
     private long rowsScanned;
@@ -176,6 +179,7 @@ public final class TransactionBudget implements CountedRows.Meter, RangeCost {
     /// Begins the next transaction of the batch.
     public void begin(Limit next) {
         limit = next;
+        neededMin = Limit.SLIGHT;
         rowsMax = ROWS_MAX;
         rowsScanned = 0;
         hasYielded = false;
@@ -206,7 +210,7 @@ public final class TransactionBudget implements CountedRows.Meter, RangeCost {
 
     /// Returns the lowest limit that is enough for what the transaction has cost.
     public Limit needed() {
-        return cost.needed();
+        return cost.needed().compareTo(neededMin) < 0 ? neededMin : cost.needed();
     }
 
     /// Lets the transaction pass any number of rows. They still decide in which lane it runs.
@@ -266,10 +270,29 @@ public final class TransactionBudget implements CountedRows.Meter, RangeCost {
         pass(LOOKUP_ROWS);
     }
 
-    private void pass(int more) {
+    /// Says that the transaction is about to look up some keys. If its lane has no room for them,
+    /// it is stopped before any work is wasted.
+    ///
+    /// @return whether the full limits have room for them
+    public boolean expectLookUps(int keys) {
+        Cost expected = new Cost();
+        expected.rows = cost.rows + (long) LOOKUP_ROWS * keys;
+        if (!limit.allows(expected)) {
+            neededMin = expected.needed();
+            throw new TakesLongException();
+        }
+        return expected.rows <= rowsMax;
+    }
+
+    /// Notes some work that is counted elsewhere, so that the pulse goes on.
+    public void beat() {
         if (++costs % PULSE_COSTS == 0) {
             pulse.run();
         }
+    }
+
+    private void pass(int more) {
+        beat();
         cost.rows += more;
         checkLimit();
         if (cost.rows > rowsMax) {

@@ -125,7 +125,7 @@ public final class FetchingCursor implements KeyCursor {
             }
             ahead.add(next);
         }
-        List<byte[]> read = readIfWhole(pointers);
+        List<byte[]> read = pointers.isEmpty() ? List.of() : readIfWhole(pointers);
         bytesFetched += bytes;
         for (int i = 0; i < read.size(); i++) {
             small.get(i).bytes = read.get(i);

@@ -104,7 +104,7 @@ final class IndexedCursor implements SteppingCursor {
             if (rest.isEmpty()) {
                 return false;
             }
-            enter(ranges.index().keys(rest, order, ranges.asOf(), keysEnough));
+            enter(ranges.index().keys(rest, order, ranges.asOf(), keysEnough), false);
             keysEnough = Math.min(KEYS_MAX, keysEnough + KEYS_GROWTH);
         }
         if (report != null) {
@@ -116,12 +116,16 @@ final class IndexedCursor implements SteppingCursor {
     }
 
     /// Goes on with a stretch at the beginning of what is left.
-    void enter(Stretch next) throws IOException {
+    ///
+    /// @param counts whether the keys are counted, which the index can do without reading them
+    void enter(Stretch next, boolean counts) throws IOException {
         switch (next) {
             case Stretch.Listed known -> stretch = listed(known.keys());
             case Stretch.Unknown unknown -> {
                 stretch = ScanCursor.living(set, reader, ranges.values(), unknown.range(), order);
-                report = new ScanReport(ranges.index(), unknown, order, ranges.asOf());
+                report = counts
+                        ? new ScanReport(ranges.index(), unknown, order, ranges.asOf())
+                        : ScanReport.ofList(ranges.index(), unknown, order, ranges.asOf());
             }
             case Stretch.Counted _ -> throw new IllegalArgumentException("a count names no keys");
         }

@@ -66,7 +66,7 @@ public record RangeReader(LiveIndex index, TableSet set, VersionReader reader, V
                 break;
             } else {
                 try (IndexedCursor keys = new IndexedCursor(this, stretch.range(), Order.ASCENDING, cost)) {
-                    keys.enter(stretch);
+                    keys.enter(stretch, true);
                     while (keys.look()) {
                         if (keys.isShown() && ++count <= EDGE_KEYS) {
                             cost.meet(keys.key().size());

@@ -171,14 +171,14 @@ public final class ScanCursor implements SteppingCursor {
                     skipRowsOf(key, rows);
                 }
                 skipAhead.from(rows);
-                key = rows.valid() ? rows.key().clone() : null;
+                key = rows.valid() ? rows.key() : null;
                 yield key != null && Arrays.compareUnsigned(key, to) < 0;
             }
             case DESCENDING -> {
                 if (!isBeforeKey) {
                     rows.seekBefore(key == null ? to : key, Long.MAX_VALUE);
                 }
-                key = rows.valid() ? rows.key().clone() : null;
+                key = rows.valid() ? rows.key() : null;
                 yield key != null && Arrays.compareUnsigned(key, from) >= 0;
             }
         };

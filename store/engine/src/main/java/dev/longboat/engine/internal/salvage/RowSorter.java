@@ -3,12 +3,12 @@ package dev.longboat.engine.internal.salvage;
 import dev.longboat.engine.internal.lsm.Memtable;
 import dev.longboat.engine.internal.lsm.SegmentPins;
 import dev.longboat.rows.Change;
+import dev.longboat.table.RowCursor;
 import dev.longboat.table.Table;
 import dev.longboat.table.TableRemains;
 import dev.longboat.table.TableWriter;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -46,11 +46,12 @@ final class RowSorter implements Closeable {
             return;
         }
         long id = target.nextTable();
-        try (TableWriter writer = target.createTable(id)) {
+        try (TableWriter writer = target.createTable(id);
+                RowCursor rows = memtable.cursor()) {
             tables.add(id);
-            for (Memtable.Row row : memtable.rows()) {
+            for (rows.seekFirst(); rows.valid(); rows.next()) {
                 writer.clocksMayRise();
-                writer.add(row.key(), row.revision(), row.ordinal(), row.stamp(), ByteBuffer.wrap(row.payload()));
+                writer.add(rows.key(), rows.revision(), rows.ordinal(), rows.stamp(), rows.payload());
             }
             var _ = writer.finish();
         }

@@ -36,7 +36,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Evaluates the operations of one transaction in order, so that each sees what those before it
@@ -46,7 +45,7 @@ final class Evaluation {
     private final ProposalView view;
     private final Author author;
     private final long revision;
-    private final NavigableMap<Key, KeyState> own = new TreeMap<>();
+    private final KeyStates own = new KeyStates();
     private final Map<Key, UploadedValue> uploads = new HashMap<>();
     private final Effects effects;
     private final LeaseEvaluation leases;
@@ -89,7 +88,7 @@ final class Evaluation {
     }
 
     /// Returns the keys that the transaction has changed, with their new states.
-    NavigableMap<Key, KeyState> changed() {
+    KeyStates changed() {
         return own;
     }
 
@@ -102,6 +101,7 @@ final class Evaluation {
     /// Runs the steps and returns the answer to each. The list is incomplete if the transaction
     /// must wait.
     List<OperationResult> run(List<Proposer.Step> steps) throws IOException {
+        view.foresee(NamedKeys.of(steps));
         List<OperationResult> results = runEach(steps);
         if (!deferred) {
             if (site != null) {
@@ -145,7 +145,7 @@ final class Evaluation {
             case Operation.Get read ->
                 new OperationResult.Get(live(KeyRange.only(read.key())).stream().findFirst());
             case Operation.Range read -> read(read);
-            case Operation.Count count -> new OperationResult.Count(view.count(count.keys(), own));
+            case Operation.Count count -> new OperationResult.Count(view.count(count.keys(), own.sorted()));
             case Operation.Nested _ -> throw new IllegalStateException("a nested transaction is a group of steps");
         };
     }
@@ -174,9 +174,9 @@ final class Evaluation {
     }
 
     KeyVersion put(Key key, KeyState before, Moment at, NewValue value, long lease) {
-        Optional<KeyVersion> live = before.live().map(KeyValue::version);
-        long createRevision = live.map(KeyVersion::createRevision).orElse(revision);
-        long version = live.map(KeyVersion::version).orElse(0L) + 1;
+        KeyVersion live = before.live().isPresent() ? before.live().get().version() : null;
+        long createRevision = live == null ? revision : live.createRevision();
+        long version = live == null ? 1 : live.version() + 1;
         Change.Put written = new Change.Put(at, createRevision, version, lease, stored(key, value));
         effects.add(Effect.of(key, written, 1 - before.count()));
         KeyValue pair = new KeyValue(
@@ -186,15 +186,23 @@ final class Evaluation {
     }
 
     private List<KeyValue> deleteAll(KeyRange range) throws IOException {
+        Optional<Key> single = range.single();
+        if (single.isPresent() && !own.containsKey(single.get())) {
+            KeyState before = view.state(single.get());
+            if (before.live().isEmpty()) {
+                return List.of();
+            }
+            delete(single.get(), before);
+            return List.of(before.live().get());
+        }
         List<KeyValue> found = live(range);
         for (KeyValue live : found) {
-            delete(live.key());
+            delete(live.key(), claim(live.key()));
         }
         return found;
     }
 
-    private void delete(Key key) throws IOException {
-        KeyState before = claim(key);
+    private void delete(Key key, KeyState before) throws IOException {
         Moment at = moment(before.last(), before.last().ordinal(), before.last().removalRevision());
         replace(key, before, Update.Kind.DELETE);
         delete(key, before, ranked(key, at));
@@ -237,8 +245,9 @@ final class Evaluation {
         }
         List<KeyValue> ended = new ArrayList<>();
         for (Key key : held.get().keys()) {
-            claim(key).live().ifPresent(ended::add);
-            delete(key);
+            KeyState before = claim(key);
+            before.live().ifPresent(ended::add);
+            delete(key, before);
         }
         if (!held.get().more()) {
             leases.end(revoke.lease());
@@ -347,7 +356,7 @@ final class Evaluation {
     /// Returns whether the transaction must wait because a key of the range or a new horizon is in
     /// flight. Whatever removes versions looks at older ones, which only the applied state has.
     boolean mustWait(KeyRange range) {
-        NavigableMap<Key, KeyState> changed = LiveKeys.within(range, own);
+        NavigableMap<Key, KeyState> changed = LiveKeys.within(range, own.sorted());
         if (!changed.isEmpty()) {
             throw InvalidRequestException.duplicate(changed.firstKey());
         }
@@ -367,7 +376,7 @@ final class Evaluation {
             return new OperationResult.Range(live(read.keys()), false);
         }
         List<KeyValue> found = new ArrayList<>();
-        try (LiveKeys keys = view.liveKeys(read.keys(), read.order(), own)) {
+        try (LiveKeys keys = view.liveKeys(read.keys(), read.order(), own.sorted())) {
             while (keys.next()) {
                 found.add(gathered(keys.current()));
                 if (found.size() == read.limit()) {
@@ -383,10 +392,12 @@ final class Evaluation {
         if (single.isPresent()) {
             KeyState done = own.get(single.get());
             return (done == null ? view.state(single.get()) : done)
-                    .live().stream().toList();
+                    .live()
+                    .map(List::of)
+                    .orElse(List.of());
         }
         List<KeyValue> found = new ArrayList<>();
-        try (LiveKeys keys = view.liveKeys(range, Order.ASCENDING, own)) {
+        try (LiveKeys keys = view.liveKeys(range, Order.ASCENDING, own.sorted())) {
             while (keys.next()) {
                 found.add(gathered(keys.current()));
             }
@@ -426,8 +437,15 @@ final class Evaluation {
     /// @param stampMin its stamp, unless the last change has that or a later one
     Moment moment(Moment last, long ordinal, long stampMin, long removalRevision) {
         long stamp = Math.max(stampMin, last.stamp() + 1);
-        return new Moment(revision, effects.countOnKeys(), ordinal, stamp, last.revision(), removalRevision)
-                .by(author.number());
+        return new Moment(
+                revision,
+                effects.countOnKeys(),
+                ordinal,
+                stamp,
+                last.revision(),
+                removalRevision,
+                author.number(),
+                false);
     }
 
     private Stored stored(Key key, NewValue value) {

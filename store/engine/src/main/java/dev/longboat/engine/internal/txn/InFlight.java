@@ -25,7 +25,6 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeMap;
 
 /// The transactions that will form the next entry. They have been evaluated but are not durable
 /// yet, and later ones see what earlier ones do. Confined to the store-journal thread.
@@ -42,7 +41,7 @@ public final class InFlight implements AutoCloseable {
     private final long index;
     private final OptionalLong uptimeMillis;
     private final long slackMillis;
-    private final NavigableMap<Key, KeyState> states = new TreeMap<>();
+    private final KeyStates states = new KeyStates();
     private final List<Transacted> transactions = new ArrayList<>();
     private final List<SegmentPins.Range> pins = new ArrayList<>();
 
@@ -194,7 +193,7 @@ public final class InFlight implements AutoCloseable {
     }
 
     NavigableMap<Key, KeyState> states() {
-        return states;
+        return states.sorted();
     }
 
     /// The authors that no applied entry knows, by their names.
@@ -239,7 +238,7 @@ public final class InFlight implements AutoCloseable {
         if (evaluation.author().isNew()) {
             authors.put(evaluation.author().name(), evaluation.author());
         }
-        states.putAll(evaluation.changed());
+        states.addAll(evaluation.changed());
         KeyState epoch = evaluation.changed().get(SiteKeys.SELF);
         if (epoch != null
                 && epoch.live()

@@ -221,7 +221,7 @@ final class LeaseEvaluation {
     /// key that has a time to live can get a new one even at the limit.
     ///
     /// @param own the keys that the transaction has changed, with their new states
-    void finish(Map<Key, KeyState> own) throws IOException {
+    void finish(KeyStates own) throws IOException {
         for (Iterator<Lease> each = left.iterator(); each.hasNext() && looksLeft > 0; ) {
             if (trySettle(each.next(), own)) {
                 each.remove();
@@ -235,7 +235,7 @@ final class LeaseEvaluation {
     /// Ends a lease if it is empty.
     ///
     /// @return false if that has to be found out or done later
-    private boolean trySettle(Lease lease, Map<Key, KeyState> own) throws IOException {
+    private boolean trySettle(Lease lease, KeyStates own) throws IOException {
         if (revoked.contains(lease.id()) || attached.containsKey(lease.id())) {
             return true;
         }
@@ -249,12 +249,13 @@ final class LeaseEvaluation {
         return true;
     }
 
-    private boolean mayHold(Lease lease, Key key, Map<Key, KeyState> own) throws IOException {
+    private boolean mayHold(Lease lease, Key key, KeyStates own) throws IOException {
         looksLeft -= 1 + key.size() / LOOK_BYTES;
         if (looksLeft < 0) {
             return true;
         }
-        KeyState state = own.containsKey(key) ? own.get(key) : view.state(key);
+        KeyState changed = own.get(key);
+        KeyState state = changed == null ? view.state(key) : changed;
         return state.live().filter(live -> lease.holds(live.version())).isPresent();
     }
 

@@ -71,6 +71,9 @@ public final class ProposalView {
     /// be stepped over to find them, so this is done once for each key.
     private final Map<Key, Optional<Change.Put>> left = new HashMap<>();
 
+    /// The newest changes of the keys that the present transaction has had looked up together.
+    private Map<Key, Optional<Change>> foreseen = Map.of();
+
     /// Null until it is needed. A store that is no site never looks it up.
     private @Nullable RangeSet readOnly;
 
@@ -145,6 +148,34 @@ public final class ProposalView {
         return !readOnly.isEmpty() && readOnly.contains(key);
     }
 
+    /// Looks up keys together whose states the transaction is about to ask for. The budget counts
+    /// each of them when it is asked for, but must have room for all of them now.
+    void foresee(List<Key> keys) throws IOException {
+        if (keys.isEmpty() || !budget.expectLookUps(keys.size())) {
+            return;
+        }
+        if (foreseen.isEmpty()) {
+            foreseen = HashMap.newHashMap(keys.size());
+        }
+        byte[][] wanted = new byte[keys.size()][];
+        int count = 0;
+        for (Key key : keys) {
+            if (inFlight.state(key).isEmpty() && !foreseen.containsKey(key)) {
+                wanted[count++] = key.stored();
+            }
+        }
+        wanted = KeySort.sorted(wanted, count);
+        @Nullable Change[] found = tables.findAll(wanted, inFlight.baseRevision(), budget::beat);
+        for (int i = 0; i < count; i++) {
+            foreseen.put(Key.ofStored(wanted[i]), Optional.ofNullable(found[i]));
+        }
+    }
+
+    /// Lets go of what [#foresee] has found. To be called at the end of a transaction.
+    void forgetForeseen() {
+        foreseen = Map.of();
+    }
+
     /// Returns the state of a key after what is in flight.
     KeyState state(Key key) throws IOException {
         Optional<KeyState> flying = inFlight.state(key);
@@ -160,7 +191,8 @@ public final class ProposalView {
 
     private KeyState lookUp(Key key) throws IOException {
         byte[] storedKey = key.stored();
-        Optional<Change> last = newest.newestChange(storedKey);
+        Optional<Change> known = foreseen.get(key);
+        Optional<Change> last = known == null ? newest.newestChange(storedKey) : known;
         if (last.isEmpty()) {
             return KeyState.NEVER_SEEN;
         }

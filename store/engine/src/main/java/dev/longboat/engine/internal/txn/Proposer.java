@@ -101,6 +101,7 @@ public final class Proposer {
             return new Outcome.TakesLong(view.budget().needed());
         } finally {
             view.budget().end();
+            view.forgetForeseen();
         }
     }
 
@@ -281,6 +282,7 @@ public final class Proposer {
                     "transactions are nested deeper than " + Transaction.DEPTH_MAX);
         }
         boolean held = true;
+        view.foresee(NamedKeys.ofConditions(transaction.conditions()));
         for (Condition condition : transaction.conditions()) {
             view.budget().step();
             held &= holds(condition);

@@ -1,0 +1,118 @@
+package dev.longboat.engine.internal.lsm;
+
+import dev.longboat.rows.Change;
+import dev.longboat.rows.Moment;
+import dev.longboat.rows.RowCodec;
+import dev.longboat.table.RowDecoder;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+import java.util.Arrays;
+
+/// Holds the rows of a memtable one after another in a few large arrays, so that the garbage
+/// collector has no object to trace or copy for a row. The *address* of a row consists of the
+/// number of its array in the upper half, and its offset there in the lower half.
+///
+/// ```
+///  0           4               8          16        24      32
+/// +-----------+---------------+----------+---------+-------+-- ... --+-- ... --+
+/// | key bytes | payload bytes | revision | ordinal | stamp | key     | payload |
+/// +-----------+---------------+----------+---------+-------+-- ... --+-- ... --+
+/// ```
+///
+/// Safe for concurrent use: one thread appends, and rows never change. Other threads may read a
+/// row whose address was published to them safely.
+final class RowArena {
+    /// How many bytes a row takes here besides its key and payload.
+    static final int HEAD_BYTES = 32;
+
+    private static final int PAYLOAD_BYTES_OFFSET = 4;
+    private static final int REVISION_OFFSET = 8;
+    private static final int ORDINAL_OFFSET = 16;
+    private static final int STAMP_OFFSET = 24;
+
+    /// The arrays double from the first size to the second, so that a quiet store takes little. The
+    /// largest fill one region of a small heap, together with the array's own head.
+    private static final int CHUNK_BYTES_MIN = 1 << 10;
+
+    private static final int CHUNK_BYTES_MAX = (1 << 20) - 64;
+
+    private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+
+    /// Replaced by a longer copy when an array is added.
+    private volatile byte[][] chunks = {new byte[CHUNK_BYTES_MIN]};
+
+    /// How much of the last array is used. Only the thread that appends uses this.
+    private int used;
+
+    /// Adds a row, and returns its address.
+    long append(byte[] key, Change change) {
+        byte[][] all = withRoom(HEAD_BYTES + key.length + RowCodec.bytesMax(change));
+        byte[] chunk = all[all.length - 1];
+        int start = used;
+        int payloadStart = start + HEAD_BYTES + key.length;
+        used = RowCodec.encode(change, chunk, payloadStart);
+        Moment at = change.at();
+        INT.set(chunk, start, key.length);
+        INT.set(chunk, start + PAYLOAD_BYTES_OFFSET, used - payloadStart);
+        LONG.set(chunk, start + REVISION_OFFSET, at.revision());
+        LONG.set(chunk, start + ORDINAL_OFFSET, at.ordinal());
+        LONG.set(chunk, start + STAMP_OFFSET, at.stamp());
+        System.arraycopy(key, 0, chunk, start + HEAD_BYTES, key.length);
+        return (long) (all.length - 1) << Integer.SIZE | start;
+    }
+
+    private byte[][] withRoom(int bytes) {
+        byte[][] all = chunks;
+        int lastBytes = all[all.length - 1].length;
+        if (bytes > lastBytes - used) {
+            all = Arrays.copyOf(all, all.length + 1);
+            all[all.length - 1] = new byte[Math.max(bytes, (int) Math.min(2L * lastBytes, CHUNK_BYTES_MAX))];
+            chunks = all;
+            used = 0;
+        }
+        return all;
+    }
+
+    private byte[] chunk(long address) {
+        return chunks[(int) (address >>> Integer.SIZE)];
+    }
+
+    /// Compares the key of a row with another key.
+    int compareKey(long address, byte[] other) {
+        byte[] chunk = chunk(address);
+        int from = (int) address + HEAD_BYTES;
+        return Arrays.compareUnsigned(chunk, from, from + (int) INT.get(chunk, (int) address), other, 0, other.length);
+    }
+
+    /// Returns a copy of a row's key.
+    byte[] key(long address) {
+        byte[] chunk = chunk(address);
+        int from = (int) address + HEAD_BYTES;
+        return Arrays.copyOfRange(chunk, from, from + (int) INT.get(chunk, (int) address));
+    }
+
+    long revision(long address) {
+        return (long) LONG.get(chunk(address), (int) address + REVISION_OFFSET);
+    }
+
+    long ordinal(long address) {
+        return (long) LONG.get(chunk(address), (int) address + ORDINAL_OFFSET);
+    }
+
+    long stamp(long address) {
+        return (long) LONG.get(chunk(address), (int) address + STAMP_OFFSET);
+    }
+
+    int payloadBytes(long address) {
+        return (int) INT.get(chunk(address), (int) address + PAYLOAD_BYTES_OFFSET);
+    }
+
+    <T> T decode(long address, RowDecoder<T> decoder) {
+        byte[] chunk = chunk(address);
+        int from = (int) address + HEAD_BYTES + (int) INT.get(chunk, (int) address);
+        return decoder.decode(
+                revision(address), ordinal(address), stamp(address), chunk, from, from + payloadBytes(address));
+    }
+}
