@@ -141,6 +141,7 @@ final class CallDriver {
 
     private <T> T run(Deadline deadline, Supplier<T> step) {
         Delivery.refuseToWait();
+        transactor.beforeUse();
         for (int attempt = 1; ; attempt++) {
             try {
                 return step.get();
@@ -188,6 +189,7 @@ final class CallDriver {
     /// Sends a call whose stream of answers the caller's thread will wait for.
     <Q, A> StreamDriver<A> stream(MethodDescriptor<Q, A> method, Q request) {
         Delivery.refuseToWait();
+        transactor.beforeUse();
         return streams.add(ClientCalls.blockingV2ServerStreamingCall(asking, method, CallOptions.DEFAULT, request));
     }
 
@@ -245,6 +247,7 @@ final class CallDriver {
 
     /// Sends a call and returns a future of its answer. Cancelling the future cancels the call.
     <Q, R, T> CompletableFuture<T> start(UnaryCall<Q, R, T> call) {
+        transactor.beforeUse();
         CompletableFuture<T> future = new CompletableFuture<>();
         attempt(WrittenKeys.noted(this, call), future, deadline(), 1);
         return future;
@@ -318,6 +321,7 @@ final class CallDriver {
     /// Starts a step that fails with a [LongboatException], as a call does. Starts it again while
     /// that is safe and the deadline allows it. Cancelling the future cancels the step.
     <T> CompletableFuture<T> start(Supplier<CompletableFuture<T>> step) {
+        transactor.beforeUse();
         CompletableFuture<T> future = new CompletableFuture<>();
         attempt(step, future, deadline(), 1);
         return future;

@@ -42,6 +42,7 @@ final class WrittenKeys {
 
     /// Notes a request, and returns a decoder that also keeps its response.
     static <R, T> Function<R, T> noted(CallDriver calls, Object request, Function<R, T> decoder) {
+        calls.transactor().beforeUse();
         if (!calls.transactor().isRunning()) {
             return decoder;
         }

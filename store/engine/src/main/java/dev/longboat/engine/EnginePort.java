@@ -128,8 +128,14 @@ final class EnginePort implements StorePort<KeyValue> {
         return failure instanceof NotLeadingException || failure instanceof ResourceExhaustedException;
     }
 
+    @Override
+    public boolean isRefusal(RuntimeException failure) {
+        return failure instanceof InvalidRequestException || failure instanceof ResourceExhaustedException;
+    }
+
     /// Returns a transaction that is about to be sent, after [Transactor#beforeWrite].
     Transaction checked(Transaction transaction) {
+        transactor.beforeUse();
         if (transactor.isRunning() && changesKeys(new Operation.Nested(transaction))) {
             transactor.beforeWrite();
         }

@@ -765,6 +765,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
 
     /// The revision of the newest change; 1 for a new store.
     public long revision() {
+        port.transactor().beforeUse();
         return parts.state().revision();
     }
 
@@ -894,7 +895,9 @@ public final class Store implements AtomicOperations, AutoCloseable {
         parts.callers().close();
     }
 
+    /// Begins a call. It must see the changes that a map of this thread has not committed yet.
     void checkOpen() {
+        port.transactor().beforeUse();
         if (closed.get()) {
             throw new StoreClosedException("the store is closed");
         }

@@ -76,11 +76,8 @@ final class StoreBackend implements Backend<KeyValue> {
                 .forEach((key, seen) ->
                         unchanged.add(Condition.on(Key.ofStored(key)).revision(Condition.Is.EQUAL, seen)));
         for (Span span : reads.spans()) {
-            unchanged.add(new Condition.Numeric(
-                    keys(span),
-                    Condition.Field.REVISION,
-                    Condition.Is.LESS,
-                    snapshot().revision() + 1));
+            unchanged.add(
+                    new Condition.Numeric(keys(span), Condition.Field.REVISION, Condition.Is.LESS, revision() + 1));
         }
         List<Operation> operations =
                 writes.stream().map(StoreBackend::operation).toList();

@@ -13,8 +13,11 @@ import java.util.function.Consumer;
 ///   of `compute`, `merge` and their kin may run several times. These and `replace` keep a key's
 ///   time to live; `put` and `set` replace it.
 /// - **Inside `transact` or [TypedStore#atomically],** the map reads and writes through the
-///   transaction of the calling thread. So it does inside the function of `compute`. Outside,
-///   `putAll`, `clear`, `replaceAll` and `removeIf` take several steps.
+///   transaction of the calling thread. So it does inside the function of `compute`.
+/// - **A call that changes many keys shares its commits.** Outside a transaction, `putAll`,
+///   `clear`, `replaceAll`, and `removeIf`, `removeAll` and `retainAll` of the views commit in
+///   batches, whose keys share a revision. A callback sees the call's earlier changes, and these
+///   stay if it throws. Other threads see each batch when it is committed.
 /// - **Iterators read in pages and need no closing.** Each page shows the store as it is then;
 ///   iterate a [#snapshot] to see one moment. `size` counts the keys at each call.
 /// - **Values are copies.** To store a change of one, put it again. Two values are the same if

@@ -2,21 +2,29 @@ package dev.longboat.optimistic;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
 
 /// One run of a transaction's function. It notes what is read, and buffers what is written.
 /// Confined to the thread that runs the function.
 ///
 /// @param <P> as in [Backend]
 public final class Attempt<P> {
+    private static final NavigableMap<byte[], Write> NO_WRITES =
+            Collections.unmodifiableNavigableMap(new TreeMap<>(Arrays::compareUnsigned));
+
     private final Backend<P> backend;
     private final Consumer<byte[]> claiming;
     private final Thread owner = Thread.currentThread();
@@ -30,7 +38,13 @@ public final class Attempt<P> {
     /// Takes back the writes of the [#nested] functions that are running, from its end.
     private final List<Runnable> undoLog = new ArrayList<>();
 
+    /// The writes of earlier attempts that wait for a shared commit, and those that were read here.
+    private NavigableMap<byte[], Write> earlier = NO_WRITES;
+
+    private final Set<Write> borrowed = new HashSet<>();
+
     private int depth;
+    private boolean isReading;
     private boolean hasRead;
     private boolean stale;
     private boolean ended;
@@ -44,7 +58,7 @@ public final class Attempt<P> {
     /// Returns a key as the attempt sees it.
     public Optional<P> get(byte[] key) {
         checkUsable();
-        Write own = writes.get(key);
+        Write own = buffered(key);
         if (own != null) {
             return shown(own);
         }
@@ -70,9 +84,9 @@ public final class Attempt<P> {
     /// Buffers a write, in place of an earlier one of its key.
     public void write(Write write) {
         checkUsable();
-        Write earlier = writes.put(write.key(), write);
+        Write replaced = writes.put(write.key(), write);
         if (depth > 0) {
-            undoLog.add(() -> writes.compute(write.key(), (key, later) -> earlier));
+            undoLog.add(() -> writes.compute(write.key(), (key, later) -> replaced));
         }
     }
 
@@ -105,7 +119,7 @@ public final class Attempt<P> {
     /// Buffers a put that keeps the lease of the old version.
     void replace(byte[] key, Optional<P> old, byte[] value) {
         long lease = old.map(pair -> backend.version(pair).lease()).orElse(0L);
-        long ttlMillis = writes.get(key) instanceof Write.Put own ? own.ttlMillis() : 0;
+        long ttlMillis = buffered(key) instanceof Write.Put own ? own.ttlMillis() : 0;
         write(new Write.Put(key, value, lease, ttlMillis));
     }
 
@@ -172,7 +186,40 @@ public final class Attempt<P> {
         return strayWrites;
     }
 
+    /// Lets the attempt see writes that are not committed yet, below its own.
+    void follow(NavigableMap<byte[], Write> uncommitted) {
+        earlier = uncommitted;
+    }
+
+    /// Returns the writes of [#follow] that the attempt has read.
+    Collection<Write> borrowed() {
+        return borrowed;
+    }
+
+    /// Whether nothing but its reads ties the commit to the present moment.
+    boolean mayCommitLater() {
+        return commitActions.isEmpty() && strayWrites.isEmpty();
+    }
+
+    private @Nullable Write buffered(byte[] key) {
+        Write own = writes.get(key);
+        return own != null || earlier.isEmpty() ? own : earlier.get(key);
+    }
+
+    /// Returns the writes that hide stored keys of a span.
+    NavigableMap<byte[], Write> buffered(Span span) {
+        if (earlier.isEmpty()) {
+            return span.slice(writes);
+        }
+        NavigableMap<byte[], Write> all = new TreeMap<>(span.slice(earlier));
+        all.putAll(span.slice(writes));
+        return all;
+    }
+
     Optional<P> shown(Write write) {
+        if (!earlier.isEmpty() && write.equals(earlier.get(write.key()))) {
+            borrowed.add(write);
+        }
         return write instanceof Write.Put put ? Optional.of(backend.pending(put)) : Optional.empty();
     }
 
@@ -180,12 +227,19 @@ public final class Attempt<P> {
     /// or wrap the exception.
     <T> T read(Supplier<T> reading) {
         hasRead = true;
+        isReading = true;
         try {
             return reading.get();
         } catch (RuntimeException e) {
             stale |= backend.isStale(e);
             throw e;
+        } finally {
+            isReading = false;
         }
+    }
+
+    boolean isReading() {
+        return isReading;
     }
 
     /// Ends the function, so that it runs again, if it has read before a revision.

@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.Spliterator;
 import java.util.Spliterators;
@@ -66,12 +67,7 @@ final class MapViews<K, V> {
     }
 
     private boolean removeRows(Predicate<Selection.Row> filter) {
-        boolean changed = false;
-        for (Iterator<Selection.Row> rows = selection.rows(false, Long.MAX_VALUE); rows.hasNext(); ) {
-            Selection.Row row = rows.next();
-            changed |= filter.test(row) && map.removeRow(row);
-        }
-        return changed;
+        return map.removeRows(row -> Optional.of(row).filter(filter));
     }
 
     abstract class SetView<E> extends AbstractSet<E> {
@@ -91,21 +87,22 @@ final class MapViews<K, V> {
         }
 
         @Override
-        public boolean removeAll(Collection<?> unwanted) {
-            boolean changed = false;
-            for (Object each : unwanted) {
-                changed |= each != null && remove(each);
-            }
-            return changed;
-        }
-
-        @Override
         public Spliterator<E> spliterator() {
             return Spliterators.spliteratorUnknownSize(iterator(), TRAITS | Spliterator.DISTINCT);
         }
     }
 
     final class Keys extends SetView<K> {
+        @Override
+        public boolean removeAll(Collection<?> unwanted) {
+            return map.removeKeys(unwanted);
+        }
+
+        @Override
+        public boolean removeIf(Predicate<? super K> filter) {
+            return map.removeKeysIf(requireNonNull(filter));
+        }
+
         @Override
         public boolean retainAll(Collection<?> wanted) {
             return removeIf(Predicate.not(among(wanted, MapViews.this::keyBytes)));
@@ -128,6 +125,11 @@ final class MapViews<K, V> {
     }
 
     final class Entries extends SetView<Map.Entry<K, V>> {
+        @Override
+        public boolean removeAll(Collection<?> unwanted) {
+            return map.removeEntries(unwanted);
+        }
+
         @Override
         public boolean retainAll(Collection<?> wanted) {
             Predicate<Map.Entry<K, V>> isEqual =
@@ -170,12 +172,10 @@ final class MapViews<K, V> {
         @Override
         public boolean removeIf(Predicate<? super Map.Entry<K, V>> filter) {
             requireNonNull(filter);
-            boolean changed = false;
-            for (Iterator<WritableEntry> all = new Walk<>(false, WritableEntry::new); all.hasNext(); ) {
-                WritableEntry entry = all.next();
-                changed |= filter.test(entry) && map.removeRow(entry.row);
-            }
-            return changed;
+            return map.removeRows(row -> {
+                WritableEntry entry = new WritableEntry(row);
+                return filter.test(entry) ? Optional.of(entry.row) : Optional.empty();
+            });
         }
     }
 
@@ -184,7 +184,7 @@ final class MapViews<K, V> {
 
         @Override
         public Iterator<V> iterator() {
-            return new Walk<>(false, row -> new WritableEntry(row).getValue());
+            return new Walk<>(false, MapViews.this::valueOf);
         }
 
         @Override

@@ -3,6 +3,7 @@ package dev.longboat.optimistic;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Reads a span in pages that grow, and holds no cursor between them. Confined to one thread.
@@ -29,25 +30,39 @@ final class Pager {
         return hasMore;
     }
 
+    /// The keys that have not been read yet.
+    Span rest() {
+        return rest;
+    }
+
     /// Reads the next page, which is empty only at the end.
     ///
     /// @param wanted the most keys that the caller will still use
     /// @param hidden the most keys that it will skip
     <P> List<P> next(Backend<P> backend, long wanted, int hidden) {
+        return next(backend, wanted, hidden, Function.identity());
+    }
+
+    /// Like [#next(Backend, long, int)], and keeps only what a function makes of each pair.
+    <P, R> List<R> next(Backend<P> backend, long wanted, int hidden, Function<P, R> mapping) {
         int limit = (int) Math.min(wanted, pageKeys) + Math.min(hidden, pageKeys);
-        List<P> page = new ArrayList<>();
+        List<R> page = new ArrayList<>();
         long bytes = 0;
+        byte[] last = rest.from();
         try (Stream<P> stream = backend.range(rest, reverse, keysOnly, limit)) {
             Iterator<P> pairs = stream.iterator();
             while (bytes < BYTES_ENOUGH && pairs.hasNext()) {
-                page.add(pairs.next());
-                bytes += keysOnly ? 0 : backend.version(page.getLast()).valueBytes();
+                P pair = pairs.next();
+                Backend.Version version = backend.version(pair);
+                last = version.key();
+                bytes += last.length + (keysOnly ? 0 : version.valueBytes());
+                page.add(mapping.apply(pair));
             }
         }
         boolean full = bytes >= BYTES_ENOUGH;
         pageKeys = full ? page.size() : Math.min(pageKeys * GROWTH, KEYS_MAX);
         if (!page.isEmpty()) {
-            rest = rest.beyond(backend.version(page.getLast()).key(), reverse);
+            rest = rest.beyond(last, reverse);
         }
         hasMore = (full || page.size() == limit) && !rest.isEmpty();
         return page;

@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.AbstractMap;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
@@ -22,7 +21,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// A [Selection] of keys as a map. Every change but `clear` is a transaction. Immutable.
+/// A [Selection] of keys as a map. Every change but `clear` is a transaction, and the changes of one
+/// call have [SharedCommits]. Immutable.
 final class PrefixMap<P, K, V> extends AbstractMap<K, V> implements StoreMap<K, V> {
     private static final int BATCH_KEYS_MAX = 1000;
     private static final int BATCH_BYTES_MAX = 1 << 20;
@@ -114,7 +114,7 @@ final class PrefixMap<P, K, V> extends AbstractMap<K, V> implements StoreMap<K, 
     }
 
     void write(List<? extends Write> writes) {
-        selection.change(attempt -> {
+        selection.changeAtOnce(attempt -> {
             writes.forEach(attempt::write);
             return true;
         });
@@ -171,15 +171,96 @@ final class PrefixMap<P, K, V> extends AbstractMap<K, V> implements StoreMap<K, 
 
     /// Removes a key if it still has the bytes of a row, and returns whether it has done so.
     boolean removeRow(Selection.Row seen) {
-        return selection.change(attempt -> {
-            Slot slot = new Slot(attempt, seen.key());
-            return slot.setIf(slot.matches(now -> Arrays.equals(now.value(), seen.value())), null);
-        });
+        return selection.change(removalOf(seen));
+    }
+
+    private Function<Attempt<P>, Boolean> removalOf(Selection.Row seen) {
+        byte[] key = seen.key();
+        Predicate<byte[]> isSame = SameBytes.as(seen.value());
+        return attempt -> {
+            Slot slot = new Slot(attempt, key);
+            return slot.setIf(slot.matches(now -> isSame.test(now.value())), null);
+        };
     }
 
     /// Removes a key without decoding its value, and returns whether it existed.
     boolean removeKey(Object key) {
-        return edit(key, slot -> slot.setIf(slot.exists(), null));
+        return selection.changeAtOnce(removalOf(layout.encodeKey(key)));
+    }
+
+    private Function<Attempt<P>, Boolean> removalOf(byte[] key) {
+        return attempt -> {
+            boolean exists =
+                    selection.span().contains(key) && attempt.getForUpdate(key).isPresent();
+            if (exists) {
+                attempt.write(new Write.Delete(key));
+            }
+            return exists;
+        };
+    }
+
+    /// Removes the rows that a function chooses, each only while it still has the chosen bytes.
+    ///
+    /// @param choice returns the row as it is after the function has run, or nothing to keep it
+    boolean removeRows(Function<Selection.Row, Optional<Selection.Row>> choice) {
+        return SharedCommits.of(selection, commits -> {
+            for (Iterator<Selection.Row> rows = selection.rows(false, Long.MAX_VALUE); rows.hasNext(); ) {
+                Selection.Row row = choice.apply(rows.next()).orElse(null);
+                if (row == null) {
+                    commits.flushIfDue();
+                } else if (row.revision() == 0) {
+                    commits.change(removalOf(row));
+                } else {
+                    commits.delete(row.key(), row.revision(), removalOf(row));
+                }
+            }
+        });
+    }
+
+    /// Removes the keys that pass a test, whatever their values are by then.
+    boolean removeKeysIf(Predicate<? super K> filter) {
+        return SharedCommits.of(selection, commits -> {
+            for (Iterator<Selection.Row> rows = selection.rows(true, Long.MAX_VALUE); rows.hasNext(); ) {
+                byte[] key = rows.next().key();
+                if (filter.test(layout.decodeKey(key))) {
+                    commits.delete(key, SharedCommits.ANY_REVISION, attempt -> {
+                        attempt.write(new Write.Delete(key));
+                        return true;
+                    });
+                } else {
+                    commits.flushIfDue();
+                }
+            }
+        });
+    }
+
+    boolean removeKeys(Collection<?> keys) {
+        return SharedCommits.of(selection, commits -> {
+            for (Object each : keys) {
+                if (each != null) {
+                    byte[] key = layout.encodeKey(each);
+                    selection.requireWritable();
+                    if (selection.span().contains(key)) {
+                        commits.delete(key, SharedCommits.ANY_REVISION, removalOf(key));
+                    }
+                }
+            }
+        });
+    }
+
+    boolean removeEntries(Collection<?> entries) {
+        return SharedCommits.of(selection, commits -> {
+            for (Object each : entries) {
+                if (each instanceof Entry<?, ?> entry && entry.getKey() != null) {
+                    byte[] key = layout.encodeKey(entry.getKey());
+                    Object expected = entry.getValue();
+                    commits.change(attempt -> {
+                        Slot slot = new Slot(attempt, key);
+                        return slot.setIf(slot.holds(expected), null);
+                    });
+                }
+            }
+        });
     }
 
     @Override
@@ -220,9 +301,17 @@ final class PrefixMap<P, K, V> extends AbstractMap<K, V> implements StoreMap<K, 
     @Override
     public void replaceAll(BiFunction<? super K, ? super V, ? extends V> function) {
         requireNonNull(function);
-        for (K key : keySet()) {
-            computeIfPresent(key, (same, old) -> requireNonNull(function.apply(key, old), "the value is null"));
-        }
+        SharedCommits.of(selection, commits -> {
+            for (K key : keySet()) {
+                byte[] stored = layout.encodeKey(key);
+                commits.change(attempt -> {
+                    Slot slot = new Slot(attempt, stored);
+                    return slot.value()
+                            .flatMap(old -> slot.set(requireNonNull(function.apply(key, old), "the value is null")))
+                            .isPresent();
+                });
+            }
+        });
     }
 
     @Override

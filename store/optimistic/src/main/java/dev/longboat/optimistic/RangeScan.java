@@ -29,7 +29,7 @@ final class RangeScan<P> extends Spliterators.AbstractSpliterator<P> {
         this.reverse = reverse;
         this.keysLeft = limit;
         this.pager = new Pager(span, reverse, keysOnly);
-        NavigableMap<byte[], Write> written = span.slice(attempt.writes());
+        NavigableMap<byte[], Write> written = attempt.buffered(span);
         this.own = new ArrayDeque<>((reverse ? written.descendingMap() : written).values());
     }
 

@@ -37,6 +37,34 @@ public final class ReadSet {
         spans.merge(span.from(), span, (old, given) -> old.contains(given) ? old : given);
     }
 
+    /// Adds the reads of another attempt. Returns false if the two have seen different revisions of
+    /// a key, so that they cannot both hold.
+    boolean addAll(ReadSet other) {
+        other.spans.values().forEach(this::add);
+        for (Map.Entry<byte[], Long> read : other.keys.entrySet()) {
+            Long known = keys.putIfAbsent(read.getKey(), read.getValue());
+            if (known != null && !known.equals(read.getValue())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    int size() {
+        return keys.size() + spans.size();
+    }
+
+    long keyBytes() {
+        long bytes = 0;
+        for (byte[] key : keys.keySet()) {
+            bytes += key.length;
+        }
+        for (Span span : spans.values()) {
+            bytes += (long) span.from().length + span.to().length;
+        }
+        return bytes;
+    }
+
     /// The revision of each key that was read; 0 for a key that did not exist.
     public NavigableMap<byte[], Long> keys() {
         return Collections.unmodifiableNavigableMap(keys);

@@ -1,10 +1,11 @@
 package dev.longboat.optimistic;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.Iterator;
+import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param revision the moment; 0 for the present
 record Selection<P>(StorePort<P> port, Span span, boolean reverse, long revision) {
+    private static final Span NO_KEYS = new Span(new byte[1], new byte[1]);
+
     Selection<P> within(Span narrower) {
         return new Selection<>(port, narrower, reverse, revision);
     }
@@ -43,9 +46,20 @@ record Selection<P>(StorePort<P> port, Span span, boolean reverse, long revision
             return null;
         }
         Attempt<P> attempt = attempt();
-        return attempt == null
+        if (attempt != null) {
+            return attempt.get(key).map(attempt.backend()::value).orElse(null);
+        }
+        return port.transactor().shared() == null
                 ? port.get(key, revision)
-                : attempt.get(key).map(attempt.backend()::value).orElse(null);
+                : read(Span.only(key), () -> Optional.ofNullable(port.get(key, revision)))
+                        .orElse(null);
+    }
+
+    /// Runs a read of some keys outside a transaction. Changes of other keys may go on waiting for
+    /// their shared commit.
+    private <T> T read(Span keys, Supplier<T> reading) {
+        SharedCommits<P> commits = port.transactor().shared();
+        return commits == null ? reading.get() : commits.read(revision == 0 ? keys : NO_KEYS, reading);
     }
 
     long count() {
@@ -53,7 +67,7 @@ record Selection<P>(StorePort<P> port, Span span, boolean reverse, long revision
         if (attempt != null) {
             return attempt.range(span, false, true, 0).count();
         }
-        return span.isEmpty() ? 0 : port.count(span, revision);
+        return span.isEmpty() ? 0 : read(span, () -> port.count(span, revision));
     }
 
     void requireWritable() {
@@ -66,6 +80,13 @@ record Selection<P>(StorePort<P> port, Span span, boolean reverse, long revision
     <T> T change(Function<Attempt<P>, T> function) {
         requireWritable();
         return port.transact(function);
+    }
+
+    /// Like [#change], for a function that cannot fail once it has written, and so needs no
+    /// savepoint in the caller's transaction.
+    <T> T changeAtOnce(Function<Attempt<P>, T> function) {
+        Attempt<P> attempt = attempt();
+        return attempt == null ? change(function) : function.apply(attempt);
     }
 
     void clear() {
@@ -81,9 +102,18 @@ record Selection<P>(StorePort<P> port, Span span, boolean reverse, long revision
     }
 
     /// A stored key with its value, which is empty if only keys are read.
-    record Row(byte[] key, byte[] value) {
+    ///
+    /// @param revision that of the key; 0 if it is not known
+    record Row(byte[] key, byte[] value, long revision) {
+        private static final byte[] NO_VALUE = {};
+
+        Row(byte[] key, byte[] value) {
+            this(key, value, 0);
+        }
+
         static <P> Row of(Backend<P> backend, P pair, boolean keysOnly) {
-            return new Row(backend.version(pair).key(), keysOnly ? new byte[0] : backend.value(pair));
+            Backend.Version version = backend.version(pair);
+            return new Row(version.key(), keysOnly ? NO_VALUE : backend.value(pair), version.revision());
         }
     }
 
@@ -101,29 +131,39 @@ record Selection<P>(StorePort<P> port, Span span, boolean reverse, long revision
                     .iterator();
         }
         Pager pager = new Pager(span, reverse, keysOnly);
-        Deque<Row> page = new ArrayDeque<>();
         return new Iterator<>() {
+            private Iterator<Row> page = List.<Row>of().iterator();
+
             @Override
             public boolean hasNext() {
+                if (!page.hasNext()) {
+                    refuseInTransaction();
+                    if (pager.hasMore()) {
+                        page = read(pager.rest(), () -> port.at(revision, this::nextPage))
+                                .iterator();
+                    }
+                }
+                return page.hasNext();
+            }
+
+            private List<Row> nextPage(Backend<P> backend) {
+                return pager.next(backend, wanted, 0, pair -> Row.of(backend, pair, keysOnly));
+            }
+
+            private void refuseInTransaction() {
                 if (attempt() != null) {
                     throw new IllegalStateException("this iterator or stream was made before the transaction, which"
                             + " cannot check what it has read: make it inside the function");
-                } else if (page.isEmpty() && pager.hasMore()) {
-                    page.addAll(port.at(
-                            revision,
-                            backend -> pager.next(backend, wanted, 0).stream()
-                                    .map(pair -> Row.of(backend, pair, keysOnly))
-                                    .toList()));
                 }
-                return !page.isEmpty();
             }
 
             @Override
             public Row next() {
+                refuseInTransaction();
                 if (!hasNext()) {
                     throw new NoSuchElementException("the map has no further key");
                 }
-                return page.removeFirst();
+                return page.next();
             }
         };
     }

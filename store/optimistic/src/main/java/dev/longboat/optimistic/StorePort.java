@@ -43,6 +43,11 @@ public interface StorePort<P> {
     /// Whether a failure says that the store is away or full, and nothing about the request.
     boolean isOutage(Throwable failure);
 
+    /// Whether a commit has certainly written nothing, and a part of it might be accepted.
+    default boolean isRefusal(RuntimeException failure) {
+        return kindOf(failure) == FailureKind.ABORTED;
+    }
+
     /// What a caller who waits must know of a failure.
     enum FailureKind {
         /// A transaction has given up after its conflicts.

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -40,6 +41,12 @@ public final class Transactor<P> {
     @SuppressWarnings("ThreadLocalUsage") // Each store has its own, and it is empty between transactions.
     private final ThreadLocal<@Nullable Running<P>> running = new ThreadLocal<>();
 
+    /// The call in which each thread lets changes share their commits, and how many there are.
+    @SuppressWarnings("ThreadLocalUsage") // As above.
+    private final ThreadLocal<@Nullable SharedCommits<P>> shared = new ThreadLocal<>();
+
+    private final AtomicInteger sharingCalls = new AtomicInteger();
+
     /// @param outer the transaction from whose function this one was begun
     private record Running<P>(Attempt<P> attempt, @Nullable Running<P> outer) {}
 
@@ -57,7 +64,67 @@ public final class Transactor<P> {
     /// Runs a function until its writes are committed. Any exception of the function or of the
     /// commit ends the transaction.
     public <T> Result<T> run(Backend<P> backend, Function<Attempt<P>, T> function) {
-        return new Run<>(backend, function).untilCommitted();
+        beforeUse();
+        return run(
+                backend,
+                function,
+                attempt -> backend.commit(attempt.reads(), attempt.writes().values()));
+    }
+
+    /// @param committing is called in place of [Backend#commit]
+    <T> Result<T> run(
+            Backend<P> backend, Function<Attempt<P>, T> function, Function<Attempt<P>, Optional<Long>> committing) {
+        return new Run<>(backend, function, committing).untilCommitted();
+    }
+
+    /// Must be called before the calling thread reads or writes the store. If the thread is in the
+    /// callback of a call that changes many keys, this commits that call's changes so far (OC11).
+    public void beforeUse() {
+        SharedCommits<P> commits = shared();
+        if (commits != null) {
+            Running<P> innermost = running.get();
+            if (innermost == null || !innermost.attempt().isReading()) {
+                commits.beforeUse();
+            }
+        }
+    }
+
+    /// Returns the changes of the calling thread that wait for a commit, if it has such a call.
+    @Nullable
+    SharedCommits<P> shared() {
+        return sharingCalls.get() == 0 ? null : shared.get();
+    }
+
+    /// Runs a call whose changes share their commits.
+    void sharing(SharedCommits<P> commits, Runnable call) {
+        beforeUse();
+        SharedCommits<P> outer = shared.get();
+        shared.set(commits);
+        sharingCalls.incrementAndGet();
+        try {
+            call.run();
+        } finally {
+            sharingCalls.decrementAndGet();
+            shared.set(outer);
+        }
+    }
+
+    /// Runs a block that is no part of what the calling thread is running.
+    void outside(Runnable block) {
+        Running<P> transaction = running.get();
+        SharedCommits<P> commits = shared.get();
+        running.remove();
+        shared.remove();
+        try {
+            block.run();
+        } finally {
+            running.set(transaction);
+            shared.set(commits);
+        }
+    }
+
+    long nanos() {
+        return pacing.nanos();
     }
 
     /// Returns the attempt whose function the calling thread is running.
@@ -81,6 +148,7 @@ public final class Transactor<P> {
     ///
     /// @throws IllegalStateException if that would bypass its transaction, and the store is strict
     public void beforeWrite() {
+        beforeUse();
         if (isRunning()) {
             misuse.report(
                     "writes outside the running transaction: such a write is repeated if the function runs again,"
@@ -103,6 +171,7 @@ public final class Transactor<P> {
     private final class Run<T> {
         private final Backend<P> backend;
         private final Function<Attempt<P>, T> function;
+        private final Function<Attempt<P>, Optional<Long>> committing;
         private final long beganNanos = pacing.nanos();
         private final OwnConflicts ownConflicts = new OwnConflicts();
         private ClaimQueue.@Nullable Claim claim;
@@ -111,7 +180,8 @@ public final class Transactor<P> {
         private long attemptBeganNanos;
         private int conflicts;
 
-        Run(Backend<P> backend, Function<Attempt<P>, T> function) {
+        Run(Backend<P> backend, Function<Attempt<P>, T> function, Function<Attempt<P>, Optional<Long>> committing) {
+            this.committing = committing;
             this.backend = backend;
             this.function = function;
         }
@@ -144,8 +214,7 @@ public final class Transactor<P> {
                         noteOwnConflict(attempt);
                         return Optional.empty();
                     }
-                    Optional<Long> revision =
-                            backend.commit(attempt.reads(), attempt.writes().values());
+                    Optional<Long> revision = committing.apply(attempt);
                     if (revision.isPresent()) {
                         queue.noteCommit();
                         attempt.committed();

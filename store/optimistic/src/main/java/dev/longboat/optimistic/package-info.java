@@ -8,7 +8,8 @@
 /// [KeyRenewal] hold the rules for counters and for renewals by key.
 ///
 /// [Structures] builds on these through a [StorePort]. A [PrefixMap] shows a [Selection] of keys by
-/// a [MapLayout]. [Locks] takes locks, and [Waiters] wait for those and for the heads of queues.
+/// a [MapLayout], and changes many keys through [SharedCommits].
+/// [Locks] takes locks, and [Waiters] wait for those and for the heads of queues.
 /// A [PrefixQueue] stores jobs by a [QueueLayout], and a [JobSearch] makes one a [LeasedJob]. A
 /// [RetryPolicy] judges its [JobState], and sets its [JobPause] after a failure. The
 /// [LeaseDriver] has the leases of locks and jobs. [Misuse] reports stray writes and [Overlaps].
@@ -32,6 +33,8 @@
 ///   `claim` or `runNext`, only three stops of a job are.
 /// - OC9. Of the jobs that may have caused crashes, a process runs one at a time, for a while.
 /// - OC10. A job that fails in a loop around `claim` or `runNext` keeps its place.
+/// - OC11. Of the changes that share a commit, only those with a conflict run again.
+/// - OC12. A thread sees its changes while they wait for a shared commit, and keeps their order.
 @NullMarked
 package dev.longboat.optimistic;
 

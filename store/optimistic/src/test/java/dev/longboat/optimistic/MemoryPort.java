@@ -41,6 +41,9 @@ final class MemoryPort implements StorePort<MemoryPort.Pair> {
     final AtomicLong pausedNanos = new AtomicLong();
     final AtomicBoolean losesNextResponse = new AtomicBoolean();
 
+    /// A commit with more writes is refused.
+    volatile int writesMax = Integer.MAX_VALUE;
+
     /// Gets a permit for each watch that begins.
     final Semaphore watches = new Semaphore(0);
 
@@ -85,9 +88,18 @@ final class MemoryPort implements StorePort<MemoryPort.Pair> {
                 .values());
     }
 
+    private long revisionOf(byte[] key) {
+        return pairs(Span.only(key), 0).stream().mapToLong(Pair::revision).sum();
+    }
+
     private synchronized Optional<Long> commitIf(ReadSet seen, long revision, Collection<Write> writes) {
-        boolean holds = Stream.concat(seen.keys().keySet().stream().map(Span::only), seen.spans().stream())
-                .allMatch(span -> pairs(span, revision).equals(pairs(span, 0)));
+        if (writes.size() > writesMax) {
+            throw new Failure(FailureKind.ABORTED, "too many writes");
+        }
+        boolean holds = seen.keys().entrySet().stream().allMatch(read -> revisionOf(read.getKey()) == read.getValue())
+                && seen.spans().stream()
+                        .flatMap(span -> pairs(span, 0).stream())
+                        .allMatch(pair -> pair.revision() <= revision);
         Optional<Long> done = holds ? Optional.of(apply(writes)) : Optional.empty();
         if (losesNextResponse.getAndSet(false)) {
             throw new Failure(FailureKind.OUTCOME_UNKNOWN, "no response");

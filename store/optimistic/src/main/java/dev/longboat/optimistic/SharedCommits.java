@@ -1,0 +1,276 @@
+package dev.longboat.optimistic;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Lets the changes of one call, such as a map's `removeIf`, share their commits. Confined to the
+/// thread of that call.
+///
+/// Each change stays a small transaction with its own reads. It runs at once, and waits as a
+/// [DeferredChange]. The waiting changes are committed together if all their reads hold. Otherwise
+/// each half is tried in turn, so only a change whose own reads are stale runs again (OC10). One
+/// transaction around many changes would be simpler, but would repeat all their callbacks after a
+/// conflict, and might never commit beside a busy writer.
+///
+/// The thread cannot tell that its changes wait (OC11). The attempt of a later change reads through
+/// them, and any other use of the store that could meet them first causes a [#flush].
+final class SharedCommits<P> {
+    /// Stands for the revision of a key that a write does not depend on.
+    static final long ANY_REVISION = -1;
+
+    private static final int CHANGES_MAX = 1000;
+
+    /// The most keys that the changes read or write together. A server takes 10,000 writes.
+    private static final int KEYS_MAX = 8000;
+
+    /// Half of a server's longest message.
+    private static final int BYTES_MAX = 4 << 20;
+
+    /// With a slow callback, changes would otherwise wait for long and meet more conflicts.
+    private static final long WAIT_NANOS_MAX = Duration.ofSeconds(1).toNanos();
+
+    private final Selection<P> selection;
+    private final StorePort<P> port;
+    private final Transactor<P> transactor;
+
+    /// Inside the caller's transaction nothing waits here, because all shares that one commit.
+    private final boolean isInTransaction;
+
+    /// What [DeferredChange#catchUp] needs to know of the flushes since the last change was added.
+    private final Map<Write, Long> outcomes = new IdentityHashMap<>();
+
+    private final Set<Long> ownRevisions = new HashSet<>();
+
+    private List<DeferredChange<P>> waiting = new ArrayList<>();
+
+    /// The last waiting write of each key. A flush replaces the map, which an attempt may still use.
+    private NavigableMap<byte[], Write> written = new TreeMap<>(Arrays::compareUnsigned);
+
+    private int keys;
+    private long bytes;
+    private long sinceNanos;
+    private boolean isReading;
+    private boolean changed;
+
+    /// Why a flush has failed. A callback may have caught the exception, but the call must end.
+    private @Nullable RuntimeException failure;
+
+    private SharedCommits(Selection<P> selection) {
+        this.selection = selection;
+        this.port = selection.port();
+        this.transactor = port.transactor();
+        this.isInTransaction = transactor.isRunning();
+    }
+
+    /// Runs a call, and commits its changes, also if it throws.
+    ///
+    /// @return whether a key was changed
+    static <P> boolean of(Selection<P> selection, Consumer<SharedCommits<P>> call) {
+        SharedCommits<P> commits = new SharedCommits<>(selection);
+        if (commits.isInTransaction) {
+            call.accept(commits);
+        } else {
+            commits.transactor.sharing(commits, () -> commits.complete(call));
+        }
+        return commits.changed;
+    }
+
+    private void complete(Consumer<SharedCommits<P>> call) {
+        try {
+            call.accept(this);
+        } catch (Throwable e) { // Other languages throw checked ones too.
+            boolean interrupted = Thread.interrupted(); // A client would not send the commit.
+            try {
+                if (failure == null) {
+                    flush();
+                }
+            } catch (RuntimeException lost) {
+                if (!lost.equals(e)) {
+                    lost.addSuppressed(e);
+                }
+                throw lost; // The caller must not believe that the earlier changes have stayed.
+            } finally {
+                if (interrupted) {
+                    Thread.currentThread().interrupt();
+                }
+            }
+            throw e;
+        }
+        flush();
+    }
+
+    /// Runs a function as a transaction whose commit may be deferred.
+    ///
+    /// @param function returns whether it has changed a key
+    void change(Function<Attempt<P>, Boolean> function) {
+        selection.requireWritable();
+        if (isInTransaction) {
+            changed |= port.transact(function);
+            return;
+        }
+        flushIfDue();
+        Function<Attempt<P>, Boolean> afterEarlier = attempt -> {
+            attempt.follow(written);
+            return function.apply(attempt);
+        };
+        transactor.run(port.backend(0), afterEarlier, attempt -> {
+            DeferredChange<P> change = new DeferredChange<>(attempt, function);
+            if (attempt.mayCommitLater()) {
+                add(change);
+                return Optional.of(0L);
+            }
+            flush();
+            return commit(List.of(change));
+        });
+    }
+
+    /// Deletes a key without reading it again.
+    ///
+    /// @param revision the revision that the key must still have, or [#ANY_REVISION]
+    /// @param function does the same in a transaction, or decides anew if the key has changed
+    void delete(byte[] key, long revision, Function<Attempt<P>, Boolean> function) {
+        selection.requireWritable();
+        if (isInTransaction) {
+            change(function);
+            return;
+        }
+        ReadSet reads = new ReadSet();
+        if (revision != ANY_REVISION) {
+            reads.add(key, revision);
+        }
+        flushIfDue();
+        add(new DeferredChange<>(reads, new Write.Delete(key), function));
+    }
+
+    private void add(DeferredChange<P> change) {
+        int changeKeys = change.keys();
+        long changeBytes = change.bytes();
+        if (keys + changeKeys > KEYS_MAX || bytes + changeBytes > BYTES_MAX) {
+            flush();
+        }
+        change.catchUp(outcomes, ownRevisions);
+        if (!outcomes.isEmpty()) {
+            outcomes.clear();
+            ownRevisions.clear();
+        }
+        if (waiting.isEmpty()) {
+            sinceNanos = transactor.nanos();
+        }
+        waiting.add(change);
+        change.writes.forEach(write -> written.put(write.key(), write));
+        keys += changeKeys;
+        bytes += changeBytes;
+    }
+
+    /// Commits the waiting changes if they are many or old. It is called between two callbacks.
+    void flushIfDue() {
+        if (failure != null
+                || waiting.size() >= CHANGES_MAX
+                || (!waiting.isEmpty() && transactor.nanos() - sinceNanos >= WAIT_NANOS_MAX)) {
+            flush();
+        }
+        if (waiting.isEmpty() && !outcomes.isEmpty()) {
+            outcomes.clear();
+            ownRevisions.clear();
+        }
+    }
+
+    /// Runs a read of a span. The changes go on waiting, unless one of them lies in the span.
+    <T> T read(Span span, Supplier<T> reading) {
+        if (!span.isEmpty() && !span.slice(written).isEmpty()) {
+            flush();
+        }
+        boolean wasReading = isReading;
+        isReading = true;
+        try {
+            return reading.get();
+        } finally {
+            isReading = wasReading;
+        }
+    }
+
+    /// Is told that the thread is about to use the store in some way.
+    void beforeUse() {
+        if (!isReading) {
+            flush();
+        }
+    }
+
+    private void flush() {
+        if (failure != null) {
+            throw failure;
+        } else if (waiting.isEmpty()) {
+            return;
+        }
+        List<DeferredChange<P>> changes = waiting;
+        waiting = new ArrayList<>();
+        written = new TreeMap<>(Arrays::compareUnsigned);
+        keys = 0;
+        bytes = 0;
+        try {
+            transactor.outside(() -> commitInParts(changes));
+        } catch (RuntimeException e) {
+            failure = e;
+            throw e;
+        }
+    }
+
+    private void commitInParts(List<DeferredChange<P>> changes) {
+        try {
+            if (commit(changes).isPresent()) {
+                return;
+            }
+        } catch (RuntimeException e) {
+            if (changes.size() == 1 || !port.isRefusal(e)) {
+                throw e;
+            }
+        }
+        if (changes.size() == 1) {
+            DeferredChange<P> stale = changes.getFirst();
+            stale.writes.forEach(write -> outcomes.put(write, DeferredChange.DROPPED));
+            changed |= port.transact(stale.function);
+        } else {
+            commitInParts(changes.subList(0, changes.size() / 2));
+            commitInParts(changes.subList(changes.size() / 2, changes.size()));
+        }
+    }
+
+    /// Commits changes as one transaction, like [Backend#commit].
+    private Optional<Long> commit(List<DeferredChange<P>> changes) {
+        ReadSet reads = new ReadSet();
+        NavigableMap<byte[], Write> writes = new TreeMap<>(Arrays::compareUnsigned);
+        long oldest = 0;
+        for (DeferredChange<P> change : changes) {
+            change.catchUp(outcomes, ownRevisions);
+            if (change.isStale() || !reads.addAll(change.reads)) {
+                return Optional.empty();
+            }
+            change.writes.forEach(write -> writes.put(write.key(), write));
+            if (change.revision() != 0 && (oldest == 0 || change.revision() < oldest)) {
+                oldest = change.revision();
+            }
+        }
+        Optional<Long> committed = port.at(oldest, backend -> backend.commit(reads, writes.values()));
+        committed.ifPresent(revision -> {
+            changed |= revision != 0;
+            ownRevisions.add(revision);
+            for (DeferredChange<P> change : changes) {
+                change.writes.forEach(write -> outcomes.put(write, write instanceof Write.Put ? revision : 0));
+            }
+        });
+        return committed;
+    }
+}
