@@ -2,8 +2,8 @@ package dev.longboat.optimistic;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -48,7 +48,7 @@ final class DeferredChange<P> {
     ///
     /// @param outcomes the revision that each write has given its key; 0 for a delete
     /// @param ownRevisions the commits of those writes, which are no conflict for a range
-    void catchUp(Map<Write, Long> outcomes, Set<Long> ownRevisions) {
+    void catchUp(IdentityHashMap<Write, Long> outcomes, Set<Long> ownRevisions) {
         if (!borrowed.isEmpty()) {
             for (Write write : borrowed) {
                 Long outcome = outcomes.get(write);

@@ -6,7 +6,6 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
@@ -50,7 +49,7 @@ final class SharedCommits<P> {
     private final boolean isInTransaction;
 
     /// What [DeferredChange#catchUp] needs to know of the flushes since the last change was added.
-    private final Map<Write, Long> outcomes = new IdentityHashMap<>();
+    private final IdentityHashMap<Write, Long> outcomes = new IdentityHashMap<>();
 
     private final Set<Long> ownRevisions = new HashSet<>();
 
