@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 
-/// What the calls of a map that change many keys do, on the engine and on the client alike (OC10,
-/// OC11). The tests share a strict store, and each has prefixes of its own.
+/// What the calls of a map that change many keys do, on the engine and on the client alike (OC11,
+/// OC12). The tests share a strict store, and each has prefixes of its own.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class ManyKeysContract {
     private static final int KEYS = 100;

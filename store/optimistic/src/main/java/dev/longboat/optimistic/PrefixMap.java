@@ -21,8 +21,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// A [Selection] of keys as a map. Every change but `clear` is a transaction, and the changes of one
-/// call have [SharedCommits]. Immutable.
+/// A [Selection] of keys as a map. Every change but `clear` is a transaction, and the changes of
+/// one call have [SharedCommits]. Immutable.
 final class PrefixMap<P, K, V> extends AbstractMap<K, V> implements StoreMap<K, V> {
     private static final int BATCH_KEYS_MAX = 1000;
     private static final int BATCH_BYTES_MAX = 1 << 20;

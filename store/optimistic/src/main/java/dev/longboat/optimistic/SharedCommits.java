@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Each change stays a small transaction with its own reads. It runs at once, and waits as a
 /// [DeferredChange]. The waiting changes are committed together if all their reads hold. Otherwise
-/// each half is tried in turn, so only a change whose own reads are stale runs again (OC10). One
+/// each half is tried in turn, so only a change whose own reads are stale runs again (OC11). One
 /// transaction around many changes would be simpler, but would repeat all their callbacks after a
 /// conflict, and might never commit beside a busy writer.
 ///
-/// The thread cannot tell that its changes wait (OC11). The attempt of a later change reads through
+/// The thread cannot tell that its changes wait (OC12). The attempt of a later change reads through
 /// them, and any other use of the store that could meet them first causes a [#flush].
 final class SharedCommits<P> {
     /// Stands for the revision of a key that a write does not depend on.
@@ -55,7 +55,7 @@ final class SharedCommits<P> {
 
     private List<DeferredChange<P>> waiting = new ArrayList<>();
 
-    /// The last waiting write of each key. A flush replaces the map, which an attempt may still use.
+    /// The last waiting write of each key. A flush replaces the map, as an attempt may use it.
     private NavigableMap<byte[], Write> written = new TreeMap<>(Arrays::compareUnsigned);
 
     private int keys;

@@ -78,7 +78,7 @@ public final class Transactor<P> {
     }
 
     /// Must be called before the calling thread reads or writes the store. If the thread is in the
-    /// callback of a call that changes many keys, this commits that call's changes so far (OC11).
+    /// callback of a call that changes many keys, this commits that call's changes so far (OC12).
     public void beforeUse() {
         SharedCommits<P> commits = shared();
         if (commits != null) {

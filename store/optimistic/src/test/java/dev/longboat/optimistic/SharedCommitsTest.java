@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/// Tests how shared commits meet refusals, unknown outcomes and slow callbacks (OC10, OC11).
+/// Tests how shared commits meet refusals, unknown outcomes and slow callbacks (OC11, OC12).
 final class SharedCommitsTest {
     private final MemoryPort port = new MemoryPort();
     private final StoreMap<Long, Long> map = new Structures<>(port).map("n/", Codec.LONG, Codec.DECIMAL);

@@ -23,7 +23,7 @@ final class MvStoreBatches implements BatchStore {
                 .fileName(directory.resolve("pairs.mv").toString())
                 .cacheSize(Math.toIntExact((Runtime.getRuntime().maxMemory() / 4) >> 20))
                 .open();
-        // By default, space is reused only after 45 seconds, because commits are usually not synced.
+        // By default, space is reused only after 45 seconds, in case a commit is not synced.
         store.setRetentionTime(0);
         pairs = store.openMap(
                 "pairs", new MVMap.Builder<byte[], byte[]>().keyType(new Keys()).valueType(ByteArrayDataType.INSTANCE));
