@@ -119,8 +119,8 @@ public final class ScheduledBackups implements AutoCloseable {
     /// Takes a last backup of what has been acknowledged, and ends the schedule. The store stays
     /// open. A program that closes the store need not call this.
     ///
-    /// If the store takes more writes, its close warns that no backup has them. But if this is called
-    /// while the JVM shuts down, as Spring does, the store's close takes one more backup.
+    /// If the store takes more writes, its close warns that no backup has them. But if this is
+    /// called while the JVM shuts down, as Spring does, the store's close takes one more backup.
     @Override
     public void close() {
         slot.end(run);
