@@ -26,6 +26,8 @@ final class Reference {
     private static final Pattern CODE =
             Pattern.compile("(?<![\\w-])--[a-z][a-z0-9-]*|\\b[A-Z]+_[A-Z_]+\\b|\\b[a-z0-9]+://(\\S*[^\\s,.;:)])?");
 
+    private static final Pattern INDENTED = Pattern.compile("(?m)^  .*(\n  .*)*");
+
     private final StringBuilder page = new StringBuilder();
 
     /// The options that every subcommand has too. They are described once.
@@ -94,16 +96,31 @@ final class Reference {
                 + Stream.of(command.aliases())
                         .map(alias -> ", also " + code(alias))
                         .collect(Collectors.joining()));
-        block(prose(command.usageMessage().description()));
+        description(command.usageMessage().description());
         arguments(Stream.concat(
                 command.positionalParameters().stream(),
                 command.options().stream().filter(option -> !common.contains(option.longestName()))));
         String footer =
                 plain(String.join("\n", command.usageMessage().footer())).strip();
         if (!footer.isEmpty()) {
-            block("```text\n" + footer + "\n```");
+            verbatim(footer);
         }
         ManPage.subcommands(command).forEach(this::command);
+    }
+
+    /// Writes a description. Its indented lines are a grammar or a list, and keep their layout.
+    private void description(String... lines) {
+        for (String part : INDENTED.splitWithDelimiters(String.join("\n", lines), 0)) {
+            if (part.startsWith("  ")) {
+                verbatim(plain(part));
+            } else if (!part.isBlank()) {
+                block(prose(part));
+            }
+        }
+    }
+
+    private void verbatim(String text) {
+        block("```text\n" + text + "\n```");
     }
 
     private void arguments(Stream<? extends ArgSpec> arguments) {
