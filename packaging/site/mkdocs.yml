@@ -12,10 +12,14 @@ theme:
   features: [navigation.sections, navigation.footer, search.highlight, content.code.copy]
 
 plugins: [search]
+extra_css: [tables.css]
+not_in_nav: |
+  /docs/decisions/0*
+  /javadoc/
 
 markdown_extensions:
   - tables
-  - pymdownx.superfences
+  - pymdownx.superfences: {relaxed_headers: true} # As on GitHub, words may follow the language.
   - toc:
       permalink: true
       # The same anchors as on GitHub.

@@ -53,6 +53,7 @@ record Manual(Path checkout, Map<String, String> places, boolean linksDirectorie
         places.remove("packaging/dist/README.md");
         places.put("README.md", "README.md");
         places.put("CONTRIBUTING.md", "CONTRIBUTING.md");
+        places.put("packaging/site/tables.css", "tables.css");
         return new Manual(checkout, Map.copyOf(places), false);
     }
 
