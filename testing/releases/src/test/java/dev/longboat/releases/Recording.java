@@ -39,7 +39,7 @@ record Recording(String release, String name) {
             "91a0c668",
             "e8ba82b985ace8a6f258c508a9bbcd8c549151f1ef72c12ed398761796df3141",
             "7b33b3b1",
-            "0d642594f9d97e75076884696c09b3b8237d047b8559f83ee84df9135b5b92cc");
+            "1e62cc0d278a8ed78757d820f4cf99d9f1c9215b6cc3974d3449980a6c01f339");
 
     private static Map<String, String> inOrder(String... releasesAndSums) {
         Map<String, String> sums = new LinkedHashMap<>();
