@@ -81,7 +81,7 @@ final class Commands {
                 .filter(ArgSpec::required)
                 .count();
         List<String> options = command.options().stream()
-                .filter(ArgSpec::required)
+                .filter(Commands::isAlwaysRequired)
                 .map(OptionSpec::longestName)
                 .sorted()
                 .toList();
@@ -93,6 +93,12 @@ final class Commands {
         for (Map.Entry<String, CommandLine> sub : command.subcommands().entrySet()) {
             addGrammar(facts, name + " " + sub.getKey(), sub.getValue().getCommandSpec());
         }
+    }
+
+    /// An option that only a group requires may be left out together with that group.
+    private static boolean isAlwaysRequired(OptionSpec option) {
+        return option.required()
+                && (option.group() == null || option.group().multiplicity().min() > 0);
     }
 
     private static void addArgument(Facts facts, String command, String what, ArgSpec argument) {
