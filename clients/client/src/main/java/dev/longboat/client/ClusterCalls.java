@@ -1,5 +1,6 @@
 package dev.longboat.client;
 
+import dev.longboat.client.internal.AdviceCalls;
 import dev.longboat.client.internal.WriteBackCalls;
 import dev.longboat.proto.v1.ClusterChange;
 import dev.longboat.proto.v1.ClusterGrpc;
@@ -7,6 +8,7 @@ import dev.longboat.proto.v1.ClusterStatusRequest;
 import dev.longboat.proto.v1.CompareReplicasRequest;
 import dev.longboat.proto.v1.DescribeNodeRequest;
 import dev.longboat.proto.v1.ListConditionsRequest;
+import dev.longboat.proto.v1.ListConditionsResponse;
 import dev.longboat.proto.v1.NodeHash;
 import dev.longboat.proto.v1.RotateCaRequest;
 import dev.longboat.proto.v1.VacuumRequest;
@@ -29,6 +31,7 @@ import java.util.OptionalLong;
 public final class ClusterCalls {
     static {
         WriteBackCalls.ACCESSOR.set(cluster -> new FollowedEtcdCalls(cluster.calls));
+        AdviceCalls.ACCESSOR.set(cluster -> new ServerAdviceCalls(cluster.calls, cluster));
     }
 
     private final CallDriver calls;
@@ -80,10 +83,14 @@ public final class ClusterCalls {
                 ClusterGrpc.getListConditionsMethod(),
                 Effect.READ,
                 ListConditionsRequest.getDefaultInstance(),
-                wire -> wire.getConditionsList().stream()
-                        .map(it -> new HealthCondition(
-                                it.getName(), it.getCritical(), it.getNode(), it.getMessage(), it.getNextStep()))
-                        .toList()));
+                ClusterCalls::conditions));
+    }
+
+    static List<HealthCondition> conditions(ListConditionsResponse wire) {
+        return wire.getConditionsList().stream()
+                .map(it -> new HealthCondition(
+                        it.getName(), it.getCritical(), it.getNode(), it.getMessage(), it.getNextStep()))
+                .toList();
     }
 
     /// A node of the second release has no features, and does not know that others wait for it.

@@ -1,6 +1,7 @@
 package dev.longboat.client;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.longboat.proto.internal.AdviceMethods;
 import dev.longboat.proto.v1.ClusterGrpc;
 import dev.longboat.proto.v1.LongboatGrpc;
 import io.grpc.CallOptions;
@@ -86,6 +87,7 @@ final class RoutedCall<Q, R> extends ClientCall<Q, R> {
     boolean needsNoLeader() {
         return method.equals(ClusterGrpc.getStatusMethod())
                 || method.equals(ClusterGrpc.getListConditionsMethod())
+                || AdviceMethods.SERVICE.equals(method.getServiceName())
                 || method.equals(ClusterGrpc.getDescribeMethod())
                 || method.equals(LongboatGrpc.getStatMethod());
     }

@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.longboat.api.Key;
 import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.Operation;
+import dev.longboat.api.Retention;
 import dev.longboat.api.StoreClosedException;
+import dev.longboat.api.StoreSettings;
 import dev.longboat.api.Transaction;
+import dev.longboat.api.TrimSettings;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
 import dev.longboat.engine.Store;
@@ -113,6 +116,27 @@ final class QuorumTest {
     }
 
     /// QU1.
+    @Test
+    void memberThatOpensWithOldOptions_changesNoSetting() throws IOException {
+        List<Quorum> three = three();
+        Store first = three.getFirst().store();
+        await(() -> first.put("a", "1").revision() > 0);
+        three.getLast().close();
+        store = STORE.toBuilder()
+                .retention(new Retention.Age(LONG))
+                .retentionFor("a", Duration.ofMinutes(1))
+                .dropsDeletedKeys(true)
+                .leasesMax(1)
+                .build();
+
+        Quorum again = open("c");
+
+        await(() -> again.store().put("a", "2").revision() > 0);
+        assertThat(again.store().settings()).isEqualTo(StoreSettings.defaults());
+        assertThat(again.store().trimSettings()).isEqualTo(TrimSettings.defaults());
+        assertThat(again.store().prefixHorizons().rules()).isEmpty();
+    }
+
     @Test
     void lock_goesToTheNextWhenItsQuorumIsClosed_andItsConditionFailsThen() throws Exception {
         List<Quorum> three = three();

@@ -76,7 +76,7 @@ final class ConsoleSite implements Site {
         SessionCalls sessions = new SessionCalls(resources.access());
         ServerCalls server = new ServerCalls(resources, whole, settings, measurement, times);
         ClusterCalls cluster = new ClusterCalls(resources, whole);
-        StorageCalls storage = new StorageCalls(measurement);
+        StorageCalls storage = new StorageCalls(measurement, whole);
         AccessCalls access = new AccessCalls(resources.access());
         PulseCalls pulse = new PulseCalls(resources);
         WatchCall watch = new WatchCall(resources);

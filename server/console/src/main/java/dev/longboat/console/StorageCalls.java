@@ -1,14 +1,17 @@
 package dev.longboat.console;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.longboat.access.GuardedStore;
 import dev.longboat.api.FileUse;
 import dev.longboat.api.SpaceStatistics;
 import dev.longboat.api.StoreStatistics;
 import dev.longboat.calls.Measurement;
+import dev.longboat.engine.RuleWait;
 import java.util.List;
 import java.util.Optional;
 
 /// Answers what fills the disk. Safe for concurrent use.
-record StorageCalls(Measurement measurement) {
+record StorageCalls(Measurement measurement, GuardedStore whole) {
     private static final String JOURNAL = "journal/";
 
     /// What is on the disk.
@@ -25,7 +28,20 @@ record StorageCalls(Measurement measurement) {
             long journalBytes,
             long tableBytes,
             List<File> segments,
-            List<File> tables) {}
+            List<File> tables,
+            Optional<List<Wait>> retentionWaits) {}
+
+    /// A rule for a prefix that waits for a Compact of etcd.
+    ///
+    /// @param compacted the revision of the last Compact; 0 if there has been none
+    private record Wait(@JsonUnwrapped PrefixName name, long compacted, long untilMs) {
+        static Wait of(RuleWait it) {
+            return new Wait(
+                    PrefixName.of(it.rule().prefix().bytes()),
+                    it.compactedRevision(),
+                    it.until().toEpochMilli());
+        }
+    }
 
     /// A file. What is neither live, nor history, nor garbage is overhead.
     ///
@@ -54,7 +70,9 @@ record StorageCalls(Measurement measurement) {
                 figures.journalBytes(),
                 figures.tableBytes(),
                 files(files, true),
-                files(files, false));
+                files(files, false),
+                Optional.of(whole.space().ruleWaits().stream().map(Wait::of).toList())
+                        .filter(all -> !all.isEmpty()));
     }
 
     private static List<File> files(List<FileUse> files, boolean areSegments) {

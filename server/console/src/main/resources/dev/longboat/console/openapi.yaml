@@ -1748,6 +1748,17 @@ components:
         table_bytes: {type: integer}
         segments: {type: array, items: {$ref: '#/components/schemas/File'}}
         tables: {type: array, items: {$ref: '#/components/schemas/File'}}
+        retention_waits:
+          description: The rules for prefixes that forget nothing more until a client of etcd compacts.
+          type: array
+          items:
+            type: object
+            required: [compacted, until_ms]
+            properties:
+              prefix: {type: string}
+              prefix_base64: {type: string}
+              compacted: {type: integer, description: 'The revision of the last Compact, or 0 if there has been none.'}
+              until_ms: {type: integer, description: When the rule goes on without a Compact.}
 
     File:
       type: object

@@ -71,6 +71,16 @@ final class LeftOutTest {
     }
 
     @Test
+    void storage_saysThatTheRuleWaits_onceAClientHasCompacted() {
+        assertThat(page.get("/storage").at("/retention_waits")).isEmpty();
+
+        console.store.compactAsync(5, new dev.longboat.engine.Caller()).join();
+
+        assertThat(page.get("/storage").at("/retention_waits"))
+                .startsWith("[{\"prefix\":\"/registry/leases/\",\"compacted\":5,\"until_ms\":");
+    }
+
+    @Test
     void watch_tellsItFromItsHorizonOn() throws Exception {
         console.store.put(LEASES + "shop/new", "renewed");
 

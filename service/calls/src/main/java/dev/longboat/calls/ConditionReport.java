@@ -14,6 +14,13 @@ public record ConditionReport(List<ReportedCondition> conditions, Set<ConditionT
     /// The report of a server that has no trouble.
     public static final ConditionReport EMPTY = new ConditionReport(List.of(), Set.of());
 
+    /// Returns the conditions that are more than advice, for callers who take any for a failure.
+    public List<ReportedCondition> troubles() {
+        return conditions.stream()
+                .filter(condition -> !condition.getName().equals(ConditionType.OPTIONS_DIFFER.id()))
+                .toList();
+    }
+
     /// Returns what a caller may learn who cannot read all keys: some names, and no sentences.
     public List<ReportedCondition> unrestricted() {
         return conditions.stream()

@@ -3,11 +3,14 @@ package dev.longboat.engine;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.longboat.api.VacuumStatus;
 import dev.longboat.engine.internal.base.Failures;
+import dev.longboat.engine.internal.compaction.PrefixAgeing;
 import dev.longboat.engine.internal.lsm.TableSet;
 import dev.longboat.engine.internal.lsm.TimeIndex;
+import dev.longboat.rows.TrimState;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
@@ -38,6 +41,20 @@ public final class StoreSpace {
         } finally {
             parts.state().release(set);
         }
+    }
+
+    /// Returns the rules for prefixes whose horizons cannot move before the next compaction. Never
+    /// blocks.
+    public List<RuleWait> ruleWaits() {
+        TrimState state = parts.state().trimState();
+        long nowMillis = parts.reads().clockCheck().clock().wallMillis();
+        long untilMillis = Math.min(state.waitingSinceMillis(), nowMillis) + PrefixAgeing.patienceMillis(state);
+        long horizon = Math.max(1, parts.state().reach().horizon());
+        return state.prefixes().stream()
+                .filter(it -> nowMillis < untilMillis && Math.max(it.horizon(), horizon) >= state.compacted() - 1)
+                .flatMap(it -> it.rule().stream())
+                .map(rule -> new RuleWait(rule, state.compacted(), Instant.ofEpochMilli(untilMillis)))
+                .toList();
     }
 
     /// Returns a future that completes when a store that is short of space has freed what it may.

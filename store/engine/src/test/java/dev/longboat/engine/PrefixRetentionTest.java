@@ -23,6 +23,7 @@ import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -126,6 +127,25 @@ final class PrefixRetentionTest {
         reopen(tiny());
         write(70);
         assertThat(horizon()).isEqualTo(store.revision() - 60);
+    }
+
+    @Test
+    void ruleThatWaits_saysForWhatAndUntilWhen() {
+        store.configureTrimming(store.trimSettings().withCompactedHistory(Optional.of(Duration.ofDays(1))));
+        store.configureRetentionRules(List.of(RULE));
+        Instant first = Instant.ofEpochMilli(clock.wallMillis()).plus(Duration.ofMinutes(15));
+        write(10);
+        assertThat(store.space().ruleWaits()).containsExactly(new RuleWait(RULE, 0, first));
+
+        store.compactAsync(8, new Caller()).join();
+        Instant next = Instant.ofEpochMilli(clock.wallMillis()).plus(Duration.ofDays(1));
+        assertThat(store.space().ruleWaits()).as("the horizon may still move").isEmpty();
+        write(80);
+        reopen(tiny());
+        assertThat(store.space().ruleWaits()).containsExactly(new RuleWait(RULE, 8, next));
+
+        clock.advance(Duration.ofDays(1));
+        assertThat(store.space().ruleWaits()).isEmpty();
     }
 
     @Test

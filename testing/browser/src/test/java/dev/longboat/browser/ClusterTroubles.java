@@ -4,12 +4,14 @@ import static dev.longboat.browser.ConsolePage.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.api.Key;
+import dev.longboat.api.StoreSettings;
 import dev.longboat.certs.Authority;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.LinuxDisk;
 import dev.longboat.engine.Errand;
 import dev.longboat.engine.Replica;
 import dev.longboat.engine.ReplicaEntry;
+import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.engine.StorePorts;
 import dev.longboat.rig.Child;
@@ -111,6 +113,17 @@ final class ClusterTroubles {
                 .server();
         soon(() -> at.run(server, "cluster rotate-ca begin"));
         return Trouble.endedBy(server, "lbclient cluster rotate-ca", () -> at.run(server, "cluster rotate-ca cancel"));
+    }
+
+    static Trouble overruledOption(Installation at) throws Exception {
+        RunningServer server = at.node(
+                        "n1", Map.of(Setting.NODE, "n1", Setting.CLUSTER, plan(1), Setting.RETENTION, "1h"))
+                .server();
+        Store store = server.store();
+        soon(() -> assertThat(store.settings()).isNotEqualTo(StoreSettings.defaults()));
+        StoreSettings asked = store.settings();
+        store.configure(StoreSettings.defaults());
+        return Trouble.endedBy(server, "Correct or remove the option", () -> store.configure(asked));
     }
 
     static Trouble slowClock(Installation at) throws Exception {

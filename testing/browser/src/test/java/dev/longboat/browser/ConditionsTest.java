@@ -92,6 +92,7 @@ final class ConditionsTest {
             case NODE_SILENT -> ClusterTroubles.stoppedNode(at);
             case NODE_UNREADY -> ClusterTroubles.nodeThatHangsInItsStop(at);
             case NODE_WARNING -> ClusterTroubles.unfinishedRotation(at);
+            case OPTIONS_DIFFER -> ClusterTroubles.overruledOption(at);
             case REPLICA_DIFFERS -> ClusterTroubles.nodeWithOtherData(at);
             case SITE_SILENT -> ServerTroubles.stoppedSite(at);
             case SITE_STALLED -> ServerTroubles.salvagedSite(at);
@@ -117,7 +118,7 @@ final class ConditionsTest {
         page.sees(".conditions li", trouble.advice().replace("`", ""));
         browser.picture(type.id());
         Installation.Ended health = at.lbclient(trouble.server(), Map.of(), "health", "-o", "json");
-        assertThat(health.code()).as("%s", health).isEqualTo(12);
+        assertThat(health.code()).as("%s", health).isEqualTo(type == ConditionType.OPTIONS_DIFFER ? 0 : 12);
         assertThat(JsonMapper.shared().readTree(health.out()).path("conditions"))
                 .anySatisfy(it -> {
                     assertThat(it.path("name").asString()).isEqualTo(type.id());

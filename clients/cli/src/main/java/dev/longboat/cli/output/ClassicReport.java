@@ -6,6 +6,7 @@ import dev.longboat.client.KeyVersion;
 import dev.longboat.client.PrefixHorizon;
 import dev.longboat.client.ServerStat;
 import dev.longboat.client.WatchEvent;
+import dev.longboat.proto.internal.WaitingRule;
 import java.io.IOException;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -72,7 +73,7 @@ public final class ClassicReport implements Report {
     }
 
     @Override
-    public void stat(ServerStat stat, List<PrefixHorizon> rules) throws IOException {
+    public void stat(ServerStat stat, List<PrefixHorizon> rules, List<WaitingRule> waits) throws IOException {
         ServerStat.Totals totals = stat.totals();
         stdout.line(words.statistics);
         stdout.line(words.keys + stat.keys());

@@ -9,6 +9,7 @@ import dev.longboat.client.PrefixHorizon;
 import dev.longboat.client.ServerStat;
 import dev.longboat.client.Value;
 import dev.longboat.client.WatchEvent;
+import dev.longboat.proto.internal.WaitingRule;
 import java.io.IOException;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -71,8 +72,8 @@ public final class CsvReport implements Report {
     }
 
     @Override
-    public void stat(ServerStat stat, List<PrefixHorizon> rules) throws IOException {
-        fields(StatFields.of(stat, rules, zone));
+    public void stat(ServerStat stat, List<PrefixHorizon> rules, List<WaitingRule> waits) throws IOException {
+        fields(StatFields.of(stat, rules, waits, zone));
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.longboat.client.PrefixHorizon;
 import dev.longboat.client.ServerStat;
 import dev.longboat.client.Value;
 import dev.longboat.client.WatchEvent;
+import dev.longboat.proto.internal.WaitingRule;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -97,14 +98,20 @@ public final class JsonReport implements Report {
     }
 
     @Override
-    public void stat(ServerStat stat, List<PrefixHorizon> rules) throws IOException {
+    public void stat(ServerStat stat, List<PrefixHorizon> rules, List<WaitingRule> waits) throws IOException {
         Records rows = new Records("retention_for", "prefix", "age_ms", "oldest_revision");
         rules.forEach(it ->
                 rows.row(it.prefix(), it.age().<Object>map(Duration::toMillis).orElse(""), it.oldestRevision()));
+        Records waiting = new Records("retention_waits", "prefix", "compacted_revision", "until");
+        waits.forEach(it -> waiting.row(
+                Key.of(it.prefix()), it.compactedRevision(), it.until().toString()));
         document(json -> {
-            fields(json, StatFields.of(stat, List.of(), zone));
+            fields(json, StatFields.of(stat, List.of(), List.of(), zone));
             if (!rules.isEmpty()) {
                 list(json, rows);
+            }
+            if (!waits.isEmpty()) {
+                list(json, waiting);
             }
         });
     }

@@ -7,6 +7,7 @@ import dev.longboat.client.KeyVersion;
 import dev.longboat.client.PrefixHorizon;
 import dev.longboat.client.ServerStat;
 import dev.longboat.client.WatchEvent;
+import dev.longboat.proto.internal.WaitingRule;
 import java.io.IOException;
 import java.util.List;
 
@@ -44,7 +45,7 @@ public sealed interface Report permits TableReport, JsonReport, CsvReport, RawRe
     void count(long keys) throws IOException;
 
     /// Writes the server's version and statistics.
-    void stat(ServerStat stat, List<PrefixHorizon> rules) throws IOException;
+    void stat(ServerStat stat, List<PrefixHorizon> rules, List<WaitingRule> waits) throws IOException;
 
     /// Writes the result of an administrative verb.
     void facts(Facts facts) throws IOException;

@@ -1,9 +1,11 @@
 package dev.longboat.cli.output;
 
 import dev.longboat.cli.language.Phrase;
+import dev.longboat.client.Key;
 import dev.longboat.client.NodeState;
 import dev.longboat.client.PrefixHorizon;
 import dev.longboat.client.ServerStat;
+import dev.longboat.proto.internal.WaitingRule;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -24,10 +26,11 @@ public final class StatFields {
 
     private StatFields() {}
 
-    static List<Field> of(ServerStat stat, List<PrefixHorizon> rules, ZoneId zone) {
+    static List<Field> of(ServerStat stat, List<PrefixHorizon> rules, List<WaitingRule> waits, ZoneId zone) {
         return Stream.of(
                         ofServer(stat, zone),
                         rules.stream().map(StatFields::rule).toList(),
+                        waits.stream().map(it -> waiting(it, zone)).toList(),
                         ofNode(stat.node()))
                 .flatMap(List::stream)
                 .toList();
@@ -39,6 +42,17 @@ public final class StatFields {
                 .map(age -> Phrase.of("%s=%s, oldest revision %d", prefix, shown(age), rule.oldestRevision()))
                 .orElseGet(() -> Phrase.of("%s (rule removed), oldest revision %d", prefix, rule.oldestRevision()));
         return new Field("retention_for", shown.toString(), shown);
+    }
+
+    private static Field waiting(WaitingRule rule, ZoneId zone) {
+        String prefix = ShownText.of(Key.of(rule.prefix()));
+        String until = LOCAL_SECONDS.format(rule.until().atZone(zone));
+        Phrase shown = rule.compactedRevision() == 0
+                ? Phrase.of("%s waits for the first Compact of an etcd client, at most until %s", prefix, until)
+                : Phrase.of(
+                        "%s waits for a Compact of an etcd client beyond revision %d, at most until %s",
+                        prefix, rule.compactedRevision(), until);
+        return new Field("retention_waits", shown.toString(), shown);
     }
 
     /// Returns the name of a role in a cluster.

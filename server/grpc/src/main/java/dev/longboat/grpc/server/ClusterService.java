@@ -139,7 +139,7 @@ public final class ClusterService implements BindableService {
                 resources.statistics().conditions(),
                 responder,
                 report -> responder.answer(Reply.of(ListConditionsResponse.newBuilder()
-                        .addAllConditions(report.conditions())
+                        .addAllConditions(report.troubles())
                         .build())));
     }
 

@@ -7,8 +7,8 @@ import dev.longboat.etcdproto.internal.connection.EtcdTls;
 import dev.longboat.peers.Member;
 import dev.longboat.peers.internal.CaSource;
 import dev.longboat.server.config.ConfigException;
+import dev.longboat.server.config.KeptSettings;
 import dev.longboat.server.config.ServerConfig;
-import dev.longboat.server.config.Setting;
 import dev.longboat.server.config.TlsFiles;
 import dev.longboat.server.health.CertificateCheck;
 import dev.longboat.server.listen.Backing;
@@ -174,13 +174,7 @@ public final class Protection implements AutoCloseable {
 
     /// Returns those settings of a start that the store keeps, as options; empty if there are none.
     static String settingsGiven(ServerConfig config) {
-        return Stream.of(
-                        Setting.RETENTION,
-                        Setting.RETENTION_FOR,
-                        Setting.DELETED_KEYS,
-                        Setting.ETCD_HISTORY,
-                        Setting.COMPRESSION,
-                        Setting.LEASES)
+        return KeptSettings.OPTIONS.stream()
                 .flatMap(setting -> Stream.ofNullable(config.given().get(setting))
                         .map(value -> setting.option() + " " + value.text()))
                 .collect(Collectors.joining(" "));

@@ -1,14 +1,11 @@
 package dev.longboat.server.node;
 
-import dev.longboat.api.NotLeadingException;
-import dev.longboat.api.RetentionRule;
-import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.StoreException;
-import dev.longboat.api.StoreSettings;
-import dev.longboat.api.TrimSettings;
-import dev.longboat.engine.Store;
+import dev.longboat.disk.LinuxDisk;
 import dev.longboat.peers.EntranceException;
 import dev.longboat.peers.Member;
+import dev.longboat.proto.v1.ClusterStatus;
+import dev.longboat.raft.Node;
 import dev.longboat.server.config.ConfigException;
 import dev.longboat.server.config.ServerConfig;
 import dev.longboat.server.listen.Listening;
@@ -19,8 +16,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /// A running node of a cluster: a member, and the services on its store. When the store is
 /// exchanged for a copy, the services close and open again on the same ports. Safe for concurrent
@@ -28,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 public final class RunningNode implements Running {
     private static final System.Logger LOGGER = System.getLogger("dev.longboat.server.RunningNode");
     private static final long LOOK_MILLIS = 200;
+    private static final long REVIEW_MILLIS = 1000;
 
     /// How often services try to open again, because a connection may hold their port for a moment.
     private static final int REOPENINGS_MAX = 25;
@@ -36,7 +36,7 @@ public final class RunningNode implements Running {
     private final String version;
     private final List<String> invitations;
     private final Startup startup;
-    private final TrimSetup trim;
+    private final ClusterSetup setup;
     private final CompletableFuture<Void> closing = new CompletableFuture<>();
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
     private final CompletableFuture<Void> tending;
@@ -47,14 +47,15 @@ public final class RunningNode implements Running {
             String version,
             List<String> invitations,
             Startup startup,
-            TrimSetup trim,
+            ClusterSetup setup,
             NodeServices services) {
         this.member = member;
         this.version = version;
         this.invitations = invitations;
         this.startup = startup;
-        this.trim = trim;
+        this.setup = setup;
         this.services = services;
+        reportOptions();
         var _ = member.ended().whenComplete((_, cause) -> {
             if (!closing.isDone()) {
                 failure.complete(cause == null ? new IllegalStateException("the node has ended") : cause);
@@ -86,9 +87,10 @@ public final class RunningNode implements Running {
         Optional<RunningNode> started = Optional.empty();
         try {
             startup.webPort().listenEarly();
+            boolean hadCluster = hasCluster(config);
             Optional<Member> member = opening.open(version, listening, secrets, startup.webPort());
             if (member.isPresent()) {
-                started = serve(config, version, member.get(), startup, stop);
+                started = serve(config, version, member.get(), hadCluster, startup, stop);
             }
             return started;
         } finally {
@@ -100,7 +102,12 @@ public final class RunningNode implements Running {
 
     /// Waits until a member has a cluster, and serves its store. Otherwise it is closed.
     private static Optional<RunningNode> serve(
-            ServerConfig config, String version, Member member, Startup startup, CompletableFuture<?> stop)
+            ServerConfig config,
+            String version,
+            Member member,
+            boolean hadCluster,
+            Startup startup,
+            CompletableFuture<?> stop)
             throws ConfigException, IOException {
         boolean isServing = false;
         try {
@@ -109,18 +116,47 @@ public final class RunningNode implements Running {
                 return Optional.empty();
             }
             List<String> invitations = invite(member);
-            TrimSetup trim = new TrimSetup(config);
-            trim.begin(member.node().join().store());
+            Node node = member.node().join();
+            new TrimSetup(config).check(node.store());
+            ClusterSetup setup =
+                    new ClusterSetup(config, LinuxDisk.at(config.data()), arrival(config, node, hadCluster));
+            if (setup.isUrgent(node.store())) {
+                setup.attempt(node.store(), node::featuresInUse);
+            }
             WarmUp.run(config, member, stop);
             NodeServices services = NodeServices.openFirst(config, version, member, startup);
             isServing = true;
-            return Optional.of(new RunningNode(member, version, invitations, startup, trim, services));
+            return Optional.of(new RunningNode(member, version, invitations, startup, setup, services));
         } catch (RuntimeException e) {
             throw firstCause(member, e);
         } finally {
             if (!isServing) {
                 close(member);
             }
+        }
+    }
+
+    /// The opening of the member says what is wrong with a directory that cannot be read.
+    private static boolean hasCluster(ServerConfig config) {
+        try {
+            return Member.hasCluster(config.data());
+        } catch (IOException _) {
+            return true;
+        }
+    }
+
+    private static ClusterSetup.Arrival arrival(ServerConfig config, Node node, boolean hadCluster) {
+        if (hadCluster) {
+            return ClusterSetup.Arrival.RESTARTED;
+        }
+        try {
+            return Node.clusterAt(LinuxDisk.at(config.data()))
+                            .filter(cluster -> cluster.founders().contains(node.id()))
+                            .isPresent()
+                    ? ClusterSetup.Arrival.FOUNDED
+                    : ClusterSetup.Arrival.JOINED;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -159,24 +195,43 @@ public final class RunningNode implements Running {
     /// The thread `lb-node`.
     private void tend() {
         try {
-            boolean isConfigured = Protection.settingsGiven(services.config()).isEmpty();
+            CompletableFuture<?> due = CompletableFuture.anyOf(closing, services.exchanged());
             while (!closing.isDone()) {
-                CompletableFuture<?> due = CompletableFuture.anyOf(closing, services.exchanged());
-                boolean isSettled =
-                        isConfigured && trim.isDone() && !startup.rootUser().isPending();
-                (isSettled ? due : due.completeOnTimeout(null, LOOK_MILLIS, TimeUnit.MILLISECONDS)).join();
+                if (setup.takeChange()) {
+                    server().protection().noteSettings(services.config());
+                }
+                await(due);
                 if (services.exchanged().isDone() && !closing.isDone()) {
                     reopen();
+                    due = CompletableFuture.anyOf(closing, services.exchanged());
                 } else if (startup.rootUser().isPending()) {
                     startup.rootUser().createInCluster(server().protection().access());
-                } else if (!isConfigured && member.here().getReady()) {
-                    isConfigured = configure(services.config(), services.server());
-                } else if (!trim.isDone() && member.here().getReady()) {
-                    configureTrimming();
+                } else if (!closing.isDone() && member.here().getReady()) {
+                    configure();
                 }
             }
-        } catch (ConfigException | IOException | RuntimeException | Error e) {
+        } catch (ConfigException
+                | IOException
+                | ExecutionException
+                | InterruptedException
+                | RuntimeException
+                | Error e) {
             failure.complete(e);
+        }
+    }
+
+    /// Waits for the next step. An option may be held back for weeks, so this leaves nothing behind.
+    private void await(CompletableFuture<?> due) throws ExecutionException, InterruptedException {
+        try {
+            if (setup.isPending() || startup.rootUser().isPending()) {
+                due.get(LOOK_MILLIS, TimeUnit.MILLISECONDS);
+            } else if (setup.needsReview()) {
+                due.get(REVIEW_MILLIS, TimeUnit.MILLISECONDS);
+            } else {
+                due.get();
+            }
+        } catch (TimeoutException _) {
+            // It is time to look again.
         }
     }
 
@@ -188,6 +243,7 @@ public final class RunningNode implements Running {
             try {
                 services = services.reopen(version, member, startup);
                 server().store().scrub().bytesPerSecond(scrubRate);
+                reportOptions();
                 return;
             } catch (IOException e) {
                 closing.copy()
@@ -200,46 +256,23 @@ public final class RunningNode implements Running {
         }
     }
 
-    /// Gives the store the settings of this start, which then hold for all nodes.
-    ///
-    /// @return false when it is to be tried again
-    private static boolean configure(ServerConfig config, RunningServer server) {
-        Store store = server.store();
-        try {
-            store.snapshot().close(); // The settings are now those of the leader.
-            StoreSettings present = store.settings();
-            StoreSettings wanted = new StoreSettings(
-                    config.retention().orElse(present.retention()),
-                    config.leasesMax().orElse(present.leasesMax()),
-                    config.compression()
-                            .or(present::compression)
-                            .filter(name -> !name.equals(ServerConfig.NO_COMPRESSION)));
-            if (!wanted.equals(present)) {
-                new TrimSetup(config).makeWayForRetention(store);
-                store.configure(wanted);
-                server.protection().noteSettings(config);
-                LOGGER.log(
-                        System.Logger.Level.INFO,
-                        "the cluster now has the settings {0}",
-                        Protection.settingsGiven(config));
-            }
-        } catch (NotLeadingException | StoreClosedException _) {
-            return false;
-        } catch (StoreException e) {
-            LOGGER.log(System.Logger.Level.ERROR, "the settings of the cluster stay as they are: {0}", e.getMessage());
+    private void configure() {
+        if (setup.isPending()) {
+            setup.attempt(server().store(), member.node().join()::featuresInUse);
         }
-        return true;
+        if (setup.needsReview()) {
+            setup.review(
+                    server().store(),
+                    member.status()
+                            .exceptionally(_ -> ClusterStatus.getDefaultInstance())
+                            .join());
+        }
     }
 
-    private void configureTrimming() {
-        Store store = server().store();
-        TrimSettings before = store.trimSettings();
-        List<RetentionRule> rules = store.prefixHorizons().rules();
-        trim.attempt(store);
-        if (!store.trimSettings().equals(before)
-                || !store.prefixHorizons().rules().equals(rules)) {
-            server().protection().noteSettings(services.config());
-        }
+    private void reportOptions() {
+        RunningServer server = server();
+        ClusterSetup own = setup;
+        server.health().add(() -> own.findings(server.store()));
     }
 
     public Member member() {

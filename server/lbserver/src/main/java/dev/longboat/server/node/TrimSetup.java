@@ -1,11 +1,8 @@
 package dev.longboat.server.node;
 
-import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.KeyRange;
-import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.Retention;
 import dev.longboat.api.RetentionRule;
-import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.TrimSettings;
 import dev.longboat.api.View;
@@ -13,6 +10,7 @@ import dev.longboat.engine.SiteStore;
 import dev.longboat.engine.Snapshot;
 import dev.longboat.engine.Store;
 import dev.longboat.server.config.ConfigException;
+import dev.longboat.server.config.KeptSettings;
 import dev.longboat.server.config.RetentionText;
 import dev.longboat.server.config.ServerConfig;
 import dev.longboat.server.config.TrimConfig;
@@ -22,42 +20,32 @@ import java.util.Optional;
 
 /// Gives a store the [TrimSettings] and the rules for prefixes that a start asks for. A new store
 /// that serves or follows etcd gets defaults with which it does not grow for ever. Another store
-/// keeps what it has, so that no client wipes its history unasked. Confined to one thread at a
-/// time.
+/// keeps what it has, so that no client wipes its history unasked. Immutable.
 public final class TrimSetup {
     private static final System.Logger LOGGER = System.getLogger("dev.longboat.server.TrimSetup");
     private static final Duration NEW_HISTORY = Duration.ofHours(24);
 
     private final ServerConfig config;
-    private boolean isDone;
-
-    /// Whether the store has been seen to be new. Clients may write before a cluster can take the
-    /// settings.
-    private boolean wasNew;
-
-    private boolean hasWarned;
 
     public TrimSetup(ServerConfig config) {
         this.config = config;
-        this.isDone = !holdsEtcdKeys() && config.trim().isEmpty();
     }
 
-    /// Does what must be done before a store is served. A node waits for the leader here only if
-    /// its store is new, so that no client writes to that first.
+    /// Does what must be done before a single store is served. A node has a [ClusterSetup].
     ///
     /// @throws ConfigException when what the store forgets does not suit what the server is to do
     public void begin(Store store) throws ConfigException {
         check(store);
         try {
-            if (!isDone && (!store.isReplica() || isNew(store))) {
-                attempt(store);
-            }
-        } catch (StoreClosedException _) {
-            // A snapshot replaces the store, so the cluster is not new.
+            KeptSettings present = KeptSettings.of(store);
+            KeptSettings start = holdsEtcdKeys() && isNew(store) ? present.with(ofNewStore(store)) : present;
+            configure(store, present, start.with(config, KeptSettings.OPTIONS));
+        } catch (StoreException e) {
+            LOGGER.log(System.Logger.Level.ERROR, "what the store forgets stays as it is: {0}", e.getMessage());
         }
     }
 
-    private boolean holdsEtcdKeys() {
+    boolean holdsEtcdKeys() {
         return config.etcd().isPresent() || config.follow().isPresent();
     }
 
@@ -105,38 +93,14 @@ public final class TrimSetup {
         return new ConfigException(List.of(sentence));
     }
 
-    /// Whether nothing is left to try.
-    boolean isDone() {
-        return isDone;
+    /// Whether a store [is empty][#isEmpty] and has no trim settings.
+    static boolean isNew(Store store) {
+        return store.trimSettings().equals(TrimSettings.defaults()) && isEmpty(store);
     }
 
-    /// Tries to change the settings, unless that is done. In a cluster this waits for the leader.
-    void attempt(Store store) {
-        if (isDone) {
-            return;
-        }
-        try {
-            store.snapshot().close(); // What this node knows is now as new as the leader's.
-            wasNew |= isNew(store);
-            configure(store);
-        } catch (NotLeadingException | StoreClosedException _) {
-            return;
-        } catch (StoreException e) {
-            if (e instanceof InvalidRequestException && store.isReplica() && !isSite(store)) {
-                warnOnce(e);
-                return;
-            }
-            LOGGER.log(System.Logger.Level.ERROR, "what the store forgets stays as it is: {0}", e.getMessage());
-        }
-        isDone = true;
-    }
-
-    /// Whether a store has no keys, no history of any, and no trim settings, as far as this node
-    /// knows.
-    private static boolean isNew(Store store) {
-        if (store.statistics().keys() > 0
-                || store.oldestRevision() > 1
-                || !store.trimSettings().equals(TrimSettings.defaults())) {
+    /// Whether a store has no keys and no history of any, as far as this node knows.
+    static boolean isEmpty(Store store) {
+        if (store.statistics().keys() > 0 || store.oldestRevision() > 1) {
             return false;
         }
         try (Snapshot now = store.localSnapshot(View.NEWEST)) {
@@ -144,22 +108,25 @@ public final class TrimSetup {
         }
     }
 
-    private void configure(Store store) {
-        TrimSettings present = store.trimSettings();
-        boolean getsDefaults = wasNew && holdsEtcdKeys() && present.equals(TrimSettings.defaults());
-        TrimSettings wanted =
-                config.trim().over(getsDefaults ? new TrimSettings(Optional.of(NEW_HISTORY), !isSite(store)) : present);
-        if (!wanted.equals(present)) {
-            store.configureTrimming(wanted);
+    /// Returns the trim settings for a new store that holds the keys of etcd.
+    TrimSettings ofNewStore(Store store) {
+        return config.trim().over(new TrimSettings(Optional.of(NEW_HISTORY), !isSite(store)));
+    }
+
+    /// Gives a store the trim settings and the rules that are wanted, where it has others.
+    ///
+    /// @param present what the store had when that was decided
+    void configure(Store store, KeptSettings present, KeptSettings wanted) {
+        if (!wanted.trim().equals(present.trim())) {
+            store.configureTrimming(wanted.trim());
             LOGGER.log(
                     System.Logger.Level.INFO,
                     "from now on, {0}",
-                    TrimConfig.told(wanted, store.settings().retention()));
+                    TrimConfig.told(wanted.trim(), store.settings().retention()));
         }
-        config.trim()
-                .rules()
-                .filter(rules -> !rules.equals(store.prefixHorizons().rules()))
-                .ifPresent(rules -> configureRules(store, rules));
+        if (!wanted.rules().equals(present.rules())) {
+            configureRules(store, wanted.rules());
+        }
     }
 
     private static void configureRules(Store store, List<RetentionRule> rules) {
@@ -174,17 +141,7 @@ public final class TrimSetup {
                         RetentionText.told(history)));
     }
 
-    private boolean isSite(Store store) {
+    boolean isSite(Store store) {
         return config.site().isPresent() || SiteStore.knownNameOf(store).isPresent();
-    }
-
-    private void warnOnce(StoreException refusal) {
-        if (!hasWarned) {
-            hasWarned = true;
-            LOGGER.log(
-                    System.Logger.Level.WARNING,
-                    "--retention-for, --etcd-history and --deleted-keys must wait: {0}",
-                    refusal.getMessage());
-        }
     }
 }

@@ -10,6 +10,8 @@ import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.client.HealthCondition;
 import dev.longboat.client.LongboatException;
+import dev.longboat.client.internal.AdviceCalls;
+import dev.longboat.proto.internal.AdviceMethods;
 import java.io.IOException;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -20,21 +22,23 @@ import picocli.CommandLine.Command;
         description = {
             "List what needs a person, and what to do about it.",
             "This covers certificates, space, backups, damage, clocks, sites and all nodes. If anything is listed, the",
-            "exit code is 12."
+            "exit code is 12, except for the warning options_differ."
         },
         footer = {"", "Examples:", "  lbclient health", "  lbclient health -o json | jq -r '.conditions[].name'"})
 public final class HealthVerb implements Verb {
     @Override
     public ExitCode run(Call call) throws IOException {
-        List<HealthCondition> conditions = call.client().cluster().health();
+        List<HealthCondition> conditions =
+                AdviceCalls.of(call.client().cluster()).conditions();
+        boolean isHealthy = conditions.stream().allMatch(it -> it.name().equals(AdviceMethods.OPTIONS_DIFFER));
         if (call.format() == OutputFormat.table) {
             show(call, conditions);
         } else {
             Records rows = new Records("conditions", "name", "severity", "node", "message", "next_step");
             conditions.forEach(it -> rows.row(it.name(), severity(it), it.node(), it.message(), it.nextStep()));
-            call.report().records(new Facts().flag("healthy", conditions.isEmpty()), rows);
+            call.report().records(new Facts().flag("healthy", isHealthy), rows);
         }
-        return conditions.isEmpty() ? ExitCode.OK : ExitCode.DEGRADED;
+        return isHealthy ? ExitCode.OK : ExitCode.DEGRADED;
     }
 
     private static void show(Call call, List<HealthCondition> conditions) throws IOException {
@@ -57,7 +61,7 @@ public final class HealthVerb implements Verb {
     /// Names the conditions after a verdict that does not cover them all.
     static void mention(Call call) {
         try {
-            List<String> names = call.client().cluster().health().stream()
+            List<String> names = AdviceCalls.of(call.client().cluster()).conditions().stream()
                     .map(HealthCondition::name)
                     .distinct()
                     .toList();

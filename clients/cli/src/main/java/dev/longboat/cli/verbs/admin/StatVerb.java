@@ -4,6 +4,7 @@ import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.client.LongboatException;
+import dev.longboat.client.internal.AdviceCalls;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 
@@ -16,7 +17,11 @@ import picocli.CommandLine.Command;
 public final class StatVerb implements Verb {
     @Override
     public ExitCode run(Call call) throws IOException {
-        call.report().stat(call.client().stat(), call.client().survey().prefixHorizons());
+        call.report()
+                .stat(
+                        call.client().stat(),
+                        call.client().survey().prefixHorizons(),
+                        AdviceCalls.of(call.client().cluster()).waitingRules());
         try {
             var _ = ClockVerb.warnIfAhead(call, call.client().clock().read());
         } catch (LongboatException _) {

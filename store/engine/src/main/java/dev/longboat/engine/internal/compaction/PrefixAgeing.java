@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 /// horizons wait there. But an import compacts only once, and must not stop the rules for ever. So
 /// they no longer wait when nobody has compacted for a day. A store that limits its compacted
 /// history expects such a client, and waits a shorter time for its first compaction.
-final class PrefixAgeing {
+public final class PrefixAgeing {
     private static final System.Logger LOGGER = System.getLogger("dev.longboat.engine");
     private static final long PATIENCE_MILLIS = TimeUnit.DAYS.toMillis(1);
 
@@ -79,10 +79,15 @@ final class PrefixAgeing {
             seenMillis = clock.monotonicMillis();
         }
         long waited = Math.max(clock.monotonicMillis() - seenMillis, wall.orElse(sinceMillis) - sinceMillis);
+        return patienceMillis(trimState) - waited;
+    }
+
+    /// Returns for how long the horizons wait, from [TrimState#waitingSinceMillis] on.
+    public static long patienceMillis(TrimState trimState) {
         if (trimState.compacted() > 0) {
-            return PATIENCE_MILLIS - waited;
+            return PATIENCE_MILLIS;
         }
-        return trimState.settings().compactedHistory().isPresent() ? FIRST_PATIENCE_MILLIS - waited : 0;
+        return trimState.settings().compactedHistory().isPresent() ? FIRST_PATIENCE_MILLIS : 0;
     }
 
     private void tellOfWait(RetentionRule rule, long waitMillis) {

@@ -42,16 +42,18 @@ export const Forgotten = ({ moment }) =>
   html`<${LeftOut} prefixes=${moment?.horizons?.filter(({ oldest }) => moment.revision < oldest)} />`;
 
 /**
- * Lists each rule with its horizon.
- * @param {{ moment?: Moment }} props
+ * Lists each rule with its horizon, and says which rules wait.
+ * @param {{ moment?: Moment, waits?: { prefix: string, compacted: number, until_ms: number }[] }} props
  */
-export const Horizons = ({ moment }) => moment?.horizons && html`
+export const Horizons = ({ moment, waits = [] }) => moment?.horizons && html`
   <section class="horizons">
     <h2>${text.horizons.title}</h2>
     <table>
       <thead><tr>${text.horizons.heads.map((/** @type {string} */ head) => html`<th>${head}</th>`)}</tr></thead>
       <tbody>${moment.horizons.map((horizon) => html`<${Row} key=${horizon.prefix} ...${horizon} />`)}</tbody>
     </table>
+    ${waits.map(({ prefix, compacted, until_ms: until }) => html`
+      <p class="notice" key=${prefix}>${text.horizons.waits(brief(prefix, 60), compacted, format.moment(until, true))}</p>`)}
   </section>`;
 
 /** @param {Horizon} props */

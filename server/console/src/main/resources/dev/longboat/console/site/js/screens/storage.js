@@ -20,7 +20,7 @@ export function Storage({ moment }) {
       </p>
     </div>
     ${disk.measuring ? html`<${Sizes} disk=${disk} />` : html`<${Files} disk=${disk} />`}
-    <${Horizons} moment=${moment} />`}</>`;
+    <${Horizons} moment=${moment} waits=${disk.retention_waits} />`}</>`;
 }
 
 const Free = ({ size }) => size !== undefined && html`

@@ -501,6 +501,9 @@ export default {
     title: 'Prefixes with a shorter history',
     heads: ['Prefix', 'History', 'Horizon'],
     removed: 'rule removed',
+    waits: (prefix, compacted, until) => `The rule for ${prefix} waits for ${compacted > 0
+      ? `a Compact of an etcd client beyond revision ${compacted}`
+      : 'the first Compact of an etcd client'}, at most until ${until}.`,
     leftOut: (prefixes) => `Left out, because their history does not reach back that far: ${prefixes}.`,
     inPart: 'These keys stay as they are, so a transaction may be taken back only in part.',
   },

@@ -511,6 +511,9 @@ export default {
     title: 'Prefijos con un historial más corto',
     heads: ['Prefijo', 'Historial', 'Horizonte'],
     removed: 'regla eliminada',
+    waits: (prefix, compacted, until) => `La regla de ${prefix} espera ${compacted > 0
+      ? `un Compact de un cliente de etcd posterior a la revisión ${compacted}`
+      : 'el primer Compact de un cliente de etcd'}, como máximo hasta ${until}.`,
     leftOut: (prefixes) => `Se omiten, porque su historial no llega tan atrás: ${prefixes}.`,
     inPart: 'Estas claves quedan como están, así que una transacción puede deshacerse solo en parte.',
   },

@@ -508,6 +508,9 @@ export default {
     title: 'Prefixos com um histórico mais curto',
     heads: ['Prefixo', 'Histórico', 'Horizonte'],
     removed: 'regra removida',
+    waits: (prefix, compacted, until) => `A regra de ${prefix} espera ${compacted > 0
+      ? `um Compact de um cliente do etcd posterior à revisão ${compacted}`
+      : 'o primeiro Compact de um cliente do etcd'}, no máximo até ${until}.`,
     leftOut: (prefixes) => `Ficam de fora, porque o seu histórico não vai tão longe: ${prefixes}.`,
     inPart: 'Estas chaves ficam como estão, então uma transação pode ser desfeita só em parte.',
   },

@@ -1,0 +1,148 @@
+package dev.longboat.server.config;
+
+import dev.longboat.api.Retention;
+import dev.longboat.api.RetentionRule;
+import dev.longboat.api.StoreSettings;
+import dev.longboat.api.TrimSettings;
+import dev.longboat.engine.Store;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// All settings that a store keeps itself, and that a cluster therefore has once for all of its
+/// nodes. Each has an option of the server. Immutable.
+public record KeptSettings(StoreSettings settings, TrimSettings trim, List<RetentionRule> rules) {
+    /// The options that ask for these settings.
+    public static final List<Setting> OPTIONS = List.of(
+            Setting.RETENTION,
+            Setting.RETENTION_FOR,
+            Setting.DELETED_KEYS,
+            Setting.ETCD_HISTORY,
+            Setting.COMPRESSION,
+            Setting.LEASES);
+
+    /// The settings of a store that has never been given any.
+    public static final KeptSettings DEFAULTS =
+            new KeptSettings(StoreSettings.defaults(), TrimSettings.defaults(), List.of());
+
+    /// Returns what a store has now. A node may not have the newest.
+    public static KeptSettings of(Store store) {
+        return new KeptSettings(
+                store.settings(), store.trimSettings(), store.prefixHorizons().rules());
+    }
+
+    /// Returns those of the [#OPTIONS] to which a configuration gives a value.
+    public static List<Setting> given(ServerConfig config) {
+        return OPTIONS.stream()
+                .filter(option -> DEFAULTS.tryWith(config, option).isPresent())
+                .toList();
+    }
+
+    /// Returns these settings with what a configuration says for some options.
+    public KeptSettings with(ServerConfig config, Collection<Setting> options) {
+        KeptSettings next = this;
+        for (Setting option : options) {
+            next = next.tryWith(config, option).orElse(next);
+        }
+        return next;
+    }
+
+    /// Returns these settings with what a configuration says for one option.
+    public KeptSettings with(ServerConfig config, Setting option) {
+        return tryWith(config, option).orElse(this);
+    }
+
+    private Optional<KeptSettings> tryWith(ServerConfig config, Setting option) {
+        TrimConfig asked = config.trim();
+        return switch (option) {
+            case RETENTION -> config.retention().map(it -> with(settings.withRetention(it)));
+            case RETENTION_FOR -> asked.rules().map(it -> new KeptSettings(settings, trim, it));
+            case DELETED_KEYS -> asked.dropsDeletedKeys().map(it -> with(trim.withDropsDeletedKeys(it)));
+            case ETCD_HISTORY ->
+                asked.history()
+                        .map(_ ->
+                                with(trim.withCompactedHistory(asked.over(trim).compactedHistory())));
+            case COMPRESSION ->
+                config.compression()
+                        .map(it -> with(settings.withCompression(
+                                Optional.of(it).filter(name -> !name.equals(ServerConfig.NO_COMPRESSION)))));
+            case LEASES -> config.leasesMax().stream().boxed().findAny().map(it -> with(settings.withLeasesMax(it)));
+            default -> throw notKept(option);
+        };
+    }
+
+    private KeptSettings with(StoreSettings others) {
+        return new KeptSettings(others, trim, rules);
+    }
+
+    /// Returns these settings with other trim settings.
+    public KeptSettings with(TrimSettings others) {
+        return new KeptSettings(settings, others, rules);
+    }
+
+    /// Returns the value of an option that asks for what these settings have, in one spelling.
+    public String text(Setting option) {
+        return switch (option) {
+            case RETENTION -> text(settings.retention());
+            case RETENTION_FOR ->
+                rules.isEmpty()
+                        ? "none"
+                        : rules.stream()
+                                .map(rule -> rule.prefix().text() + "=" + text(rule.age()))
+                                .collect(Collectors.joining(","));
+            case DELETED_KEYS -> trim.dropsDeletedKeys() ? "drop" : "keep";
+            case ETCD_HISTORY -> trim.compactedHistory().map(KeptSettings::text).orElse("all");
+            case COMPRESSION -> settings.compression().orElse(ServerConfig.NO_COMPRESSION);
+            case LEASES -> String.valueOf(settings.leasesMax());
+            default -> throw notKept(option);
+        };
+    }
+
+    private static IllegalArgumentException notKept(Setting option) {
+        return new IllegalArgumentException("no store keeps " + option.option());
+    }
+
+    private static String text(Retention retention) {
+        return switch (retention) {
+            case Retention.All _ -> "all";
+            case Retention.Versions(int count) -> "newest-" + count;
+            case Retention.Age(Duration age) -> text(age);
+        };
+    }
+
+    private static String text(Duration age) {
+        return RetentionText.told(age).replace(" min", "m").replace(" ", "");
+    }
+
+    /// Whether a store that changes from other settings to these may forget something that it
+    /// would have kept.
+    public boolean forgetsMoreThan(KeptSettings before) {
+        return forgetsMore(settings.retention(), before.settings.retention())
+                || isShorter(trim.compactedHistory(), before.trim.compactedHistory())
+                || (trim.dropsDeletedKeys() && !before.trim.dropsDeletedKeys())
+                || rules.stream().anyMatch(rule -> before.rules.stream().noneMatch(old -> covers(old, rule)));
+    }
+
+    /// Even a change to more versions costs history, because the past before it becomes unreadable.
+    private static boolean forgetsMore(Retention next, Retention before) {
+        return (next instanceof Retention.Versions || before instanceof Retention.Versions)
+                ? !next.equals(before)
+                : isShorter(age(next), age(before));
+    }
+
+    private static Optional<Duration> age(Retention retention) {
+        return retention instanceof Retention.Age(Duration age) ? Optional.of(age) : Optional.empty();
+    }
+
+    /// An empty age is unlimited.
+    private static boolean isShorter(Optional<Duration> age, Optional<Duration> other) {
+        return age.isPresent() && (other.isEmpty() || age.get().compareTo(other.get()) < 0);
+    }
+
+    /// Whether the old rule forgets all that the new one does.
+    private static boolean covers(RetentionRule old, RetentionRule rule) {
+        return old.keys().contains(rule.prefix()) && old.age().compareTo(rule.age()) <= 0;
+    }
+}

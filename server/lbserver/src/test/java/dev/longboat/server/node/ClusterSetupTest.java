@@ -1,0 +1,237 @@
+package dev.longboat.server.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longboat.api.TrimSettings;
+import dev.longboat.disk.Disk;
+import dev.longboat.disk.SealedText;
+import dev.longboat.engine.Features;
+import dev.longboat.engine.Store;
+import dev.longboat.engine.StoreOptions;
+import dev.longboat.engine.StorePorts;
+import dev.longboat.proto.v1.ClusterStatus;
+import dev.longboat.server.config.ConfigException;
+import dev.longboat.server.config.ConfigReading;
+import dev.longboat.server.config.Given;
+import dev.longboat.server.config.KeptSettings;
+import dev.longboat.server.config.Machine;
+import dev.longboat.server.config.Setting;
+import dev.longboat.server.config.Settings;
+import dev.longboat.server.health.HealthFinding;
+import dev.longboat.server.node.ClusterSetup.Arrival;
+import dev.longboat.testkit.SimClock;
+import dev.longboat.testkit.SimDisk;
+import dev.longboat.testkit.SimRandomness;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Tests which options of a starting node count. One store stands for the cluster, and each node is
+/// only a directory.
+final class ClusterSetupTest {
+    @AutoClose
+    private final Store store =
+            Store.open(new StorePorts(new SimDisk(), new SimClock(), new SimRandomness(1), false), StoreOptions.tiny());
+
+    private final Disk n1 = new SimDisk();
+    private final Disk n2 = new SimDisk();
+    private Features inUse = Features.SUPPORTED;
+
+    /// @param options such as `ETCD_PORT=0 RETENTION=all`
+    private static ClusterSetup begin(Disk node, Arrival arrival, String options) throws ConfigException {
+        Map<Setting, Given> given = new EnumMap<>(Setting.class);
+        for (String pair : options.split(" ", -1)) {
+            String[] parts = pair.split("=", 2);
+            given.put(Setting.valueOf(parts[0]), new Given(parts[1], "test"));
+        }
+        return new ClusterSetup(
+                ConfigReading.config(new Settings(given, List.of(), List.of()), Machine.here()), node, arrival);
+    }
+
+    private ClusterSetup start(Disk node, Arrival arrival, String options) throws ConfigException {
+        ClusterSetup setup = begin(node, arrival, options);
+        setup.attempt(store, () -> inUse);
+        return setup;
+    }
+
+    private ClusterSetup restart(Disk node, String options) throws ConfigException {
+        return start(node, Arrival.RESTARTED, options);
+    }
+
+    private String kept(Setting option) {
+        return KeptSettings.of(store).text(option);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "RETENTION, 1h, 30d",
+        "RETENTION, 30d, 1h",
+        "RETENTION, newest-3, all",
+        "RETENTION_FOR, a%b/=1m, a%b/=30d",
+        "RETENTION_FOR, 'a/=1m,ü=/=1h', none",
+        "ETCD_HISTORY, 1m, all",
+        "DELETED_KEYS, drop, keep",
+        "COMPRESSION, lz4, none",
+        "LEASES, 10, 500"
+    })
+    void option_countsOnlyWhenItHasChanged(Setting option, String old, String next) throws ConfigException {
+        start(n1, Arrival.FOUNDED, option + "=" + old);
+        start(n2, Arrival.FOUNDED, option + "=" + old);
+        assertThat(restart(n1, option + "=" + next).findings(store)).isEmpty();
+
+        ClusterSetup again = restart(n2, option + "=" + old);
+
+        assertThat(kept(option)).isEqualTo(next);
+        assertThat(again.findings(store))
+                .extracting(HealthFinding::message)
+                .containsExactly("This node was started with " + option.option() + " " + old
+                        + ", but the cluster keeps " + next + ".");
+        restart(n2, "PORT=0");
+        restart(n2, option + "=" + old);
+        assertThat(kept(option)).isEqualTo(old);
+    }
+
+    @Test
+    void unchangedOption_doesNotCount_inAnotherSpelling_orBesideAChangedOne() throws ConfigException {
+        start(n2, Arrival.FOUNDED, "RETENTION_FOR=a/=1h,b/=1m");
+        start(n1, Arrival.FOUNDED, "RETENTION_FOR=a/=30d");
+
+        restart(n2, "RETENTION_FOR=b/=60s,a/=60m RETENTION=1d LEASES=7");
+        assertThat(kept(Setting.RETENTION_FOR)).isEqualTo("a/=30d");
+
+        restart(n2, "RETENTION_FOR=b/=60s,a/=60m LEASES=7");
+        assertThat(kept(Setting.RETENTION_FOR)).isEqualTo("a/=30d");
+        assertThat(kept(Setting.LEASES)).isEqualTo("7");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "RETENTION, 30d, 1h, false",
+        "RETENTION, all, 1y, false",
+        "RETENTION, 1h, newest-9, false",
+        "RETENTION, newest-3, all, false",
+        "RETENTION, 1h, all, true",
+        "RETENTION_FOR, a/=1h, a/=1m, false",
+        "RETENTION_FOR, a/=1h, a=1d, false",
+        "RETENTION_FOR, none, a/=1d, false",
+        "RETENTION_FOR, a/=1h, a/b=1h, true",
+        "RETENTION_FOR, a/=1h, none, true",
+        "ETCD_HISTORY, all, 1d, false",
+        "ETCD_HISTORY, 1h, 1d, true",
+        "DELETED_KEYS, keep, drop, false",
+        "DELETED_KEYS, drop, keep, true",
+        "COMPRESSION, none, lz4, true",
+        "LEASES, 500, 10, true"
+    })
+    void nodeThatRemembersNothing_appliesOnlyWhatForgetsNoMore(Setting option, String has, String asks, boolean counts)
+            throws ConfigException {
+        start(n1, Arrival.FOUNDED, option + "=" + has);
+        store.put("a", "1");
+
+        start(n2, Arrival.JOINED, option + "=" + asks);
+        restart(n2, option + "=" + asks);
+
+        assertThat(kept(option)).isEqualTo(counts ? asks : has);
+    }
+
+    @Test
+    void optionThatNoNodeCanHaveOverruled_counts() throws ConfigException {
+        start(n1, Arrival.JOINED, "RETENTION=1d");
+        assertThat(kept(Setting.RETENTION)).isEqualTo("1d");
+
+        store.put("a", "1");
+        inUse = Features.NONE;
+        restart(n2, "RETENTION_FOR=a=1h");
+        assertThat(kept(Setting.RETENTION_FOR)).isEqualTo("a=1h");
+    }
+
+    @Test
+    void crashAfterApplying_doesNotLetTheOptionCountAgain() throws Exception {
+        start(n1, Arrival.FOUNDED, "RETENTION=1d");
+        start(n2, Arrival.FOUNDED, "RETENTION=1d");
+        ClusterSetup crashing = begin(n2, Arrival.RESTARTED, "RETENTION=1h");
+        byte[] before = SealedText.read(n2, OptionsFile.NAME, 4096);
+        crashing.attempt(store, () -> inUse);
+        SealedText.write(n2, OptionsFile.NAME, before);
+        restart(n1, "RETENTION=30d");
+
+        restart(n2, "RETENTION=1h");
+
+        assertThat(kept(Setting.RETENTION)).isEqualTo("30d");
+    }
+
+    @Test
+    void damagedFile_isWrittenAgain_andNoOptionCountsAsChanged() throws Exception {
+        start(n1, Arrival.FOUNDED, "RETENTION=30d");
+        SealedText.write(n2, OptionsFile.NAME, "Longboat options\nformat 1\n".getBytes(StandardCharsets.UTF_8));
+
+        restart(n2, "ETCD_PORT=0 RETENTION=30d RETENTION_FOR=cfg/=1m");
+
+        assertThat(kept(Setting.RETENTION_FOR)).isEqualTo("none");
+        assertThat(text(n2))
+                .isEqualTo("Longboat options\nformat 1\netcd\nsettled retention 30d\nopen retention-for cfg%2F%3D1m\n");
+    }
+
+    private static String text(Disk node) throws IOException {
+        return SealedText.bodyOf(SealedText.read(node, OptionsFile.NAME, 4096)).orElseThrow();
+    }
+
+    @Test
+    void heldOption_countsOnceAllNodesHoldIt() throws ConfigException {
+        store.put("a", "1");
+        ClusterSetup first = restart(n1, "RETENTION=1h");
+        ClusterSetup settled = start(new SimDisk(), Arrival.FOUNDED, "RETENTION=1h");
+        start(new SimDisk(), Arrival.FOUNDED, "RETENTION=all");
+
+        for (ClusterSetup other : List.of(settled, restart(new SimDisk(), "RETENTION=2h"), restart(n2, "PORT=0"))) {
+            first.review(store, status(first, other));
+            assertThat(first.isPending()).isFalse();
+        }
+
+        first.review(store, status(first, restart(new SimDisk(), "RETENTION=60m")));
+        first.attempt(store, () -> inUse);
+        assertThat(kept(Setting.RETENTION)).isEqualTo("1h");
+    }
+
+    private ClusterStatus status(ClusterSetup... nodes) {
+        ClusterStatus.Builder status = ClusterStatus.newBuilder();
+        for (ClusterSetup node : nodes) {
+            var state = status.addNodesBuilder();
+            node.findings(store)
+                    .forEach(it -> state.addConditionsBuilder()
+                            .setMessage(it.message())
+                            .setNextStep(it.nextStep()));
+        }
+        return status.build();
+    }
+
+    @Test
+    void refusedOption_isTriedAgain_onlyWithOtherOptions() throws ConfigException {
+        start(n1, Arrival.FOUNDED, "RETENTION_FOR=a/=1d");
+        start(n2, Arrival.FOUNDED, "RETENTION=1h");
+        restart(n1, "RETENTION_FOR=none");
+
+        restart(n2, "RETENTION=1h");
+        assertThat(kept(Setting.RETENTION)).isEqualTo("all");
+
+        restart(n2, "RETENTION=1h RETENTION_FOR=none");
+        assertThat(kept(Setting.RETENTION)).isEqualTo("1h");
+    }
+
+    @Test
+    void defaultsForEtcd_doNotComeBackWithARestart() throws ConfigException {
+        start(n1, Arrival.FOUNDED, "ETCD_PORT=0");
+        assertThat(kept(Setting.ETCD_HISTORY)).isEqualTo("1d");
+        start(n2, Arrival.FOUNDED, "ETCD_HISTORY=all DELETED_KEYS=keep");
+
+        restart(n1, "ETCD_PORT=0");
+
+        assertThat(store.trimSettings()).isEqualTo(TrimSettings.defaults());
+    }
+}
