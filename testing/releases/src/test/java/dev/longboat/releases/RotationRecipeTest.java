@@ -61,7 +61,7 @@ final class RotationRecipeTest {
     }
 
     private void found(String programs) throws IOException {
-        for (Recipe.Step step : recipe("docs/cluster.md", "One configuration for all nodes")) {
+        for (Recipe.Step step : recipe("docs/cluster-setup.md", "One configuration for all nodes")) {
             if (step.command().startsWith("kill")) {
                 break;
             }
