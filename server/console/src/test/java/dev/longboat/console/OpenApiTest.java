@@ -277,6 +277,8 @@ final class OpenApiTest {
         get(root, "/undo", "revisions", last, "skip_forgotten", true);
         send(root, "POST", "/undo", "revision", last, "skip_forgotten", true);
         send(root, "POST", "/revert", "prefix", "", "at", then, "skip_forgotten", true);
+        other.store.compactAsync(last, new dev.longboat.engine.Caller()).join();
+        get(root, "/storage");
     }
 
     /// An etcd without keys, which takes every write.
