@@ -220,7 +220,7 @@ public final class RunningNode implements Running {
         }
     }
 
-    /// Waits for the next step. An option may be held back for weeks, so this leaves nothing behind.
+    /// Waits for the next step. This may repeat for weeks, so it leaves no future behind.
     private void await(CompletableFuture<?> due) throws ExecutionException, InterruptedException {
         try {
             if (setup.isPending() || startup.rootUser().isPending()) {
