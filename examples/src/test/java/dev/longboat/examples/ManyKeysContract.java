@@ -320,6 +320,6 @@ abstract class ManyKeysContract {
             return 0L;
         });
 
-        assertThat(sums.get(0L) + map.get(5L)).isEqualTo(190 + 1000);
+        assertThat(sums.getOrDefault(0L, 0L) + map.getOrDefault(5L, 0L)).isEqualTo(190 + 1000);
     }
 }
