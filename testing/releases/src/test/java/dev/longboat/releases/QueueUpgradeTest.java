@@ -59,8 +59,8 @@ final class QueueUpgradeTest {
                         "ran paused 2");
     }
 
-    /// This release does not count the tries of `startWorkers`. It is left to the long tier, so that
-    /// the gate builds only one release.
+    /// This release does not count the tries of `startWorkers`. It is left to the long tier, so
+    /// that the gate builds only one release.
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     @Tag("long")
