@@ -12,7 +12,6 @@ import dev.longboat.engine.Features;
 import dev.longboat.engine.Store;
 import dev.longboat.proto.v1.ClusterStatus;
 import dev.longboat.proto.v1.NodeState;
-import dev.longboat.server.config.KeptSettings;
 import dev.longboat.server.config.ServerConfig;
 import dev.longboat.server.config.Setting;
 import dev.longboat.server.health.HealthFinding;

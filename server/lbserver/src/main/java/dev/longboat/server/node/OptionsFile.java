@@ -2,7 +2,6 @@ package dev.longboat.server.node;
 
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.SealedText;
-import dev.longboat.server.config.KeptSettings;
 import dev.longboat.server.config.Setting;
 import java.io.IOException;
 import java.net.URLDecoder;

@@ -7,7 +7,6 @@ import dev.longboat.etcdproto.internal.connection.EtcdTls;
 import dev.longboat.peers.Member;
 import dev.longboat.peers.internal.CaSource;
 import dev.longboat.server.config.ConfigException;
-import dev.longboat.server.config.KeptSettings;
 import dev.longboat.server.config.ServerConfig;
 import dev.longboat.server.config.TlsFiles;
 import dev.longboat.server.health.CertificateCheck;

@@ -10,7 +10,6 @@ import dev.longboat.engine.SiteStore;
 import dev.longboat.engine.Snapshot;
 import dev.longboat.engine.Store;
 import dev.longboat.server.config.ConfigException;
-import dev.longboat.server.config.KeptSettings;
 import dev.longboat.server.config.RetentionText;
 import dev.longboat.server.config.ServerConfig;
 import dev.longboat.server.config.TrimConfig;

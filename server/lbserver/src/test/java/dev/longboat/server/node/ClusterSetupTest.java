@@ -13,7 +13,6 @@ import dev.longboat.proto.v1.ClusterStatus;
 import dev.longboat.server.config.ConfigException;
 import dev.longboat.server.config.ConfigReading;
 import dev.longboat.server.config.Given;
-import dev.longboat.server.config.KeptSettings;
 import dev.longboat.server.config.Machine;
 import dev.longboat.server.config.Setting;
 import dev.longboat.server.config.Settings;

@@ -1,10 +1,14 @@
-package dev.longboat.server.config;
+package dev.longboat.server.node;
 
 import dev.longboat.api.Retention;
 import dev.longboat.api.RetentionRule;
 import dev.longboat.api.StoreSettings;
 import dev.longboat.api.TrimSettings;
 import dev.longboat.engine.Store;
+import dev.longboat.server.config.RetentionText;
+import dev.longboat.server.config.ServerConfig;
+import dev.longboat.server.config.Setting;
+import dev.longboat.server.config.TrimConfig;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -13,9 +17,9 @@ import java.util.stream.Collectors;
 
 /// All settings that a store keeps itself, and that a cluster therefore has once for all of its
 /// nodes. Each has an option of the server. Immutable.
-public record KeptSettings(StoreSettings settings, TrimSettings trim, List<RetentionRule> rules) {
+record KeptSettings(StoreSettings settings, TrimSettings trim, List<RetentionRule> rules) {
     /// The options that ask for these settings.
-    public static final List<Setting> OPTIONS = List.of(
+    static final List<Setting> OPTIONS = List.of(
             Setting.RETENTION,
             Setting.RETENTION_FOR,
             Setting.DELETED_KEYS,
@@ -24,24 +28,23 @@ public record KeptSettings(StoreSettings settings, TrimSettings trim, List<Reten
             Setting.LEASES);
 
     /// The settings of a store that has never been given any.
-    public static final KeptSettings DEFAULTS =
-            new KeptSettings(StoreSettings.defaults(), TrimSettings.defaults(), List.of());
+    static final KeptSettings DEFAULTS = new KeptSettings(StoreSettings.defaults(), TrimSettings.defaults(), List.of());
 
     /// Returns what a store has now. A node may not have the newest.
-    public static KeptSettings of(Store store) {
+    static KeptSettings of(Store store) {
         return new KeptSettings(
                 store.settings(), store.trimSettings(), store.prefixHorizons().rules());
     }
 
     /// Returns those of the [#OPTIONS] to which a configuration gives a value.
-    public static List<Setting> given(ServerConfig config) {
+    static List<Setting> given(ServerConfig config) {
         return OPTIONS.stream()
                 .filter(option -> DEFAULTS.tryWith(config, option).isPresent())
                 .toList();
     }
 
     /// Returns these settings with what a configuration says for some options.
-    public KeptSettings with(ServerConfig config, Collection<Setting> options) {
+    KeptSettings with(ServerConfig config, Collection<Setting> options) {
         KeptSettings next = this;
         for (Setting option : options) {
             next = next.tryWith(config, option).orElse(next);
@@ -50,7 +53,7 @@ public record KeptSettings(StoreSettings settings, TrimSettings trim, List<Reten
     }
 
     /// Returns these settings with what a configuration says for one option.
-    public KeptSettings with(ServerConfig config, Setting option) {
+    KeptSettings with(ServerConfig config, Setting option) {
         return tryWith(config, option).orElse(this);
     }
 
@@ -78,12 +81,12 @@ public record KeptSettings(StoreSettings settings, TrimSettings trim, List<Reten
     }
 
     /// Returns these settings with other trim settings.
-    public KeptSettings with(TrimSettings others) {
+    KeptSettings with(TrimSettings others) {
         return new KeptSettings(settings, others, rules);
     }
 
     /// Returns the value of an option that asks for what these settings have, in one spelling.
-    public String text(Setting option) {
+    String text(Setting option) {
         return switch (option) {
             case RETENTION -> text(settings.retention());
             case RETENTION_FOR ->
@@ -118,7 +121,7 @@ public record KeptSettings(StoreSettings settings, TrimSettings trim, List<Reten
 
     /// Whether a store that changes from other settings to these may forget something that it
     /// would have kept.
-    public boolean forgetsMoreThan(KeptSettings before) {
+    boolean forgetsMoreThan(KeptSettings before) {
         return forgetsMore(settings.retention(), before.settings.retention())
                 || isShorter(trim.compactedHistory(), before.trim.compactedHistory())
                 || (trim.dropsDeletedKeys() && !before.trim.dropsDeletedKeys())
