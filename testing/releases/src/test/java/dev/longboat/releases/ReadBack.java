@@ -42,7 +42,8 @@ record ReadBack(Recording recording, Map<String, List<JsonNode>> answers) {
             answers.put(lastReadByTime(answers.keySet()), List.of(error("REVISION_LOST")));
         }
         if (recording.name().equals("retention")) {
-            // A note that a rule has shortened the history is recorded like an error without a reason.
+            // A note that a rule has shortened the history is recorded like an error without a
+            // reason.
             answers.values().stream().filter(lines -> lines.size() > 1).forEach(lines -> lines.remove(error("")));
         }
         if (recording.name().equals("secure")) {

@@ -63,7 +63,8 @@ record Recording(String release, String name) {
     }
 
     /// Like [#named], for a test that starts processes. Except in the long tier, it takes only the
-    /// oldest and the newest recording of each name, so that the gate does not grow with each release.
+    /// oldest and the newest recording of each name, so that the gate does not grow with each
+    /// release.
     static Stream<Recording> sampled(String pattern) {
         if (Effort.isLong()) {
             return named(pattern);

@@ -9,8 +9,8 @@ import java.util.List;
 /// Ports of the loopback interface for the tests that cannot import the rig. Safe for concurrent
 /// use.
 ///
-/// This works like the rig's `Ports`, which gives the reasons, in a range of its own. The rig cannot
-/// use this class, because `lbbench` would then need JUnit.
+/// This works like the rig's `Ports`, which gives the reasons, in a range of its own. The rig
+/// cannot use this class, because `lbbench` would then need JUnit.
 public final class TestPorts {
     private static final int FIRST = 25_000;
     private static final int COUNT = 7_000;

@@ -79,8 +79,9 @@ final class WriteProbe implements AutoCloseable {
         return Loss.of(acknowledgedNanos, fromNanos, toNanos, failed.size());
     }
 
-    /// Describes the failed puts. The quickest one tells whether any has failed before its deadline,
-    /// which the error does not: a client that runs out of time reports why it lost the first answer.
+    /// Describes the failed puts. The quickest one tells whether any has failed before its
+    /// deadline, which the error does not: a client that runs out of time reports why it lost the
+    /// first answer.
     Optional<String> failures() {
         return failed.stream()
                 .min(Comparator.comparingLong(FailedPut::tookNanos))
