@@ -34,7 +34,7 @@ public interface KeySource {
 
     Optional<KeyValue> get(Key key, View view);
 
-    /// Returns those of a few keys that exist.
+    /// Returns those of a few keys that exist. Long values may be left out.
     default List<KeyValue> getAll(List<Key> keys, View view) {
         return keys.stream().flatMap(key -> get(key, view).stream()).toList();
     }

@@ -5,9 +5,11 @@ import dev.longboat.client.FolderQuery;
 import dev.longboat.client.HistoryPage;
 import dev.longboat.client.HistoryQuery;
 import dev.longboat.client.Key;
+import dev.longboat.client.KeyRange;
 import dev.longboat.client.KeyValue;
 import dev.longboat.client.KeyVersion;
 import dev.longboat.client.LongboatClient;
+import dev.longboat.client.LongboatException;
 import dev.longboat.client.PrefixHorizon;
 import dev.longboat.client.Progress;
 import dev.longboat.client.RangeQuery;
@@ -18,12 +20,17 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Instant;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 
 /// The keys of a running server. Safe for concurrent use.
 public record ServerSource(LongboatClient client) implements KeySource {
+    private static final int NEIGHBOUR_BYTES_MAX = 16 << 10;
+
     @Override
     public List<PrefixHorizon> prefixHorizons() {
         return client.survey().prefixHorizons();
@@ -49,9 +56,33 @@ public record ServerSource(LongboatClient client) implements KeySource {
         return client.get(key, view);
     }
 
-    /// Asks for all keys before it waits for the first.
+    /// The keys are often neighbours, so one short range has most of them. It leaves out long
+    /// values.
     @Override
     public List<KeyValue> getAll(List<Key> keys, View view) {
+        NavigableSet<Key> rest = new TreeSet<>(keys);
+        if (rest.size() < 2) {
+            return getEach(rest, view);
+        }
+        int limit = 2 * rest.size();
+        List<KeyValue> span;
+        try (Stream<KeyValue> pairs = range(RangeQuery.of(new KeyRange.Between(rest.first(), rest.last()))
+                .in(view)
+                .limit(limit)
+                .valueBytesMax(NEIGHBOUR_BYTES_MAX))) {
+            span = pairs.toList();
+        } catch (LongboatException.InvalidRequest _) {
+            return getEach(rest, view); // A forgotten prefix may lie between the keys.
+        }
+        Set<Key> unread = span.size() < limit
+                ? Set.of(rest.last())
+                : rest.tailSet(span.getLast().key(), false);
+        return Stream.concat(span.stream().filter(it -> rest.contains(it.key())), getEach(unread, view).stream())
+                .toList();
+    }
+
+    /// Asks for all keys before it waits for the first.
+    private List<KeyValue> getEach(Set<Key> keys, View view) {
         var reads = keys.stream().map(key -> client.async().get(key, view)).toList();
         try {
             return reads.stream().flatMap(read -> read.join().stream()).toList();

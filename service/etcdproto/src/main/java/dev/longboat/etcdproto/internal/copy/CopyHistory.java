@@ -18,8 +18,8 @@ public record CopyHistory(CopiedKeys keys, Versions versions, StandIns standIns)
         /// Returns a key with its value at a revision, or 0 for the newest.
         Optional<StoredKey> get(ByteString key, long revision);
 
-        /// Returns those of at most [EtcdKeys#VALUES_MAX] keys that exist at a revision. A remote
-        /// store asks for all of them at once.
+        /// Returns those of some keys that exist at a revision. A remote store is asked for all of
+        /// them at once.
         default Map<ByteString, StoredKey> getAll(List<ByteString> keys, long revision) {
             return keys.stream()
                     .flatMap(key -> get(key, revision).stream())

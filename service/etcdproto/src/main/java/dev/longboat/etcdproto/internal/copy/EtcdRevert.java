@@ -29,6 +29,9 @@ public final class EtcdRevert {
 
     private static final int BYTES_MAX = 1 << 20;
 
+    /// For how many keys the recorded leases are read at once.
+    private static final int PAGE_KEYS = 256;
+
     /// A key that the store would change in the copy. Immutable.
     ///
     /// @param exists whether the copy has it now
@@ -85,14 +88,18 @@ public final class EtcdRevert {
                 .forEach(it -> left.put(it.key(), Obstacle.STAND_IN));
         candidates.stream()
                 .filter(it -> !left.containsKey(it.key()))
-                .gather(Gatherers.windowFixed(EtcdKeys.VALUES_MAX))
-                .forEach(some -> {
-                    Function<ByteString, KeyValue> now =
-                            etcd.current(some.stream().map(Candidate::key).toList());
-                    Map<ByteString, Long> leases = new HashMap<>();
-                    byRevision(some).forEach((revision, keys) -> leases.putAll(leasesAt(revision, keys)));
-                    some.forEach(it -> judge(it, now.apply(it.key()), Optional.ofNullable(leases.get(it.key()))));
-                });
+                .gather(Gatherers.windowFixed(PAGE_KEYS))
+                .forEach(this::judge);
+    }
+
+    private void judge(List<Candidate> page) {
+        Map<ByteString, Long> leases = new HashMap<>();
+        byRevision(page).forEach((revision, keys) -> leases.putAll(leasesAt(revision, keys)));
+        page.stream().gather(Gatherers.windowFixed(EtcdKeys.VALUES_MAX)).forEach(some -> {
+            Function<ByteString, KeyValue> now =
+                    etcd.current(some.stream().map(Candidate::key).toList());
+            some.forEach(it -> judge(it, now.apply(it.key()), Optional.ofNullable(leases.get(it.key()))));
+        });
     }
 
     /// Returns the keys that get a value, by the revisions from which they take it.
@@ -116,7 +123,10 @@ public final class EtcdRevert {
                 keys.stream().filter(key -> !leases.containsKey(key)).toList();
         if (!unknown.isEmpty() && live.get().cluster() == seen.cluster()) {
             try {
-                etcd.read(unknown, live.get().revision()).forEach(it -> leases.put(it.getKey(), it.getLease()));
+                unknown.stream()
+                        .gather(Gatherers.windowFixed(EtcdKeys.VALUES_MAX))
+                        .flatMap(some -> etcd.read(some, live.get().revision()))
+                        .forEach(it -> leases.put(it.getKey(), it.getLease()));
             } catch (EtcdException e) {
                 if (!EtcdEditor.lacksRevision(e)) {
                     throw e;
