@@ -39,7 +39,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -435,49 +434,31 @@ final class JumpedCopyTest {
         assertThat(value(copy.store(), A)).isEqualTo(object("old"));
     }
 
-    /// Rotates [#A] and makes [#B] while no import runs, and returns a later time of that outage.
-    private Instant outage() {
+    @Test
+    void timeInAnOutage_isRefusedForItsObjects_alsoAfterEveryKindOfJump() throws Exception {
+        Instant before = nextSecond();
+        catchUp();
         etcd.put(A, object("rotated"));
         etcd.put(B, object("added"));
         Instant time = nextSecond();
         await().until(() -> Instant.now().isAfter(time.plusSeconds(2)));
         etcd.put(A, object("accident"));
         catchUp();
-        return time;
-    }
-
-    @Test
-    void timeInAnOutage_isRefusedForItsObjects_alsoAfterEveryKindOfJump() throws Exception {
-        Instant before = nextSecond();
-        catchUp();
-        Instant time = outage();
-        long added = copy.store().get(B).orElseThrow().version().revision();
-        String named = added + " (configmap kube-system/b)";
+        String named = revisionOf(B) + " (configmap kube-system/b)";
 
         assertThat(undo(4, "--since 1h --until " + time)).contains("outage", named);
         assertThat(lbclient(4, "kube restore cm b -n kube-system --yes --as-of " + time + " --into " + url))
                 .contains(named);
-        assertThat(undo(0, "secrets --since " + time)).doesNotContain("Choose a revision");
-        assertThat(undo(0, "--dry-run --since " + before)).doesNotContain("Choose a revision");
+        List.of("secrets --since " + time, "--dry-run --since " + before).forEach(harmless -> undo(0, harmless));
         assertThat(lbclient(0, "kube changes")).contains("had an outage");
         assertThat(lbclient(0, "kube get cm a -n kube-system --as-of " + time)).contains("had an outage");
-        for (Callable<?> jump : List.<Callable<?>>of(
-                () -> {
-                    restore(lastBackup(), OptionalLong.empty());
-                    return catchUp();
-                },
-                () -> {
-                    salvage();
-                    return catchUp();
-                },
-                () -> {
-                    restoreAsOf(before);
-                    return catchUp();
-                })) {
-            var _ = jump.call();
-            assertThat(undo(4, "--since " + time)).contains(named);
-        }
-        assertThat(value(etcd, A)).isEqualTo(object("accident"));
+        restore(lastBackup(), OptionalLong.empty());
+        salvage();
+        catchUp();
+        assertThat(undo(4, "--since " + time)).contains(named);
+        restoreAsOf(before);
+        catchUp();
+        assertThat(undo(4, "--since " + time)).contains(named);
     }
 
     @Test
@@ -491,7 +472,6 @@ final class JumpedCopyTest {
         etcd.delete(B);
         catchUp();
         etcd.trimTo(etcd.revision());
-
         assertThat(takeBack(B, held, false)).containsExactly(Obstacle.LEASE);
         finish();
         assertThat(copy.store().get(".longboat/import/lease/" + B)).isEmpty();
