@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Gives a cluster the [KeptSettings] that the options of this node ask for. An option counts only
 /// if it has changed since the node's last start, so a restart with an old file does not undo what
@@ -108,16 +109,21 @@ final class ClusterSetup {
         return switch (line.outcome()) {
             case SETTLED -> State.SETTLED;
             case OPEN -> State.UNSURE;
-            case REFUSED -> hasAnyChanged(last) ? State.DUE : State.REFUSED; // That may be the remedy.
+            case REFUSED -> hasOtherRetention(last) ? State.DUE : State.REFUSED;
         };
     }
 
-    private boolean hasAnyChanged(OptionsFile last) {
-        return !KeptSettings.given(config).stream()
-                .collect(Collectors.toMap(option -> option, this::value))
-                .equals(last.lines().entrySet().stream()
-                        .collect(Collectors.toMap(
-                                Map.Entry::getKey, it -> it.getValue().value())));
+    /// Whether one of the two options has changed that can contradict each other, which may be the
+    /// remedy for a refusal. Any other change must not bring back a value that was refused long
+    /// ago.
+    private boolean hasOtherRetention(OptionsFile last) {
+        return Stream.of(Setting.RETENTION, Setting.RETENTION_FOR).anyMatch(option -> {
+            Optional<String> before =
+                    Optional.ofNullable(last.lines().get(option)).map(Line::value);
+            return KeptSettings.given(config).contains(option)
+                    ? !before.equals(Optional.of(value(option)))
+                    : before.isPresent();
+        });
     }
 
     private String value(Setting option) {

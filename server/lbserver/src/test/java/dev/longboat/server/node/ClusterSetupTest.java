@@ -211,12 +211,14 @@ final class ClusterSetupTest {
     }
 
     @Test
-    void refusedOption_isTriedAgain_onlyWithOtherOptions() throws ConfigException {
+    void refusedOption_isTriedAgain_onlyWithAnotherRetention() throws ConfigException {
         start(n1, Arrival.FOUNDED, "RETENTION_FOR=a/=1d");
         start(n2, Arrival.FOUNDED, "RETENTION=1h");
         restart(n1, "RETENTION_FOR=none");
 
         restart(n2, "RETENTION=1h");
+        assertThat(kept(Setting.RETENTION)).isEqualTo("all");
+        restart(n2, "RETENTION=1h LEASES=10");
         assertThat(kept(Setting.RETENTION)).isEqualTo("all");
 
         restart(n2, "RETENTION=1h RETENTION_FOR=none");
