@@ -193,4 +193,4 @@ tests:
           - exp_labels: {severity: warning, job: oslo, instance: leader, site: cut}
             exp_annotations:
               summary: leader does not hear the site cut.
-              description: Check that site and its link to the broker. If it is gone for good, use `lbclient site remove`.
+              description: Check that site and its link to the broker. If it is gone permanently, use `lbclient site remove`.

@@ -120,7 +120,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "A member of {{ $labels.job }} is down, cut off or not ready."
-          description: "`lbclient cluster status` names it. Start or replace it, or remove it if it is gone for good."
+          description: "`lbclient cluster status` names it. Start or replace it, or remove it if it is gone permanently."
 
       - alert: LongboatDamageNotRepaired
         expr: longboat_node_damage > 0
@@ -181,7 +181,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} does not hear the site {{ $labels.site }}."
-          description: Check that site and its link to the broker. If it is gone for good, use `lbclient site remove`.
+          description: Check that site and its link to the broker. If it is gone permanently, use `lbclient site remove`.
 
       - alert: LongboatSiteConflicts
         expr: max by (job) (delta(longboat_site_conflicts[1h])) > 0

@@ -123,7 +123,7 @@ public final class Verbs {
                             TokenVerb.class,
                             AuditVerb.class)),
             new VerbGroup(
-                    Phrase.of("Remove history for good"),
+                    Phrase.of("Remove history permanently"),
                     List.of(EraseVerb.class, TrimVerb.class, PurgeVerb.class, HorizonVerb.class, VacuumVerb.class)),
             new VerbGroup(
                     Phrase.of("Use this program"),

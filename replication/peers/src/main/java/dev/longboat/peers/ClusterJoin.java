@@ -92,12 +92,13 @@ record ClusterJoin(
             return doubt.get() + ".";
         }
         if (awaited.isEmpty()) {
-            return "waits for " + plan.founder() + " to found the cluster.";
+            return "waits for " + plan.founder() + " to bootstrap the cluster.";
         }
         List<String> places = awaited.stream()
                 .map(place -> place.name() + " at " + place.address())
                 .toList();
-        return "waits for " + Phrases.listed(places) + ". A new cluster is founded when all its nodes have started.";
+        return "waits for " + Phrases.listed(places)
+                + ". A new cluster is bootstrapped when all its nodes have started.";
     }
 
     /// Founds a cluster of this node and those that answer, or first makes its seed. That may take
@@ -115,7 +116,7 @@ record ClusterJoin(
         Optional<PeerHello> survivor = handshaker.survivor().filter(seeding::isBehind);
         if (survivor.isPresent()) {
             return Optional.of(
-                    listed.name() + " founds no cluster, because it has seen one with newer data at "
+                    listed.name() + " does not bootstrap a cluster, because it has seen one with newer data at "
                             + survivor.get().name() + ". Start " + listed.name()
                             + " again: with --found-from and the store from lbserver recover, or unchanged to give that data up.");
         }

@@ -264,7 +264,7 @@ final class Handshaker {
         if (now - begunNanos < TimeUnit.MILLISECONDS.toNanos(ClusterBootstrap.LISTENING_MILLIS)) {
             return Optional.of("makes sure that there is no cluster yet");
         }
-        return signs.clearest().map(clause -> "founds no new cluster, because " + clause);
+        return signs.clearest().map(clause -> "does not bootstrap a new cluster, because " + clause);
     }
 
     /// Returns a node whose data may be newer than all that this one was started with.

@@ -54,7 +54,7 @@ final class MemberStartup {
         }
         if (knownPeers.isSecure() != isSecure()) {
             throw new EntranceException(
-                    directory + "a cluster that was founded " + (knownPeers.isSecure() ? "with" : "without")
+                    directory + "a cluster that was bootstrapped " + (knownPeers.isSecure() ? "with" : "without")
                             + " TLS, which cannot be changed: start the node as it was started at first");
         }
         boolean takesUpList = knownPeers.plan().isEmpty() && hasSecret();
@@ -193,7 +193,7 @@ final class MemberStartup {
     }
 
     private EntranceException notTheBeginning(String sign, String suspect) {
-        return new EntranceException(sign + ", so no new cluster is founded. If it is " + suspect + ", bring "
+        return new EntranceException(sign + ", so no new cluster is bootstrapped. If it is " + suspect + ", bring "
                 + entrance.name() + " back with the command from: lbclient cluster add " + entrance.name());
     }
 

@@ -192,7 +192,7 @@ final class NodeHealth implements HealthExchange {
         NodeDamage damage = DamageRules.of(report, servesKeys, connectedPeers.peerHellos(), trouble.isEmpty());
         if (damage.getSidelined()) { // Anybody may read the trouble, so it names neither files nor keys.
             trouble = Optional.of((servesKeys ? "has a damaged store" : "differs from the majority")
-                    + ", and leaves the calls to the sound nodes");
+                    + ", and leaves the calls to the intact nodes");
         }
         return state.setRole(role(knownPeers, status, state.getVoter()))
                 .setReady(trouble.isEmpty())

@@ -125,7 +125,7 @@ final class PeerTransport {
         InetSocketAddress socket = address.resolve();
         if (tls.isEmpty() && !insecure && !socket.getAddress().isLoopbackAddress()) {
             throw new EntranceException(address + " is beyond this machine's loopback, and there is no TLS: anybody on"
-                    + " the network could read and change all data. Found the cluster with --secure. --insecure allows"
+                    + " the network could read and change all data. Bootstrap the cluster with --secure. --insecure allows"
                     + " it as it is");
         }
         return socket;

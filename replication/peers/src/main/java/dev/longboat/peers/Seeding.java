@@ -63,7 +63,8 @@ final class Seeding {
         if (source.orElse(null) instanceof FoundingRule rule) {
             CompletableFuture<FoundingRule.Decision> asked =
                     CompletableFuture.supplyAsync(() -> rule.decide(madeRevision), driver);
-            String asking = founder.name() + " founds no cluster until it can tell whether there are backups.";
+            String asking =
+                    founder.name() + " does not bootstrap a cluster until it can tell whether there are backups.";
             for (int waits = 0;
                     asked.thenApply(_ -> false)
                             .completeOnTimeout(true, RETRY_MILLIS, TimeUnit.MILLISECONDS)
@@ -75,7 +76,7 @@ final class Seeding {
             }
             beginsEmpty = asked.join() instanceof FoundingRule.Empty;
             if (asked.join() instanceof FoundingRule.Wait wait) {
-                String sentence = founder.name() + " founds no cluster, because " + wait.reason() + ".";
+                String sentence = founder.name() + " does not bootstrap a cluster, because " + wait.reason() + ".";
                 nodeHealth.waits(sentence);
                 var _ = driver.pause(RETRY_MILLIS);
                 return Optional.of(sentence);
@@ -95,7 +96,8 @@ final class Seeding {
         if (isGiven(source) || others.isEmpty()) {
             return objectionOfRule(founder);
         }
-        return Optional.of(founder.name() + " founds no empty cluster, because " + Phrases.listed(others, "has", "have")
+        return Optional.of(founder.name() + " does not bootstrap an empty cluster, because "
+                + Phrases.listed(others, "has", "have")
                 + " --found-from. Only the first node of the list uses that option: give it to " + founder.name()
                 + ", or to no node.");
     }
@@ -119,11 +121,11 @@ final class Seeding {
                 .sorted()
                 .toList();
         if (!older.isEmpty()) {
-            return founder.name() + " founds no cluster from " + from + " until " + Phrases.listed(older, "is", "are")
-                    + " upgraded.";
+            return founder.name() + " does not bootstrap a cluster from " + from + " until "
+                    + Phrases.listed(older, "is", "are") + " upgraded.";
         }
         try {
-            Recovered seed = copy(founder.name() + " copies " + from + " to found the cluster");
+            Recovered seed = copy(founder.name() + " copies " + from + " to bootstrap the cluster");
             report(seed);
             madeRevision = OptionalLong.of(seed.lastRevision());
         } catch (LockedException e) {
@@ -182,7 +184,7 @@ final class Seeding {
 
     private EntranceException refusal(String reason) {
         return new EntranceException(
-                "no cluster is founded from " + source.orElseThrow().name() + ": " + reason);
+                "no cluster is bootstrapped from " + source.orElseThrow().name() + ": " + reason);
     }
 
     /// Returns the nodes that found the cluster together with this one: none if it has a seed. A

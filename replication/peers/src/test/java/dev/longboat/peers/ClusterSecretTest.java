@@ -94,7 +94,9 @@ final class ClusterSecretTest extends MemberFixture {
 
         Member empty = declared("empty", "n1", SECRET);
 
-        await(() -> empty.here().getTrouble().matches("n1 founds no new cluster, because n3 .* lbserver recover\\."));
+        await(() -> empty.here()
+                .getTrouble()
+                .matches("n1 does not bootstrap a new cluster, because n3 .* lbserver recover\\."));
     }
 
     /// PE8.
@@ -162,7 +164,7 @@ final class ClusterSecretTest extends MemberFixture {
         n1.close();
         n2.close();
         Member wiped = open("wiped1", first, Optional.empty(), options);
-        await(() -> wiped.here().getTrouble().contains("founds no new cluster, because something at "));
+        await(() -> wiped.here().getTrouble().contains("does not bootstrap a new cluster, because something at "));
         assertThat(wiped.node()).isNotDone();
     }
 

@@ -267,7 +267,7 @@ final class MemberTest extends MemberFixture {
 
         assertThatThrownBy(() -> open("wiped", alone, Optional.empty()))
                 .isInstanceOf(EntranceException.class)
-                .hasMessageContaining("no new cluster is founded");
+                .hasMessageContaining("no new cluster is bootstrapped");
     }
 
     /// PE1.
@@ -287,7 +287,7 @@ final class MemberTest extends MemberFixture {
 
         open("wiped2", second, Optional.empty());
         Member wiped = open("wiped1", first, Optional.empty());
-        await(() -> wiped.node().isDone() || wiped.here().getTrouble().contains("founds no new cluster"));
+        await(() -> wiped.node().isDone() || wiped.here().getTrouble().contains("does not bootstrap a new cluster"));
         assertThat(wiped.node()).isNotDone();
 
         n3.close();
@@ -315,7 +315,7 @@ final class MemberTest extends MemberFixture {
         Member wiped = open("wiped1", first, Optional.empty());
         await(() -> wiped.node().isDone()
                 || (wiped.here().getTrouble().contains("waits for n2")
-                        && wiped2.here().getTrouble().contains("founds no new cluster")));
+                        && wiped2.here().getTrouble().contains("does not bootstrap a new cluster")));
         assertThat(wiped.node()).isNotDone();
 
         n3.close();
@@ -422,14 +422,14 @@ final class MemberTest extends MemberFixture {
         assertThatThrownBy(() -> listed("n1", "n1", true)).isInstanceOf(LockedException.class);
         founder.close();
         assertThatThrownBy(() -> listed("n1", "n2", true)).hasMessageEndingWith("belongs to the node n1, not to n2");
-        assertThatThrownBy(() -> listed("n1", "n1", false)).hasMessageContaining("founded with TLS");
+        assertThatThrownBy(() -> listed("n1", "n1", false)).hasMessageContaining("bootstrapped with TLS");
         assertThatThrownBy(() ->
                         open("n1", new Entrance.Listed("n1", Plan.parse("n1=localhost:1"), true), Optional.empty()))
                 .hasMessageContaining("started with the list " + plan);
         assertThatThrownBy(() -> listed("n2", "n2", true)).hasMessageContaining("only n1 is started with the list");
 
         Member waiting = listed("n2", "n2", false);
-        assertThatThrownBy(() -> listed("wiped", "n1", true)).hasMessageContaining("no new cluster is founded");
+        assertThatThrownBy(() -> listed("wiped", "n1", true)).hasMessageContaining("no new cluster is bootstrapped");
         waiting.close();
         assertThat(waiting.node()).isCompletedExceptionally();
 

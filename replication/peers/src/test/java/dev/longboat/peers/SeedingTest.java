@@ -106,7 +106,8 @@ final class SeedingTest extends MemberFixture {
         var _ = node("n2", "n2");
         options = options.withSeed(SeedSource.at(single()));
         Member third = node("n3", "n3");
-        await(() -> first.here().getTrouble().contains("founds no empty cluster, because n3 has --found-from"));
+        await(() ->
+                first.here().getTrouble().contains("does not bootstrap an empty cluster, because n3 has --found-from"));
         first.close();
 
         awaitVerdict(node("n1", "n1"), HEALTHY);

@@ -58,7 +58,7 @@ record DamageSummary(
                         + damage.wanted().lostKeys();
             case NEEDS_STORE -> fault(files) + ", and " + remedy();
             case NO_SOUND_STORE ->
-                fault(files) + ", and keeps its store because no sound node can lead (keys concerned: "
+                fault(files) + ", and keeps its store because no intact node can lead (keys concerned: "
                         + damage.keysOfTables() + ")";
             case DISK_FAILING ->
                 fault(files) + " after " + RepairHistory.SERIES_MAX
@@ -80,14 +80,14 @@ record DamageSummary(
 
     private String remedy() {
         if (isMarked) {
-            return "does not vote until it has fetched a sound store"
+            return "does not vote until it has fetched an intact store"
                     + (hasLeader ? "" : ", for which it needs a leader or all other voters");
         }
         if (!hasLeader) {
-            return "waits for a leader with a sound store";
+            return "waits for a leader with an intact store";
         }
         return lackingBytes == 0
-                ? "is fetching a sound store from another node"
-                : "needs " + Math.ceilDiv(lackingBytes, 1 << 20) + " MiB more free space to fetch a sound store";
+                ? "is fetching an intact store from another node"
+                : "needs " + Math.ceilDiv(lackingBytes, 1 << 20) + " MiB more free space to fetch an intact store";
     }
 }

@@ -84,7 +84,7 @@ final class ReplicaOpener {
         LOGGER.log(
                 System.Logger.Level.ERROR,
                 reason + ". This node may lack entries that it has confirmed, and does not vote"
-                        + " until it has fetched a sound store");
+                        + " until it has fetched an intact store");
     }
 
     /// Returns the options for a store that is only open beside the node's own, which has the

@@ -487,7 +487,7 @@ paths:
 
   /undo:
     get:
-      summary: Tells what it would do to take revisions back. Nothing is changed.
+      summary: Tells what it would do to undo revisions. Nothing is changed.
       parameters:
         - {name: revisions, in: query, required: true, description: 'Such as 7 or 7-9,12.', schema: {type: string}}
         - $ref: '#/components/parameters/skip_forgotten'
@@ -499,7 +499,7 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/UndoPlan'}}}
         default: {$ref: '#/components/responses/Refusal'}
     post:
-      summary: Takes back what revisions did, in one new revision. Keys that others have changed since are left alone.
+      summary: Undoes what revisions did, in one new revision. Keys that others have changed since are left alone.
       description: |
         With `revisions` or a prefix, keys that do not fit into one revision take several. If one of these fails, those
         before it have taken effect, and the same call does the rest.
@@ -528,7 +528,7 @@ paths:
       summary: Tells what an undo or a revert would write to the etcd that the server follows. Nothing is changed.
       description: It needs `--follow-write`, or answers 409, and the login of an administrator of all keys.
       parameters:
-        - {name: revisions, in: query, description: 'What an undo takes back, such as 7-9,12.', schema: {type: string}}
+        - {name: revisions, in: query, description: 'The revisions to undo, such as 7-9,12.', schema: {type: string}}
         - {name: at, in: query, description: 'In place of `revisions`, the moment to which a revert goes back.', schema: {type: string}}
         - $ref: '#/components/parameters/key'
         - $ref: '#/components/parameters/key_base64'
@@ -634,7 +634,7 @@ paths:
 
   /kube/undo:
     get:
-      summary: Tells what it would do to take a burst back. The plan's kind and name are empty.
+      summary: Tells what it would do to undo a burst. The plan's kind and name are empty.
       parameters:
         - {name: burst, in: query, required: true, description: Its id., schema: {type: string}}
         - {name: namespace, in: query, description: Only this namespace and its objects., schema: {type: string}}
@@ -648,7 +648,7 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/KubePlan'}}}
         default: {$ref: '#/components/responses/Refusal'}
     post:
-      summary: Takes it back, like a restore. In a live copy of an etcd, both need --follow-write, or answer 409.
+      summary: Undoes a burst, like a restore. In a live copy of an etcd, both need --follow-write, or answer 409.
       parameters:
         - $ref: '#/components/parameters/own'
       requestBody:
@@ -952,7 +952,7 @@ components:
     skip_forgotten:
       name: skip_forgotten
       in: query
-      description: Leaves out the prefixes whose history begins later. A transaction may then be taken back only in part.
+      description: Leaves out the prefixes whose history begins later. A transaction may then be undone only in part.
       schema: {type: boolean}
     if_revision: {name: if_revision, in: query, schema: {$ref: '#/components/schemas/IfRevision'}}
     import_prefix: {name: prefix, in: query, description: Is put before each key of the file., schema: {type: string}}

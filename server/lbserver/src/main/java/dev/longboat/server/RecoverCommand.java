@@ -49,8 +49,9 @@ record RecoverCommand(
     /// So many lost keys are looked for in the last backup.
     private static final int LOST_KEYS_MAX = 1000;
 
-    private static final String NO_BACKUP = "\nNo sound backup of the old store could be read. If there is one, correct"
-            + " --backup-to or --backup-key-file, and recover again into another directory.";
+    private static final String NO_BACKUP =
+            "\nNo intact backup of the old store could be read. If there is one, correct"
+                    + " --backup-to or --backup-key-file, and recover again into another directory.";
 
     ExitCode run() {
         boolean isNode = Files.exists(data.resolve(NodeLayout.NODE));
@@ -202,7 +203,7 @@ record RecoverCommand(
     /// @param created the lost keys, each with the revision that created it
     private void adviseOnBackup(IndexHeader backup, Map<Key, Long> created) {
         RecoveryCommands commands = new RecoveryCommands(backups);
-        out.println("\nThe last sound backup of the old store is " + backup.describe() + ".");
+        out.println("\nThe last intact backup of the old store is " + backup.describe() + ".");
         out.println("To have that state in a directory of its own, run:");
         out.println("  " + commands.restore(backup.number(), data));
         List<String> reverts = created.entrySet().stream()

@@ -52,7 +52,7 @@ final class BackupVolume {
             if ((isBelow(directory, point) || isBelow(real, point))
                     && !mounted.contains(resolved(Path.of(point)).toString())) {
                 throw new BackupException("the volume of " + directory + " is not mounted: mount " + point
-                        + ". If it is gone for good, " + expected.getValue());
+                        + ". If it is gone permanently, " + expected.getValue());
             }
         }
     }

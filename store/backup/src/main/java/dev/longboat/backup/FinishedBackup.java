@@ -104,11 +104,11 @@ public final class FinishedBackup {
             Optional<BackupCatalogue> kept = archive.isEmpty() && disk.exists(LastSoundBackup.DIRECTORY)
                     ? BackupDirectory.catalogueOn(new Subtree(disk, LastSoundBackup.DIRECTORY))
                     : Optional.empty();
-            return kept.map(sound -> "The last sound one has revision " + sound.revision() + ", and is in " + disk + "/"
-                            + LastSoundBackup.DIRECTORY)
+            return kept.map(sound -> "The last intact backup has revision " + sound.revision() + ", and is in " + disk
+                            + "/" + LastSoundBackup.DIRECTORY)
                     .orElse("That place holds no other backup");
         } catch (IOException e) {
-            return "The last sound one cannot be read: " + FileErrors.describe(e);
+            return "The last intact backup cannot be read: " + FileErrors.describe(e);
         }
     }
 

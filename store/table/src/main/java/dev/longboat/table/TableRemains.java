@@ -118,7 +118,7 @@ public final class TableRemains {
 
     static DamagedFileException changed(TableIdentity identity, long offset) {
         return new DamagedFileException(
-                identity.file(), offset, "two reads gave different bytes; copy the directory to a sound disk first");
+                identity.file(), offset, "two reads gave different bytes; copy the directory to a healthy disk first");
     }
 
     /// Steps through the rows in their order. Confined to one thread. Lifetime: owns the file.

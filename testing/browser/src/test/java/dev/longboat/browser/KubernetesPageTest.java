@@ -74,7 +74,7 @@ final class KubernetesPageTest {
 
     private static void undoDeletions(Workplace workplace, LongboatClient client) throws IOException {
         ConsolePage page = workplace.page();
-        page.click("Take back");
+        page.click("Undo burst");
         page.sees("dialog .command", "--into etcd://HOST");
         page.sees("dialog button:disabled", "Restore 1 object");
         client.delete(CHECKPOINT);
@@ -87,7 +87,7 @@ final class KubernetesPageTest {
         assertThat(client.get(DB).orElseThrow().value().text()).isEqualTo(object(DB, "helm", 3));
 
         page.click("Close");
-        page.click("Take back");
+        page.click("Undo burst");
         page.sees("dialog .check", "Also overwrite");
         workplace.browser().driver().findElement(By.name("replace")).click();
         page.click("Restore 1 object");

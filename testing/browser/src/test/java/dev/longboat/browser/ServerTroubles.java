@@ -123,7 +123,7 @@ final class ServerTroubles {
     private static Trouble endedByTrim(Installation at, RunningServer server) {
         return Trouble.endedBy(
                 server,
-                "% of its data is history. Raise --quota, or give up the history for good with `lbclient trim --all` and `lbclient vacuum`",
+                "% of its data is history. Raise --quota, or give up the history permanently with `lbclient trim --all` and `lbclient vacuum`",
                 () -> {
                     assertThat(at.lbclient(server, Map.of(), "health").out()).containsPattern("; 9\\d % of");
                     at.run(server, "trim --all");

@@ -220,7 +220,7 @@ final class UndoInEtcdTest {
             page.signIn("root", FollowingServer.PASSWORD);
             page.sees(".copy-outage", "had an outage");
             page.click("Bring this folder back");
-            page.click("Take back in etcd");
+            page.click("Undo in etcd");
             page.sees("dialog .refused", added + " (" + folder + "o/added)");
         }
         copy.lbclient(0, revert + "o/ --at-rev " + added);
@@ -306,8 +306,8 @@ final class UndoInEtcdTest {
             browser.picture("etcd-copy");
             page.click("Undo revisions");
             page.type("input[name=revisions]", Long.toString(copy.lastChange("/c/a")));
-            page.sees("dialog button:enabled", "Take back in etcd");
-            page.click("Take back in etcd");
+            page.sees("dialog button:enabled", "Undo in etcd");
+            page.click("Undo in etcd");
             page.sees("dialog button:enabled", "Write 2 keys to etcd");
             // The first digits of a revision are refused while it is typed.
             assertThat(new Inspection(browser).faults()).allMatch(it -> it.contains("/undo?revisions="));
@@ -318,12 +318,12 @@ final class UndoInEtcdTest {
             confirm(page, "/c/a old /c/b theirs");
 
             page.open("browse?prefix=/c/&revert=1&at=r" + before);
-            page.click("Take back in etcd");
+            page.click("Undo in etcd");
             confirm(page, "/c/a old /c/b old");
 
             put("/c/a", "new");
             page.open("history?key=/c/a&at=r" + before);
-            page.click("Take back in etcd");
+            page.click("Undo in etcd");
             confirm(page, "/c/a old /c/b old");
         }
     }
@@ -369,7 +369,7 @@ final class UndoInEtcdTest {
             browser.picture("left-out");
             page.click("Bring this folder back");
             page.sees("dialog .left-out", "only in part");
-            page.click("Take back in etcd");
+            page.click("Undo in etcd");
             page.sees("dialog button:enabled", "Write 1 key to etcd");
             page.click("Write 1 key to etcd");
             page.sees(".receipt", "Written to etcd: 1 key");

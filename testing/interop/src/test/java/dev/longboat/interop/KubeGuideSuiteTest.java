@@ -178,7 +178,7 @@ final class KubeGuideSuiteTest {
                 browser.click("//dialog//button[@type='submit']");
                 browser.click("//a[.='Changes in Kubernetes']");
                 browser.click(
-                        "//section[div[contains(@class, 'deleted')]//span='namespace shop']//button[contains(., 'Take back')]");
+                        "//section[div[contains(@class, 'deleted')]//span='namespace shop']//button[contains(., 'Undo burst')]");
                 browser.click("//dialog//button[not(@disabled) and contains(., 'Restore')]");
                 assertThat(browser.text("//*[contains(text(), 'Objects restored')]"))
                         .doesNotContain("Not everything");

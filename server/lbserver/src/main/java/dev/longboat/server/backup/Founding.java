@@ -119,7 +119,7 @@ public final class Founding implements FoundingRule {
         if (!source.catalogue().damaged().isEmpty()) {
             BackupLog.LOGGER.log(
                     Level.WARNING,
-                    "to begin from a sound backup instead, stop the server or all nodes, move their data aside,"
+                    "to begin from an intact backup instead, stop the server or all nodes, move their data aside,"
                             + " and start with that backup in --found-from"
                             + (config.to().isPresent() ? " and with a new --backup-to" : ""));
         }

@@ -60,8 +60,9 @@ public enum Setting {
             "found-from",
             "DIR",
             "off",
-            "a stopped store or a backup, also in s3://BUCKET/PREFIX, whose data the first node gives to a new"
-                    + " cluster; it counts only while all nodes of --cluster are empty. An empty single server takes a backup too. If it is the place of --backup-to, that may be empty"),
+            "bootstraps a new cluster from a stopped store or a backup, also in s3://BUCKET/PREFIX; it counts only"
+                    + " while all nodes of --cluster are empty. An empty single server can begin from a backup too."
+                    + " If DIR is also the place of --backup-to, DIR may be empty"),
     JOIN(
             "join",
             "HOST:PORT",
@@ -117,7 +118,7 @@ public enum Setting {
             "POLICY",
             "as-is",
             "what the store keeps of the past from now on: all, newest-N versions of each key, or an age such as 12h or"
-                    + " 30d; as-is changes nothing, and a new store keeps all. What a policy forgets is gone for good"),
+                    + " 30d; as-is changes nothing, and a new store keeps all. What a policy forgets is gone permanently"),
     RETENTION_FOR(
             "retention-for",
             "PREFIX=AGE",
@@ -128,15 +129,15 @@ public enum Setting {
             "deleted-keys",
             "WHAT",
             "as-is",
-            "keep or drop: whether the store remembers a deleted key whose history is gone. A dropped key takes no"
+            "keep or drop: whether a deleted key keeps its tombstone once its history is gone. A dropped key takes no"
                     + " space, and its ordinal begins anew; as-is changes nothing, and a new store drops only with"
                     + " --etcd-port"),
     COMPRESSION(
             "compression",
             "NAME",
             "as-is",
-            "how new values are compressed on disk from now on: none, lz4 or zstd; as-is changes nothing. With one of these, builds from before refuse the"
-                    + " store for good"),
+            "how new values are compressed on disk from now on: none, lz4 or zstd; as-is changes nothing. Once"
+                    + " a store has used compression, builds without compression can never open it again"),
     SECURE(
             "secure",
             "",
@@ -170,7 +171,7 @@ public enum Setting {
             "call-budget",
             "SIZE",
             "auto",
-            "bytes of requests and answers in flight; one connection may hold a fifth, or less beside others"),
+            "bytes of requests and answers in flight; one connection may hold a fifth of them, or less if other connections are busy"),
     WRITE_BUDGET("write-budget", "SIZE", "auto", "deprecated: a part of --call-budget"),
     ANSWER_BUDGET("answer-budget", "SIZE", "auto", "deprecated: the other part of --call-budget"),
     PATIENCE_SECONDS(
@@ -198,9 +199,12 @@ public enum Setting {
             "backup-keep",
             "N",
             "auto",
-            "which backups stay: a count from 1 to 1000, or an age such as 30d, within which older ones are thinned out; auto is a day, and at least 24"),
+            "which backups stay: a count from 1 to 1000, or an age such as 30d, within which older backups are thinned out; auto keeps a day, and at least 24 backups"),
     BACKUP_VERIFY_EVERY(
-            "backup-verify-every", "TIME", "7d", "the time in which all backups are read back once, 1s to 365d"),
+            "backup-verify-every",
+            "TIME",
+            "7d",
+            "every backup is read back and checked once within this time, 1s to 365d"),
     BACKUP_KEY_FILE(
             "backup-key-file",
             "FILE",
@@ -223,12 +227,12 @@ public enum Setting {
             "auto",
             "bytes of the disk held in reserve, for deletes and compaction when it is full; 0 for none; auto is 128 MiB, or"
                     + " less on a small disk"),
-    QUOTA("quota", "SIZE", "0", "bytes that the store's files may take before new values are refused; 0 for any"),
+    QUOTA("quota", "SIZE", "0", "bytes that the store's files may take before new values are refused; 0 for no limit"),
     LEASES(
             "leases",
             "N",
             "as-is",
-            "leases that there may be from now on, 0 to 100000000, each of which takes some 250 bytes of the heap; as-is"
+            "the limit on the number of leases, 0 to 100000000; each lease takes about 250 bytes of the heap; as-is"
                     + " keeps the limit of the store, 1000000 in a new one, but lets leases take an eighth of the heap"
                     + " at most"),
     DRAIN_SECONDS("drain-seconds", "N", "10", "how long a stop waits for calls in flight, 0 to 3600"),
@@ -252,7 +256,7 @@ public enum Setting {
             "etcd-history",
             "TIME",
             "as-is",
-            "how old the past must be before a Compact of the etcd API makes the store forget it, such as 1h, or all"
+            "how old history must be before a Compact of the etcd API makes the store forget it, such as 1h, or all"
                     + " for never; as-is changes nothing: a new store with --etcd-port has 24h, any other all"),
     ETCD_PROGRESS(
             "etcd-progress",
@@ -279,8 +283,7 @@ public enum Setting {
     FOLLOW_CERT("follow-cert", "FILE", "off", "the certificate in a PEM file that the server shows to etcd"),
     FOLLOW_KEY("follow-key", "FILE", "off", "the private key of --follow-cert, in a PEM file without a password"),
     FOLLOW_PASSWORD_FILE("follow-password-file", "FILE", "off", "a file with the password of the user in --follow"),
-    FOLLOW_WRITE(
-            "follow-write", "", "false", "lets administrators of all keys take changes back in the etcd of --follow"),
+    FOLLOW_WRITE("follow-write", "", "false", "lets administrators of all keys undo changes in the etcd of --follow"),
     FOLLOW_PROTECT(
             "follow-protect",
             "",

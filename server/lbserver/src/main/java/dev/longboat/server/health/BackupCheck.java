@@ -52,7 +52,7 @@ public final class BackupCheck implements HealthCheck {
                     ConditionType.BACKUP_DAMAGED,
                     "the newest backup",
                     "The newest backup has the damage of the store.",
-                    "Keep the older backups, and repair the store. A sound backup then follows by itself."));
+                    "Keep the older backups, and repair the store. An intact backup then follows by itself."));
         }
         schedule.upkeep()
                 .damage()

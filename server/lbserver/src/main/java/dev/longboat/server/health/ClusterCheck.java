@@ -66,7 +66,7 @@ record ClusterCheck(Supplier<ClusterStatus> source, Supplier<String> afterDamage
                             ConditionType.NODE_SILENT,
                             name,
                             node.getTrouble(),
-                            "Start it, or repair its network. If it is gone for good, replace it, or run `lbclient cluster remove "
+                            "Start it, or repair its network. If it is gone permanently, replace it, or run `lbclient cluster remove "
                                     + name + "`."));
         }
         return NodeFaults.diverged(node)

@@ -66,7 +66,7 @@ public record SiteCheck(SiteDriver driver) implements HealthCheck {
                 "The site " + peer.name() + (peer.isDeaf() ? " does not take this site's messages." : " is not heard."),
                 peer.isDeaf()
                         ? "Introduce this site there; see `lbclient site invite`."
-                        : "Start it, or repair its link to the broker. If it is gone for good, run `lbclient site remove "
+                        : "Start it, or repair its link to the broker. If it is gone permanently, run `lbclient site remove "
                                 + peer.name() + "`.");
     }
 }

@@ -129,14 +129,14 @@ public final class SpaceCheck implements HealthCheck {
                 .isPresent()) {
             shrink = ", or free what has been removed with `lbclient vacuum`.";
         } else if (history.filter(share -> share < 10).isPresent()) {
-            shrink = ", or remove keys for good with `lbclient purge`.";
+            shrink = ", or remove keys permanently with `lbclient purge`.";
         } else if (isHistoryShared || freesSpaceItself()) {
-            shrink = ", or give up the history for good with `lbclient horizon " + store.revision()
+            shrink = ", or give up the history permanently with `lbclient horizon " + store.revision()
                     + "` and `lbclient vacuum`. --retention bounds it "
                     + (freesSpaceItself() ? "if no client compacts." : "from then on.");
         } else {
             shrink =
-                    ", or give up the history for good with `lbclient trim --all` and `lbclient vacuum`. --retention bounds it from then on.";
+                    ", or give up the history permanently with `lbclient trim --all` and `lbclient vacuum`. --retention bounds it from then on.";
         }
         String drop = store.trimSettings().dropsDeletedKeys()
                 ? ""

@@ -155,7 +155,7 @@ public final class BackupRepair implements AutoCloseable {
                     file + " cannot be repaired: no backup in " + place
                             + " has a good and complete copy of it. Once the server is stopped, lbserver recover saves all that is left of "
                             + data
-                            + ". If lbclient backups shows a sound backup that is new enough, restore that instead");
+                            + ". If lbclient backups shows an intact backup that is new enough, restore that instead");
             return Outcome.NO_COPY;
         } catch (IOException | RuntimeException e) {
             logFailure(

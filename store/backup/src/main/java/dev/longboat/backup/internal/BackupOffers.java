@@ -38,8 +38,8 @@ public record BackupOffers(
         Lines lines = listing.lines();
         return lastSoundOf(lines.current().size() > 1 ? lines.of(damaged.series()) : List.of())
                 .or(() -> lastSoundOf(lines.headers()))
-                .map(sound -> "The last sound one is " + of(sound))
-                .orElse("There is no sound backup in " + objects);
+                .map(sound -> "The last intact backup is " + of(sound))
+                .orElse("There is no intact backup in " + objects);
     }
 
     private static Optional<IndexHeader> lastSoundOf(List<IndexHeader> backups) {

@@ -82,7 +82,7 @@ public final class RoleVerb implements Verb {
     @Option(
             names = "--admin",
             paramLabel = "KEYS",
-            description = "May do everything with these keys, also remove versions for good.")
+            description = "May do everything with these keys, also remove versions permanently.")
     private List<String> admin = new ArrayList<>();
 
     @Override

@@ -153,7 +153,7 @@ public final class BackupsVerb implements LocalVerb {
 
     private ExitCode delete(Call call, ObjectStore objects, Set<Long> numbers, long newest) throws IOException {
         if (!isConfirmed) {
-            throw new UsageException("nothing was deleted; add --yes to delete these backups for good");
+            throw new UsageException("nothing was deleted; add --yes to delete these backups permanently");
         }
         for (long number : numbers) {
             objects.delete(BackupIndex.placeOf(number));

@@ -19,8 +19,9 @@ import picocli.CommandLine.Parameters;
         name = "clock",
         description = {
             "Show whether commits get the right time, or correct that.",
-            "After a start with a clock that was ahead, commits keep its time, and the exit code is 12. Set the server's",
-            "clock right, and then correct the store. Stored stamps stay, and no history, lease or token ends early."
+            "If the server once ran with a clock that was ahead, new commits still get that later time, and the",
+            "exit code is 12. Set the server's clock right, and then run lbclient clock correct. Stored",
+            "timestamps stay, and no history, lease or token ends early."
         },
         footer = {"", "Examples:", "  lbclient clock", "  lbclient clock correct"})
 public final class ClockVerb implements Verb {

@@ -41,8 +41,8 @@ import picocli.CommandLine.Option;
         name = "restore",
         description = {
             "Make a data directory from a backup. Every checksum is verified; if one fails, nothing is made.",
-            "The restored store's revision lies above the backup's, so that no cache or watcher of the lost",
-            "store meets another change under a revision that it has seen.",
+            "The restored store's revision lies above the backup's, so that a revision which a cache or watcher",
+            "saw in the lost store is never reused for another change.",
             "Exit code 11 also when the store is made, but has damage that it already had when it was backed up."
         },
         footer = {
@@ -77,9 +77,10 @@ public final class RestoreVerb implements LocalVerb {
     @Option(
             names = "--as-of",
             paramLabel = "TIME",
-            description = "Give the store the keys that it had then, such as 2h, 'yesterday 14:03' or"
-                    + " 2026-01-31T12:00:00Z. Users and leases stay as in the backup; a key whose lease has ended is"
-                    + " left out.")
+            description =
+                    "Point-in-time restore: give the store the keys that it had at this time, such as 2h, 'yesterday 14:03' or"
+                            + " 2026-01-31T12:00:00Z. Users and leases stay as in the backup; a key whose lease has ended is"
+                            + " left out.")
     private @Nullable String asOf;
 
     @Option(

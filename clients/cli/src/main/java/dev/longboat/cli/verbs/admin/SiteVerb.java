@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Show how this site is in step with others, introduce sites, or look at conflicts.",
             "status ends with exit code 0 if all is well, 12 if a site or the store has trouble, and 13 if cut off",
-            "from the broker. It takes writes all the same."
+            "from the broker. The site accepts writes in all three cases."
         },
         footer = {
             "",
@@ -78,7 +78,7 @@ public final class SiteVerb implements Verb {
             index = "1..*",
             paramLabel = "WHAT",
             description =
-                    "add: NAME:KEY. remove: NAME. recover: the NAME of a confined site from which a restored one takes back its lost writes. conflicts: a PREFIX, or none. bring-back: KEY and SITE.")
+                    "add: NAME:KEY. remove: NAME. recover: the NAME of a confined site from which a restored site fetches its lost writes. conflicts: a PREFIX, or none. bring-back: KEY and SITE.")
     private List<String> words = new ArrayList<>();
 
     @Option(

@@ -56,7 +56,7 @@ record TopPage(ServerStat stat, List<PulseSample> samples, List<LargeChange> cha
                         .row(cells(Phrase.of("reads"), PulseSample::reads))
                         .row(cells(Phrase.of("writes"), PulseSample::writes)));
         if (!changes.isEmpty()) {
-            stdout.line("").line(words.told("Large changes; lbclient undo REVISION takes one back"));
+            stdout.line("").line(words.told("Large changes; lbclient undo REVISION undoes one"));
             report.records(new Facts(), LargeChanges.rows(changes));
         }
         stdout.flush();

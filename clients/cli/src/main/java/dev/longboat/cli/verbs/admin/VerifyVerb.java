@@ -102,7 +102,7 @@ public final class VerifyVerb implements LocalVerb {
                 .number("values", report.values())
                 .bytes("read_bytes", report.bytes());
         if (report.isOlderFormat()) {
-            facts.said("format", Phrase.of("older format; the next start upgrades a sound store"));
+            facts.said("format", Phrase.of("older format; the next start upgrades an intact store"));
         }
         for (Finding finding : report.findings()) {
             if (finding.kind() == Finding.Kind.DAMAGE) {

@@ -199,7 +199,7 @@ record ClientRevert(Call call, Revert revert, boolean onlyMissing, int limit, bo
 
     private void sayHowToUndo(RevertWriter writer) {
         if (writer.revisions().count() > 0) {
-            call.say("to take it back: lbclient undo %s", writer.revisions().toString());
+            call.say("to undo it: lbclient undo %s", writer.revisions().toString());
         }
     }
 

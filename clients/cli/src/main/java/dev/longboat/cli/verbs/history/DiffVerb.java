@@ -39,8 +39,8 @@ import picocli.CommandLine.Parameters;
         name = "diff",
         description = {
             "Compare the value of a key with what it was.",
-            "That is before its newest change, or when --at-rev or --as-of say. Lines of text are compared as",
-            "'diff -u' does; nothing is printed when they agree."
+            "The older value is the value before the key's newest change, unless --at-rev or --as-of chooses",
+            "another. Text is compared by lines, as in 'diff -u'. Nothing is printed if the values are equal."
         },
         footer = {
             "",

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "erase",
         description = {
-            "Remove one version of a key for good; the others stay.",
+            "Remove one version of a key permanently; the others stay.",
             "If it is the newest, the key goes back to the version before it, or ends if none is kept. The",
             "value stays in the store's files and in new backups until lbclient vacuum."
         },

@@ -16,8 +16,8 @@ import picocli.CommandLine.Parameters;
         name = "horizon",
         description = {
             "Show the oldest revision that can be read, or make it a later one.",
-            "Then everything is forgotten that can be seen only before it, and reads of earlier revisions are",
-            "refused."
+            "With REVISION, the store permanently forgets the versions that only earlier revisions show, and",
+            "refuses reads of those revisions."
         },
         footer = {"", "Examples:", "  lbclient horizon", "  lbclient horizon 41 --dry-run", "  lbclient horizon 41"})
 public final class HorizonVerb implements Verb {

@@ -35,8 +35,8 @@ import picocli.CommandLine.Option;
         description = {
             "Bring keys back to what they were at a revision or a time, all of them in one new revision.",
             "Keys that were not there then are deleted. The versions between stay in the history, and a revert can",
-            "be undone. A key is left alone if it had a lease or a time to live then, as a lock has, or if what it",
-            "was is no longer kept. If all are, the exit code is 4.",
+            "be undone. A key is left alone if it had a lease or a time to live then, as a lock has, or if its old",
+            "value is no longer kept. If all keys are left alone, the exit code is 4.",
             "With --backup, it shows its plan and asks. Many keys then take several revisions, and it can be run again."
         },
         footer = {

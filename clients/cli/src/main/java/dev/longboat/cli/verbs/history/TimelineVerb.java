@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
         name = "timeline",
         description = {
             "Show how much has changed and when, and which revisions changed many keys.",
-            "lbclient undo takes such a revision back."
+            "lbclient undo can undo such a revision."
         },
         footer = {
             "",

@@ -17,8 +17,9 @@ import picocli.CommandLine.Option;
         name = "trim",
         description = {
             "Forget old versions of keys, also of deleted ones.",
-            "That is all but the newest, all but the newest few, or those that cannot be seen at a revision any",
-            "more. Only --to-revision takes the last value of a deleted key. In batches of up to 1,024 keys, each at one revision."
+            "By default, only the newest version of each key stays; --keep and --to-revision choose others.",
+            "Only --to-revision removes the last value of a deleted key. Keys are trimmed in batches of up to",
+            "1,024, one revision each."
         },
         footer = {
             "",

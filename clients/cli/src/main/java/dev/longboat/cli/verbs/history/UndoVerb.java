@@ -29,9 +29,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "undo",
         description = {
-            "Take back what one or several revisions did, in one new revision.",
+            "Undo what one or several revisions did, in one new revision.",
             "Keys that another revision has changed since, or whose lease has ended, are named and left alone.",
-            "If all are, the exit code is 5. An undo can be undone, too."
+            "If all keys are left alone, the exit code is 5. An undo can be undone, too."
         },
         footer = {
             "",
@@ -48,7 +48,7 @@ public final class UndoVerb implements Verb {
     @Parameters(
             index = "0",
             paramLabel = "REVISION",
-            description = "The revision whose changes are taken back, or several, such as 7-9,12.")
+            description = "The revision whose changes are undone, or several, such as 7-9,12.")
     private String revisions = "";
 
     @Option(names = "--prefix", paramLabel = "PREFIX", description = "Only the keys that begin with this.")
@@ -105,7 +105,7 @@ public final class UndoVerb implements Verb {
                 throw e;
             }
             call.say(
-                    "the server has an earlier release: it takes whole revisions back, one by one, and no key goes back more than one step");
+                    "the server has an earlier release: it undoes whole revisions, one by one, and no key goes back more than one step");
             return dryRun || !prefix.isEmpty() ? ExitCode.REFUSED : report(call, undo, oneByOne(call, asked));
         } catch (LongboatException e) {
             if (SkipOption.avoids(e)) {
@@ -147,7 +147,7 @@ public final class UndoVerb implements Verb {
                 sum = sum.plus(call.client().undo(revision));
             } catch (LongboatException e) {
                 if (count > 0) {
-                    call.say("the revisions after %d were taken back; what follows is about that one", revision);
+                    call.say("the revisions after %d were undone; what follows is about that revision", revision);
                 }
                 throw e;
             }

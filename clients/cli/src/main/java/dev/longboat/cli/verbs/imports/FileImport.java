@@ -194,7 +194,7 @@ final class FileImport {
         call.report().facts(facts);
         tellLeftovers();
         if (revisions.count() > 0) {
-            call.say("to take it back: lbclient undo %s", revisions);
+            call.say("to undo it: lbclient undo %s", revisions);
         }
     }
 
@@ -222,7 +222,7 @@ final class FileImport {
 
     private Phrase stopped(BatchWriter writer, Object cause) {
         return Phrase.of(
-                "the import has stopped after %d of %d keys: %s. Repeat it, or take those back: lbclient undo %s",
+                "the import has stopped after %d of %d keys: %s. Repeat the import, or undo it: lbclient undo %s",
                 writer.keysStored(), spool.count(), cause, writer.revisions());
     }
 }

@@ -54,7 +54,7 @@ final class Replacement {
         call.report().facts(facts.change(done.revision()));
         call.stdout().flush();
         if (done.revision() > 0) {
-            call.say("to take it back: lbclient undo %s", Long.toString(done.revision()));
+            call.say("to undo it: lbclient undo %s", Long.toString(done.revision()));
         }
     }
 

@@ -34,8 +34,8 @@ import picocli.CommandLine.Parameters;
             "  if KEY value =|!=|<|> VALUE",
             "  then|else set KEY VALUE [--ttl TIME | --lease ID]",
             "  then|else get KEY | del KEY | getprefix PREFIX | delprefix PREFIX",
-            "Words are quoted as in the shell. When a condition does not hold, else is done; when there is none,",
-            "nothing is, and the exit code is 5."
+            "Words are quoted as in the shell. If a condition does not hold, the else lines run. If there",
+            "are no else lines, nothing is changed, and the exit code is 5."
         },
         footer = {
             "",

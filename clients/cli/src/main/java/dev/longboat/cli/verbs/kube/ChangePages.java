@@ -66,7 +66,7 @@ record ChangePages(Call call, Storage storage, KubeProgress progress) {
                     CopyState.isLive(storage) && (storage.isBackup() || !EtcdIntoOptions.isWrittenBack(call, storage))
                             ? " --into etcd://HOST"
                             : "";
-            call.say("to take a burst back, run: %s", Notice.COMMAND + "undo --burst ID" + options + into);
+            call.say("to undo a burst, run: %s", Notice.COMMAND + "undo --burst ID" + options + into);
         }
         return ExitCode.OK;
     }

@@ -53,10 +53,10 @@ import picocli.CommandLine.Spec;
         preprocessor = YamlOption.class,
         description = {
             "Read the objects of Kubernetes and their past, and bring deleted ones back.",
-            "restore takes back one deletion: of an object with its dependents, a namespace with its contents, or a",
+            "restore undoes one deletion: of an object with its dependents, a namespace with its contents, or a",
             "crd with its resources. It shows its plan and asks, overwrites nothing that was made since, and can be",
             "run again.",
-            "changes lists what was made, edited and deleted, in bursts. undo takes back a burst or a span of time,",
+            "changes lists what was made, edited and deleted, in bursts. undo reverses a burst or a span of time,",
             "in the whole cluster or narrowed by KIND, NAME, -n and -l. It deletes nothing."
         },
         footer = {

@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Grant, renew, revoke, show or list leases.",
             "A lease is a time to live that keys may share: they end with it. It ends when it is revoked, or when",
-            "nobody renews it in time. Only a lease of up to 10s starts again when the server restarts."
+            "nobody renews it in time. A restart of the server renews only the leases of up to 10s."
         },
         footer = {
             "",

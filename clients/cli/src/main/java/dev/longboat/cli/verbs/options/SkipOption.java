@@ -65,6 +65,6 @@ public final class SkipOption {
     }
 
     public static void warnOfParts(Call call) {
-        call.say("warning: what is left out stays as it is, so a transaction may be taken back only in part");
+        call.say("warning: what is left out stays as it is, so a transaction may be undone only in part");
     }
 }

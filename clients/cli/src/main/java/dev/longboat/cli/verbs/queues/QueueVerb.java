@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
         name = "queue",
         description = {
             "Count, list, retry or discard the jobs of a queue.",
-            "A job is waiting, running, paused after a failed try, or failed for good. retry gives a failed job all its tries again, and ends a pause. discard deletes a job that does not run. With --all, both take every failed job, or those of --state."
+            "A job is waiting, running, paused after a failed try, or failed permanently. retry gives a failed job all its tries again, and ends a pause. discard deletes a job that does not run. With --all, both take every failed job, or those of --state."
         },
         footer = {
             "",
