@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Show how this site is in step with others, introduce sites, or look at conflicts.",
             "status ends with exit code 0 if all is well, 12 if a site or the store has trouble, and 13 if cut off",
-            "from the broker. The site accepts writes in all three cases."
+            "from the broker. A site that is cut off still accepts writes."
         },
         footer = {
             "",
