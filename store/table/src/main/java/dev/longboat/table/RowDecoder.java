@@ -1,7 +1,7 @@
 package dev.longboat.table;
 
 /// Makes an object of a row where the row lies, so that its payload need not be copied first.
-/// Holds no state.
+/// Holds no state. Safe for concurrent use.
 @FunctionalInterface
 public interface RowDecoder<T> {
     /// Decodes one row.
