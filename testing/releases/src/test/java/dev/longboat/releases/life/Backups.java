@@ -38,28 +38,40 @@ record Backups(Deployment store) {
             store.attempt("backup --to " + place()).exitedWith(store.reportsDamage() ? 11 : 0);
             return revision;
         }
-        eventually(() -> assertThat(newestRevision()).as("the newest backup").isGreaterThanOrEqualTo(revision));
-        return newestRevision();
+        return await(place(), revision);
+    }
+
+    /// Waits until a schedule has backed a revision up, and returns that of the newest backup.
+    static long await(String place, long revision) {
+        eventually(
+                () -> assertThat(newestRevision(place)).as("the newest backup").isGreaterThanOrEqualTo(revision));
+        return newestRevision(place);
     }
 
     /// Makes it as if the stopped store had taken no backup after that of a revision.
     void dropAfter(long revision) throws IOException {
-        for (JsonNode backup : areScheduled() ? list() : List.<JsonNode>of()) {
+        if (areScheduled()) {
+            dropAfter(place(), revision);
+        }
+    }
+
+    static void dropAfter(String place, long revision) throws IOException {
+        for (JsonNode backup : list(place)) {
             if (backup.path("revision").asLong() > revision) {
                 Files.delete(Path.of(backup.path("name").asString()));
             }
         }
     }
 
-    private long newestRevision() {
-        return list().stream()
+    private static long newestRevision(String place) {
+        return list(place).stream()
                 .mapToLong(backup -> backup.path("revision").asLong())
                 .max()
                 .orElse(0);
     }
 
-    private List<JsonNode> list() {
-        return Output.ofClient("backups -o json " + place(), Map.of())
+    private static List<JsonNode> list(String place) {
+        return Output.ofClient("backups -o json " + place, Map.of())
                 .exitedWith(0)
                 .json()
                 .valueStream()

@@ -7,20 +7,24 @@ import java.util.stream.Stream;
 
 /// All events and uses. Holds no state.
 final class Catalog {
-    static final List<Event> EVENTS = List.of(
-            new Restart(false),
-            new Restart(true),
-            new Restore(),
-            new FoundFrom(),
-            new Salvage(false),
-            new Salvage(true),
-            new RepairFromBackups(),
-            new TrimAndVacuum(),
-            new FullStore(),
-            new NewLeader(),
-            new NodeRecovery(),
-            new SwitchFromEtcd(),
-            new Upgrade());
+    /// The lives of the table. Events share a life if they need the same costly kind of store.
+    static final List<List<Event>> LIVES = List.of(
+            List.of(new Restart(false)),
+            List.of(new Restart(true)),
+            List.of(new Restore()),
+            List.of(new FoundFrom()),
+            List.of(new Salvage(false)),
+            List.of(new Salvage(true)),
+            List.of(new RepairFromBackups()),
+            List.of(new TrimAndVacuum()),
+            List.of(new FullStore()),
+            List.of(new NewLeader(), new OldOptions()),
+            List.of(new NodeRecovery()),
+            List.of(new CopyOutage(false), new CopyOutage(true)),
+            List.of(new SwitchFromEtcd()),
+            List.of(new Upgrade()));
+
+    static final List<Event> EVENTS = LIVES.stream().flatMap(List::stream).toList();
 
     /// The stores of the table, which have all uses among them. A site cannot be a copy, and
     /// backups would repair the damage.
@@ -36,6 +40,13 @@ final class Catalog {
                 case SITE -> List.of(new SiteUse(), new BackupsUse(), new KubeUse());
                 case DAMAGED -> List.of(new RetentionUse(), new DamageUse());
             };
+        }
+
+        /// Returns new uses for a life. Among them is a live copy if an event needs one.
+        List<Use> uses(List<Event> life) {
+            return life.stream().anyMatch(CopyOutage.class::isInstance)
+                    ? join(uses(), List.of(new LiveCopyUse("/")))
+                    : uses();
         }
     }
 

@@ -30,8 +30,8 @@ final class Cell {
         this.event = event;
     }
 
-    static Cell impossible(Use use, Event event, Reason why) {
-        Cell cell = new Cell(use.name(), event.name());
+    static Cell impossible(String use, Event event, Reason why) {
+        Cell cell = new Cell(use, event.name());
         cell.isPossible = false;
         cell.reasons.add(why);
         return cell;

@@ -44,6 +44,7 @@ final class Deployment implements Closeable {
     private Build build;
     private Set<String> unknownOptions = Set.of();
     private boolean isCluster;
+    private int starts;
     private String token = "";
     private @Nullable LongboatClient client;
     private @Nullable EtcdClient etcdApi;
@@ -167,9 +168,15 @@ final class Deployment implements Closeable {
         String nodes =
                 machines.stream().map(it -> it.name() + "=" + it.peerAddress()).collect(Collectors.joining(","));
         for (Server server : stopped) {
+            starts++;
             note("starting " + server.data() + " " + shared);
             server.launch(build, isCluster ? shared + " --node " + server.name() + " --cluster " + nodes : shared);
         }
+    }
+
+    /// Returns how many servers have been started so far.
+    int starts() {
+        return starts;
     }
 
     /// Root logs in once, since its token must outlast every event.

@@ -4,6 +4,7 @@ import static com.google.protobuf.ByteString.copyFromUtf8;
 import static dev.longboat.releases.life.Waits.answered;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longboat.etcdproto.CompactionRequest;
 import dev.longboat.etcdproto.Compare;
 import dev.longboat.etcdproto.DeleteRangeRequest;
 import dev.longboat.etcdproto.KVGrpc;
@@ -108,6 +109,16 @@ final class EtcdClient implements Closeable {
                 .collect(Collectors.toMap(
                         pair -> pair.getKey().toStringUtf8(),
                         pair -> pair.getValue().toStringUtf8())));
+    }
+
+    /// Discards all history, as Kubernetes does every five minutes.
+    void compact() {
+        long revision = kv().range(
+                        RangeRequest.newBuilder().setKey(copyFromUtf8("absent")).build())
+                .getHeader()
+                .getRevision();
+        var _ = kv().compact(
+                        CompactionRequest.newBuilder().setRevision(revision).build());
     }
 
     long grantAnHour() {

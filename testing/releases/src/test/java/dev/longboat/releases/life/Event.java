@@ -12,6 +12,10 @@ interface Event {
 
         /// Calls [Use#prepareForFull], and returns what runs those checks.
         Runnable prepareForFull();
+
+        /// Calls [Use#prepareForOutage], and returns the accidents of all uses as one. Its check
+        /// fills in their cells, and ignores the cell that it is given.
+        Use.Accident prepareForOutage();
     }
 
     String name();

@@ -63,6 +63,37 @@ record KubeUse() implements Use {
         };
     }
 
+    /// A Secret is rotated, and then deleted.
+    @Override
+    public Accident prepareForOutage(Deployment store, Round round) throws IOException {
+        String space = "shop" + round.number();
+        String key = key("Secret", space + "/db");
+        put(store, "Namespace", space, "");
+        put(store, "Secret", space + "/db", "old");
+        return () -> {
+            store.etcd().put(key, object("Secret", space + "/db", "rotated"));
+            return (before, isCompacted) -> {
+                store.etcd().delete(key);
+                return (cell, _) -> {
+                    String restore = "kube restore secret db -n " + space + " --yes";
+                    eventually(() -> assertThat(store.get(key)).isEmpty());
+                    Output refusal = store.attempt(restore + " --as-of " + before);
+                    assertThat(note(store, key))
+                            .as("the password after %s", refusal)
+                            .isEqualTo("nothing");
+                    assertThat(refusal.exitedWith(4).err()).contains("outage");
+                    cell.refused(Reason.TIME_IN_AN_OUTAGE);
+                    Output restored = store.run(restore);
+                    assertThat(note(store, key)).isEqualTo(isCompacted ? "old" : "rotated");
+                    if (isCompacted) {
+                        assertThat(restored.out() + restored.err()).contains("gap");
+                        cell.refused(Reason.GAP);
+                    }
+                };
+            };
+        };
+    }
+
     /// Restores a Secret whose last version a salvage may have lost. The one before must not take
     /// its place.
     private static void restoreFragile(Deployment store, Cell cell, String space, String name) throws IOException {
@@ -94,12 +125,15 @@ record KubeUse() implements Use {
     }
 
     private static void put(Deployment store, String kind, String path, String note) throws IOException {
-        int slash = path.indexOf('/');
-        String object = """
-                {"apiVersion":"v1","kind":"%s","metadata":{"name":"%s","namespace":"%s","uid":"%s"},"data":{"note":"%s"}}""".formatted(
-                        kind, path.substring(slash + 1), path.substring(0, Math.max(slash, 0)), kind + path, note);
+        String object = object(kind, path, note);
         store.homeOf(REGISTRY).put(key(kind, path), object);
         eventually(() -> assertThat(store.get(key(kind, path))).contains(object));
+    }
+
+    private static String object(String kind, String path, String note) {
+        int slash = path.indexOf('/');
+        return """
+                {"apiVersion":"v1","kind":"%s","metadata":{"name":"%s","namespace":"%s","uid":"%s"},"data":{"note":"%s"}}""".formatted(kind, path.substring(slash + 1), path.substring(0, Math.max(slash, 0)), kind + path, note);
     }
 
     private static void delete(Deployment store, String key) throws IOException {

@@ -150,6 +150,22 @@ final class Life implements Event.Workload {
         return () -> checks.forEach((row, check) -> step(row, cell -> check.run(cell, 0)));
     }
 
+    @Override
+    public Use.Accident prepareForOutage() {
+        Round round = new Round(rounds++, 1);
+        Map<String, Use.Accident> accidents = new LinkedHashMap<>();
+        uses.forEach(use -> step(use.name(), _ -> accidents.put(use.name(), use.prepareForOutage(store, round))));
+        return () -> {
+            Map<String, Use.Mistake> mistakes = new LinkedHashMap<>();
+            accidents.forEach((row, accident) -> step(row, _ -> mistakes.put(row, accident.begin())));
+            return (before, isCompacted) -> {
+                Map<String, Use.Check> checks = new LinkedHashMap<>();
+                mistakes.forEach((row, mistake) -> step(row, _ -> checks.put(row, mistake.make(before, isCompacted))));
+                return (_, _) -> checks.forEach((row, check) -> step(row, cell -> check.run(cell, 0)));
+            };
+        };
+    }
+
     private void step(String row, Step step) {
         Cell cell = new Cell(row, event);
         cells.add(cell);

@@ -12,9 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,20 +40,35 @@ final class LifeTableTest {
         ExecutorService threads = Executors.newFixedThreadPool(THREADS);
         List<Cell> cells = new ArrayList<>();
         List<DynamicTest> tests = new ArrayList<>();
-        for (Event event : Catalog.EVENTS) {
+        BiConsumer<String, Callable<List<Cell>>> submit = (name, life) -> {
+            if (Pattern.compile(ONLY).matcher(name).find()) {
+                Future<List<Cell>> result = threads.submit(life);
+                tests.add(DynamicTest.dynamicTest(name, () -> cells.addAll(result.get())));
+            }
+        };
+        for (List<Event> events : Catalog.LIVES) {
             for (Catalog.Kind kind : Catalog.Kind.values()) {
-                List<Use> uses = kind.uses();
-                List<Cell> impossible = uses.stream()
-                        .flatMap(use -> use.excludes(event).map(why -> Cell.impossible(use, event, why)).stream())
+                List<Use> uses = kind.uses(events);
+                List<Cell> impossible = events.stream()
+                        .flatMap(event -> uses.stream()
+                                .flatMap(use ->
+                                        use
+                                                .excludes(event)
+                                                .map(why -> Cell.impossible(use.name(), event, why))
+                                                .stream()))
                         .toList();
                 cells.addAll(impossible);
-                String name = kind + " " + event.name();
-                if (impossible.isEmpty() && Pattern.compile(ONLY).matcher(name).find()) {
-                    Future<List<Cell>> life =
-                            threads.submit(() -> Life.play(uses, List.of(event), 1, new Random(name.hashCode())));
-                    tests.add(DynamicTest.dynamicTest(name, () -> cells.addAll(life.get())));
+                String name = kind + " " + events.stream().map(Event::name).collect(Collectors.joining(", "));
+                if (impossible.isEmpty()) {
+                    submit.accept(name, () -> Life.play(uses, events, events.size(), new Random(name.hashCode())));
                 }
             }
+        }
+        for (Event event : Catalog.EVENTS) {
+            EmbeddedLife.excludes(event)
+                    .ifPresentOrElse(
+                            why -> cells.add(Cell.impossible(EmbeddedLife.USE, event, why)),
+                            () -> submit.accept("EMBEDDED " + event.name(), () -> List.of(EmbeddedLife.play(event))));
         }
         if (ONLY.isEmpty()) {
             tests.add(DynamicTest.dynamicTest("no cell is empty", () -> write(cells)));
@@ -63,9 +80,11 @@ final class LifeTableTest {
     private static void write(List<Cell> cells) throws IOException {
         StringBuilder table = new StringBuilder();
         Map<Cell.Verdict, Integer> counts = new TreeMap<>();
-        for (String use : Stream.of(Catalog.Kind.values())
-                .flatMap(kind -> kind.uses().stream())
-                .map(Use::name)
+        for (String use : Stream.concat(
+                        Stream.of(Catalog.Kind.values())
+                                .flatMap(kind -> kind.uses().stream())
+                                .map(Use::name),
+                        Stream.of(EmbeddedLife.USE))
                 .distinct()
                 .toList()) {
             for (Event event : Catalog.EVENTS) {

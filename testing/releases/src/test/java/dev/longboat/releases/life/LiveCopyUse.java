@@ -81,6 +81,60 @@ record LiveCopyUse(String followed) implements Use {
         };
     }
 
+    /// A password is rotated, and a setting is then spoilt. A lock was released before that.
+    @Override
+    public Accident prepareForOutage(Deployment store, Round round) throws IOException {
+        String prefix = round.prefix("/app");
+        EtcdClient etcd = store.etcd();
+        long lease = etcd.grantAnHour();
+        etcd.put(prefix + "lock", "held", lease);
+        etcd.put(prefix + "password", "old");
+        etcd.put(prefix + "setting", "good");
+        awaitEqual(store, prefix);
+        long locked = store.revision();
+        etcd.revoke(lease);
+        awaitEqual(store, prefix);
+        return () -> {
+            etcd.put(prefix + "password", "rotated");
+            etcd.put(prefix + "added", "new");
+            Map<String, String> meant = etcd.list(prefix);
+            return (before, isCompacted) -> {
+                etcd.put(prefix + "setting", "bad");
+                Map<String, String> spoilt = etcd.list(prefix);
+                return (cell, _) -> {
+                    String revert = "revert --in-etcd --yes --prefix " + prefix;
+                    awaitEqual(store, prefix);
+                    Output refusal = store.attempt(revert + " --as-of " + before);
+                    assertThat(etcd.list(prefix)).as("etcd after %s", refusal).isEqualTo(spoilt);
+                    long added = store.client()
+                            .get(prefix + "added")
+                            .orElseThrow()
+                            .version()
+                            .revision();
+                    assertThat(refusal.exitedWith(4).err()).contains("outage", added + " (" + prefix + "added)");
+                    cell.refused(Reason.TIME_IN_AN_OUTAGE);
+                    if (isCompacted) {
+                        assertThat(store.run("diff " + prefix + "password --at-rev " + locked)
+                                        .err())
+                                .contains("gap");
+                        cell.refused(Reason.GAP);
+                    } else {
+                        store.run(revert + " --at-rev " + added);
+                        assertThat(etcd.list(prefix))
+                                .as("etcd before the mistake")
+                                .isEqualTo(meant);
+                        awaitEqual(store, prefix);
+                    }
+                    store.run(revert + " --at-rev " + locked);
+                    assertThat(etcd.list(prefix))
+                            .as("etcd before the outage, without the released lock")
+                            .isEqualTo(Map.of(prefix + "password", "old", prefix + "setting", "good"));
+                    awaitEqual(store, prefix);
+                };
+            };
+        };
+    }
+
     private static void undoInEtcd(Deployment store, String key) throws IOException {
         store.etcd().delete(key);
         awaitEqual(store, key);

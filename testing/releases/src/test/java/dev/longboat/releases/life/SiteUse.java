@@ -29,7 +29,8 @@ final class SiteUse implements Use {
 
     @Override
     public Optional<Reason> excludes(Event event) {
-        return Optional.of(Reason.NO_IMPORT_AT_A_SITE).filter(_ -> event instanceof SwitchFromEtcd);
+        return Optional.of(Reason.NO_IMPORT_AT_A_SITE)
+                .filter(_ -> event instanceof SwitchFromEtcd || event instanceof CopyOutage);
     }
 
     @Override

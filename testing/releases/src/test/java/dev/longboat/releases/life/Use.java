@@ -1,5 +1,6 @@
 package dev.longboat.releases.life;
 
+import java.time.Instant;
 import java.util.Optional;
 
 /// Something that people do with a store: a row of the table. An object serves one life. Confined
@@ -14,6 +15,23 @@ interface Use {
         ///
         /// @param pass how often it has run before; less than [Round#passes]
         void run(Cell cell, int pass) throws Exception;
+    }
+
+    /// What a use does in etcd while the live copy is down.
+    interface Accident {
+        Accident NONE = () -> (_, _) -> Check.NONE;
+
+        /// Makes the changes that are meant, and returns the mistake that follows them.
+        Mistake begin() throws Exception;
+    }
+
+    /// The end of an [Accident].
+    interface Mistake {
+        /// Makes it. The check runs once, when the copy is up again.
+        ///
+        /// @param before a time between the changes that are meant and the mistake
+        /// @param isCompacted whether etcd will compact both before they are copied
+        Check make(Instant before, boolean isCompacted) throws Exception;
     }
 
     String name();
@@ -35,6 +53,11 @@ interface Use {
     /// Prepares work that must go on at the quota. The check runs once, while the store is full.
     default Check prepareForFull(Deployment store) throws Exception {
         return Check.NONE;
+    }
+
+    /// Prepares work in etcd during an outage of the live copy.
+    default Accident prepareForOutage(Deployment store, Round round) throws Exception {
+        return Accident.NONE;
     }
 
     /// Returns whether its data has damage now, which `health` must report.

@@ -4,6 +4,7 @@
 /// to a [Deployment], which is a store with its servers, and knows no use. A [Life] lets some uses
 /// share a store, and takes them through events. In a [Round], each use works once. A [Cell] says
 /// how one use has passed one event. A new use or event is one class, and a line in [Catalog].
+/// The row of an embedded store's schedule has no servers: an [EmbeddedLife] plays it.
 ///
 /// **Files.** A temporary directory for each life, which stays if it fails.
 ///
