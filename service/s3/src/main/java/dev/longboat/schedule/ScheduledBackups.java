@@ -3,6 +3,7 @@ package dev.longboat.schedule;
 import dev.longboat.api.BackupException;
 import dev.longboat.backup.Restored;
 import dev.longboat.backup.internal.BackupStatus;
+import dev.longboat.backup.internal.LastWrite;
 import dev.longboat.backup.internal.ScheduleSlot;
 import dev.longboat.backup.internal.ShutdownLogger;
 import dev.longboat.disk.Clock;
@@ -104,12 +105,14 @@ public final class ScheduledBackups implements AutoCloseable {
 
     /// Says why backups cannot be taken, pruned or checked now, that one is damaged, or that
     /// [#restoreIfEmpty] could not choose one. After the close, it says why the last one was not
-    /// taken, or lacks writes. Empty if all is well.
+    /// taken or lacks writes, or that restores use the writes of another store. Empty if all
+    /// is well.
     public Optional<String> failure() {
         BackupSchedule schedule = run.driver.schedule();
         return (run.hasEnded ? run.outcome : schedule.failure())
                 .or(schedule.upkeep()::damage)
                 .or(schedule::overlap)
+                .or(schedule::successor)
                 .or(() -> schedule.coverage()
                         .newest()
                         .filter(newest -> !newest.isSound())
@@ -168,7 +171,8 @@ public final class ScheduledBackups implements AutoCloseable {
     private static final class Run implements ScheduleSlot.Running {
         private final AtomicReference<BackupStatus> status = new AtomicReference<>(BackupStatus.UNKNOWN);
 
-        private final StoreImages images;
+        private final Store store;
+        private final LastWrite lastWrite;
         private final BackupDriver driver;
         private final Duration timeout;
 
@@ -181,7 +185,8 @@ public final class ScheduledBackups implements AutoCloseable {
         private long endedWrite;
 
         Run(Store store, Path data, BackupPlan plan) {
-            this.images = new StoreImages(store);
+            this.store = store;
+            this.lastWrite = new StoreImages(store).unwrap(LastWrite.class);
             this.timeout = plan.onClose;
             this.driver = new BackupDriver(
                     new BackupOrigin.OfServer(store, data), data, plan.location(), plan.s3, plan.policy, status::set);
@@ -190,8 +195,8 @@ public final class ScheduledBackups implements AutoCloseable {
         @Override
         public void end(boolean isStoreClosing) {
             String event = isStoreClosing ? "the store closes" : "the schedule ends";
-            long write = images.lastWrite();
             try {
+                long write = lastWrite.upTo(store.revision());
                 if (!hasEnded || (write > endedWrite && isUnsaved(write))) {
                     endedWrite = write;
                     outcome = driver.finish(new BackupDriver.Stop(event, timeout, "closeTimeout", isStoreClosing));

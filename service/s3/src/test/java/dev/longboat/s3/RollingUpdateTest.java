@@ -131,6 +131,56 @@ final class RollingUpdateTest {
         }
     }
 
+    @Test
+    void original_thatOutlivesACopyWithWrites_makesARestoreAskForAChoice() throws Exception {
+        try (Instance original = start("old", store -> store.put("a", "1"))) {
+            start("copy", store -> store.put("a", "1001")).close();
+            original.store().close();
+            assertThat(original.backups().failure().orElseThrow()).contains("overlap");
+            assertThatThrownBy(() -> ScheduledBackups.restoreIfEmpty(plan, directory.resolve("next")))
+                    .hasMessageContaining("overlap");
+        }
+    }
+
+    @Test
+    void original_thatClosesBeforeASuccessorWithWrites_saysWhichLineRestoresUse() throws Exception {
+        try (Instance old = start("old", store -> store.put("a", "1"));
+                Instance successor = start("new", store -> store.put("b", "1"))) {
+            old.store().close();
+            assertThat(old.backups().failure().orElseThrow()).contains("restores now use that line");
+            assertTheNextHasTheWritesOf(successor);
+        }
+    }
+
+    @Test
+    void updateThatIsRolledBack_beforeItHasWritten_leavesTheBackupsToTheOldInstance() throws Exception {
+        try (Instance old = start("old", store -> store.put("a", "1"))) {
+            start("failed", _ -> {}).close();
+            assertTheNextHasTheWritesOf(old);
+        }
+    }
+
+    @Test
+    void leaseEnd_thatIsBackedUpAfterTheSuccessorsRestore_isNoConflict() throws Exception {
+        try (Instance old = start("old", store -> store.lock("dock"))) {
+            ScheduledBackups.restoreIfEmpty(plan, directory.resolve("new"));
+            old.store().close();
+            try (Instance successor = start("new", _ -> {})) {
+                assertTheNextHasTheWritesOf(successor);
+            }
+        }
+    }
+
+    @Test
+    void replacedInstance_thatIsOpenedAgain_remembersThatItHasOnlyEndedLeases() throws Exception {
+        try (Instance old = start("old", store -> store.lock("dock"));
+                Instance successor = start("new", _ -> {})) {
+            old.store().close();
+            start("old", _ -> {}).close();
+            assertTheNextHasTheWritesOf(successor);
+        }
+    }
+
     /// An instance of 1.4.0 does that when it closes.
     @Test
     void revisionThatIsPublishedAgain_doesNotStopTheSuccessor() throws Exception {

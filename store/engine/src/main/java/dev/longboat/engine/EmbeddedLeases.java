@@ -8,6 +8,7 @@ import dev.longboat.api.OperationResult;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.Transaction;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /// Marks the leases whose holder lives in the store's own process, so that the next opening can end
@@ -40,13 +41,28 @@ final class EmbeddedLeases {
         for (LeaseStatus each : store.leases(FIRST_ID - 1, Integer.MAX_VALUE)) {
             try {
                 if (each.lease().author().equals(AUTHOR) && !isShared(store)) {
-                    store.revoke(each.lease().id());
+                    revoke(store, each.lease().id());
                 }
             } catch (StoreException _) {
                 // A full or damaged store must open all the same. The lease ends when it is due.
             }
         }
         return store;
+    }
+
+    /// Ends a lease of this process or of the last one. That does not count as a write, because a
+    /// restored store ends the lease too.
+    static void revoke(Store store, long lease) {
+        CompletableFuture<Commit> done = new CompletableFuture<>();
+        store.parts.lessor().ends().expect(done);
+        try {
+            done.complete(store.commit(Transaction.of(new Operation.Revoke(lease, Operation.Revoke.KEYS_MAX))));
+        } finally {
+            done.cancel(false); // It has no effect after a success.
+        }
+        if (!((OperationResult.Revoke) done.resultNow().results().getFirst()).ended()) {
+            store.revoke(lease);
+        }
     }
 
     private static boolean isShared(Store store) {

@@ -1,14 +1,10 @@
 package dev.longboat.engine;
 
-import dev.longboat.api.Commit;
 import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.Lease;
 import dev.longboat.api.LeaseRights;
-import dev.longboat.api.Operation;
-import dev.longboat.api.OperationResult;
 import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.StoreException;
-import dev.longboat.api.Transaction;
 import dev.longboat.optimistic.Countdown;
 import dev.longboat.optimistic.StorePort;
 import java.time.Duration;
@@ -102,25 +98,12 @@ final class LeaseRenewalDriver implements StorePort.RenewedLease {
         closed.countDown();
         try {
             if (isAlive) {
-                revoke();
+                EmbeddedLeases.revoke(store, lease.id());
             }
         } catch (InvalidRequestException e) {
             if (e.reason() != InvalidRequestException.Reason.LEASE_NOT_FOUND) {
                 throw e;
             }
-        }
-    }
-
-    private void revoke() {
-        CompletableFuture<Commit> done = new CompletableFuture<>();
-        store.parts.lessor().ends().expect(done);
-        try {
-            done.complete(store.commit(Transaction.of(new Operation.Revoke(lease.id(), Operation.Revoke.KEYS_MAX))));
-        } finally {
-            done.cancel(false); // It has no effect after a success.
-        }
-        if (!((OperationResult.Revoke) done.resultNow().results().getFirst()).ended()) {
-            store.revoke(lease.id());
         }
     }
 }

@@ -7,6 +7,7 @@ import dev.longboat.backup.Checkpoint;
 import dev.longboat.backup.CheckpointWriter;
 import dev.longboat.backup.Image;
 import dev.longboat.backup.internal.BackupMark;
+import dev.longboat.backup.internal.LastWrite;
 import dev.longboat.backup.internal.MarkedImage;
 import dev.longboat.backup.internal.ScheduleSlot;
 import dev.longboat.backup.internal.UrlPaths;
@@ -85,10 +86,13 @@ public final class StoreImages {
         }
     }
 
-    /// Returns an internal part, without making its type public: `FileRepair` or `ScheduleSlot`.
+    /// Returns an internal part, without making its type public: `FileRepair`, `LastWrite` or
+    /// `ScheduleSlot`.
     public <T> T unwrap(Class<T> type) {
         if (type == ScheduleSlot.class) {
             return type.cast(store.schedule);
+        } else if (type == LastWrite.class) {
+            return type.cast((LastWrite) store.ancestry::lastWriteUpTo);
         }
         return type.cast(FileRepair.of(store.parts.files(), store.parts.pins(), store.parts.writer()));
     }
@@ -107,12 +111,6 @@ public final class StoreImages {
     /// Returns the time of the last commit in the last image.
     public long lastCommitMillis() {
         return last.orElseThrow().commitMillis();
-    }
-
-    /// Returns the newest revision that did more than end a lease, as far as this run knows. Any
-    /// thread may call this.
-    public long lastWrite() {
-        return store.parts.lessor().ends().lastWriteUpTo(store.revision());
     }
 
     /// Whether the store has applied an entry above this index.

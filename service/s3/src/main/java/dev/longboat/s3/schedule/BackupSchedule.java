@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
 /// Takes the backups of `--backup-to` when they are due and the store has changed. The repository
 /// alone says when the last one was taken, so that a restart or another sender keeps the rhythm,
 /// and every node knows the age. Confined to one thread, but for [#upkeep], [#guard], [#coverage],
-/// [#failure], [#overlap], [#beginStop] and [#stop].
+/// [#failure], [#successor], [#overlap], [#beginStop] and [#stop].
 public final class BackupSchedule {
     /// How long a server at most goes without a look at its store, and how old a listing may be
     /// while a backup is due.
@@ -123,7 +123,7 @@ public final class BackupSchedule {
         this.place = new BackupConnection(opener, clock);
         this.images = new StoreImages(origin.store());
         this.source = new RevocableImage(images);
-        this.lineage = new Lineage(origin, images, place, log);
+        this.lineage = new Lineage(origin, images, place, log, clock);
         this.choice = new SenderChoice(origin, place, clock);
         this.upkeep = new BackupUpkeep(origin.store(), new BackupConnection(opener, clock), policy, clock, log);
         this.nextLookMillis = nowMillis();
@@ -229,10 +229,12 @@ public final class BackupSchedule {
             lineage.forgetRival();
         }
         Optional<BackupIndex> own = isOwn ? indexOf(last.orElseThrow()) : Optional.empty();
+        last.ifPresent(it -> lineage.watchSuccessors(lines, it));
         isRetired = last.filter(it -> lineage.isRetired(lines, it)).isPresent();
         boolean isUrgent = last.isEmpty()
                 || (isOwn
                         && (lineage.reportRival(lines, last.get(), isRetired)
+                                || lineage.hasStaleNote(lines, last.get(), isStopping)
                                 || isSpoilt(own)
                                 || isHealedSince(last.get())));
         boolean hasChanged = isUrgent || hasChanged(last.orElseThrow());
@@ -324,7 +326,7 @@ public final class BackupSchedule {
                             number,
                             new ImageUpload.Known(before, isLost, present, fingerprints),
                             this::checkNotOvertaken)
-                    .send(lineage.series(), takenMillis, provenance(lines, last, number));
+                    .send(lineage.series(), takenMillis, provenance(lines, last, number, image.revision()));
         }
         checkNotOvertaken();
         if (!BackupListing.publish(place, index)) {
@@ -335,19 +337,21 @@ public final class BackupSchedule {
         return index.header();
     }
 
-    private Optional<IndexHeader.Provenance> provenance(Lines lines, Optional<IndexHeader> last, long number)
-            throws IOException {
+    private Optional<IndexHeader.Provenance> provenance(
+            Lines lines, Optional<IndexHeader> last, long number, long revision) throws IOException {
         if (last.flatMap(IndexHeader::provenance).isEmpty() && !origin.allKnowLines()) {
             return Optional.empty();
         }
+        long follows = last.isPresent() ? lineage.follows(lines, last.get(), number) : lineage.follows(lines, number);
         return Optional.of(new IndexHeader.Provenance(
                 last.map(lines::first).orElse(number),
-                last.isPresent() ? lines.follows(last.get()) : lineage.follows(lines, number),
+                follows,
                 origin.name(),
                 origin.host(),
                 images.recordLast(),
                 images.lastEntry(),
-                images.lastCommitMillis()));
+                images.lastCommitMillis(),
+                lineage.note(revision, follows, isStopping)));
     }
 
     /// Ends a long backup early if it can no longer be published.
@@ -392,6 +396,11 @@ public final class BackupSchedule {
         return place.stall().or(() -> lastFailure).or(upkeep::failure).or(lineage::rival);
     }
 
+    /// Says that restores use another line, which may have writes that this store lacks.
+    public Optional<String> successor() {
+        return lineage.rivalWithWrites().filter(_ -> isRetired);
+    }
+
     /// Says that a restore would fail without a person's choice.
     public Optional<String> overlap() {
         return hasOverlap
@@ -407,7 +416,7 @@ public final class BackupSchedule {
     /// Returns the revision that a backup must have. After a successor has taken over, the ends of
     /// leases do not count, because it ends them too. Any thread may call this.
     long revisionToSave() {
-        return isRetired ? images.lastWrite() : origin.store().revision();
+        return isRetired ? lineage.lastWrite() : origin.store().revision();
     }
 
     /// Says that the server takes no more calls, and ends the wait of a step for a leader.

@@ -3,7 +3,9 @@ package dev.longboat.s3.schedule;
 import dev.longboat.backup.ObjectStore;
 import dev.longboat.backup.internal.BackupMark;
 import dev.longboat.backup.internal.IndexHeader;
+import dev.longboat.backup.internal.LastWrite;
 import dev.longboat.backup.internal.Lines;
+import dev.longboat.disk.Clock;
 import dev.longboat.engine.StoreImages;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -31,6 +33,8 @@ final class Lineage {
     private final StoreImages images;
     private final ObjectStore place;
     private final BackupLog log;
+    private final LastWrite lastWrite;
+    private final Successors successors;
 
     /// The backups that the store lacks. That verdict outlasts the trimming of its evidence.
     private final Set<IndexHeader> lacked = new HashSet<>();
@@ -43,12 +47,15 @@ final class Lineage {
     private boolean wasCurrent;
 
     private volatile Optional<String> rival = Optional.empty();
+    private volatile boolean hasRivalWrites;
 
-    Lineage(BackupOrigin origin, StoreImages images, ObjectStore place, BackupLog log) {
+    Lineage(BackupOrigin origin, StoreImages images, ObjectStore place, BackupLog log, Clock clock) {
         this.origin = origin;
         this.images = images;
         this.place = place;
         this.log = log;
+        this.lastWrite = images.unwrap(LastWrite.class);
+        this.successors = new Successors(clock);
     }
 
     /// Returns the name of the store's line.
@@ -145,11 +152,12 @@ final class Lineage {
     /// Reports a younger line that has been written since the last backup of this one.
     ///
     /// @param isRetired what [#isRetired] says
-    /// @return whether that has replaced this line while this server ran. The next backup then
-    ///     shows the copy that its original lives
+    /// @return whether a backup must show that this store lives: because that line has replaced
+    ///     this one while this server ran, or because this one can now replace that line
     boolean reportRival(Lines lines, IndexHeader own, boolean isRetired) {
         IndexHeader newest = lines.ends().getLast();
-        rival = lines.first(newest) > lines.first(own)
+        hasRivalWrites = successors.haveWrites();
+        rival = lines.first(newest) > lines.first(own) && (isRetired || !replacesSuccessors())
                 ? Optional.of(isRetired ? succession(newest) : conflict(newest, RIVAL))
                 : Optional.empty();
         if (rival.isPresent() && reportedRivals.add(newest.series() + " " + isRetired)) {
@@ -157,12 +165,17 @@ final class Lineage {
         }
         boolean isReplaced = lines.hasEndedBy(own, lines.replacedUpTo());
         wasCurrent |= !isReplaced;
-        return isReplaced && wasCurrent;
+        return (isReplaced && wasCurrent) || replacesSuccessors();
+    }
+
+    /// Nothing is lost with the line of an update that has failed before its first write.
+    private boolean replacesSuccessors() {
+        return successors.areOutlived() && !successors.haveWrites();
     }
 
     private String succession(IndexHeader other) {
         return "in " + place + ", " + other.describe() + " " + RIVAL + ", and restores now use that line."
-                + " This store has no later writes, so it takes no backup. If it is being replaced, stop it before it"
+                + " This store has no later writes, so it takes no backup for now. If it is being replaced, stop it before it"
                 + " writes again. Otherwise give the copy another --backup-to (in Java, BackupPlan.to), and delete the"
                 + " copy's line; lbclient backups " + place + " lists them";
     }
@@ -177,14 +190,57 @@ final class Lineage {
         return rival;
     }
 
-    /// Whether the line was replaced, and nobody has written to the store since its last backup. So
-    /// neither the old instance of a rolling update nor a lost machine that merely boots again
-    /// disturbs its successor.
-    boolean isRetired(Lines lines, IndexHeader last) {
-        return lines.hasEndedBy(last, lines.replacedUpTo()) && images.lastWrite() <= last.revision();
+    /// Like [#rival], but only if that may have writes which this store lacks.
+    Optional<String> rivalWithWrites() {
+        return rival.filter(_ -> hasRivalWrites);
     }
 
-    /// Returns the number up to which a new line replaces others. It replaces none that went on
+    /// Returns the newest revision of the store that may be a write. Any thread may call this.
+    long lastWrite() {
+        return lastWrite.upTo(origin.store().revision());
+    }
+
+    /// Looks at the other lines. This comes before each call of [#isRetired].
+    void watchSuccessors(Lines lines, IndexHeader last) {
+        successors.look(lines, last);
+    }
+
+    /// Whether the line was replaced, and nobody has written to the store since its last backup. So
+    /// neither the old instance of a rolling update nor a lost machine that merely boots again
+    /// disturbs its successor. But a store that outlives a successor with writes was not replaced.
+    boolean isRetired(Lines lines, IndexHeader last) {
+        return lines.hasEndedBy(last, lines.replacedUpTo())
+                && lastWrite() <= last.revision()
+                && !(wasCurrent && successors.areOutlived() && successors.haveWrites());
+    }
+
+    /// Returns the note for a backup; empty if it would say nothing.
+    Optional<IndexHeader.Note> note(long revision, long follows, boolean isStopping) {
+        return Optional.of(new IndexHeader.Note(lastWrite.upTo(revision), saysStopped(follows, isStopping)))
+                .filter(note -> !origin.store().isReplica() && (note.lastWrite() < revision || note.isStopped()));
+    }
+
+    /// Whether a backup is needed to tell an original that this store has stopped, or runs again.
+    boolean hasStaleNote(Lines lines, IndexHeader own, boolean isStopping) {
+        return own.isStopped() != saysStopped(lines.follows(own), isStopping);
+    }
+
+    /// Only a line that has replaced another can have an original that waits for its stop.
+    private boolean saysStopped(long follows, boolean isStopping) {
+        return isStopping && follows > 0 && !origin.store().isReplica();
+    }
+
+    /// Returns the number up to which the line replaces others with its next backup.
+    ///
+    /// @param last the newest backup of the line
+    long follows(Lines lines, IndexHeader last, long number) {
+        if (replacesSuccessors()) {
+            return number - 1;
+        }
+        return lines.hasEndedBy(last, lines.replacedUpTo()) ? lines.replacedUpTo() : lines.follows(last);
+    }
+
+    /// Returns the number up to which a new line replaces others. It replaces none that took writes
     /// after this store was made.
     long follows(Lines lines, long first) throws IOException {
         Optional<IndexHeader> original = original(lines);
@@ -205,6 +261,8 @@ final class Lineage {
         if (original.isPresent()) {
             return original.get().equals(end);
         }
-        return images.replaces(end.revision(), end.takenMillis()) || (end.isManual() && has(end));
+        return images.replaces(end.revision(), end.takenMillis())
+                || images.replaces(end.lastWrite(), Long.MAX_VALUE)
+                || (end.isManual() && has(end));
     }
 }

@@ -58,11 +58,18 @@ public record Lines(List<IndexHeader> headers) {
     }
 
     /// Whether a line had all its changes by the backup of a number. Its later backups may have
-    /// other files, as when an idle store is closed after its successor has begun.
+    /// other files, as when an idle store is closed after its successor has begun. But a
+    /// line that follows that number itself has gone on in spite of its successor.
     ///
     /// @param end the newest backup of the line
     public boolean hasEndedBy(IndexHeader end, long number) {
-        return of(end.series()).stream().anyMatch(it -> it.number() <= number && it.revision() == end.revision());
+        return follows(end) < number
+                && of(end.series()).stream().anyMatch(it -> it.number() <= number && it.revision() == end.revision());
+    }
+
+    /// Whether a backup is of a restored store that has taken no write since the restore.
+    public boolean hasJumpAfterLastWrite(IndexHeader backup) {
+        return backup.revision() - backup.lastWrite() >= RESTORE_DISTANCE_MIN;
     }
 
     /// Returns the newest backup of each history that nothing has replaced. A manual backup counts
