@@ -4,10 +4,10 @@ package dev.longboat.releases.life;
 /// each page has them. Immutable.
 enum Reason {
     AFTER_THE_BACKUP("backup.md", "the writes since the last backup are missing"),
-    SKIPPED_REVISION("backup.md", "Reads and resumed watches at the skipped revisions get `REVISION_LOST`"),
+    SKIPPED_REVISION("backup.md", "since a skipped revision, gets the error `REVISION_LOST`"),
     BELOW_THE_HORIZON("cli.md", "A moment below the horizon is refused"),
-    COMPACTED_BY_THE_SWITCH("migration.md", "It marks all older revisions as compacted"),
-    COMPACTED_BY_THE_COPY("migration.md", "the import compacts Longboat every minute"),
+    COMPACTED_BY_THE_SWITCH("migration.md", "etcd port refuses the revisions from before the switch"),
+    COMPACTED_BY_THE_COPY("migration.md", "keeps the changes of the last day, and forgets older changes"),
     NAMED_LOSS("damage.md", "has a line for each loss"),
     DAMAGED_VALUE("damage.md", "damage gives an error and never a wrong value"),
     NO_IMPORT_AT_A_SITE("migration.md", "refused at a [site]"),
