@@ -10,7 +10,7 @@ enum Reason {
     COMPACTED_BY_THE_COPY("migration.md", "keeps the changes of the last day, and forgets older changes"),
     NAMED_LOSS("damage.md", "has a line for each loss"),
     DAMAGED_VALUE("damage.md", "damage gives an error and never a wrong value"),
-    NO_IMPORT_AT_A_SITE("migration.md", "refused at a [site]"),
+    NO_IMPORT_AT_A_SITE("migration.md", "refuses to copy keys from etcd"),
     TIME_IN_AN_OUTAGE("etcd-undo.md", "a revert to a time within an outage is refused"),
     GAP("reference/live-copy.md", "The history then lacks the versions in between"),
     NO_SCHEDULE_IN_AN_EMBEDDED_CLUSTER("limits.md", "A node of an embedded cluster cannot have a schedule"),
