@@ -6,7 +6,7 @@ enum Reason {
     AFTER_THE_BACKUP("backup.md", "the writes since the last backup are missing"),
     SKIPPED_REVISION("backup.md", "since a skipped revision, gets the error `REVISION_LOST`"),
     BELOW_THE_HORIZON("cli.md", "A moment below the horizon is refused"),
-    COMPACTED_BY_THE_SWITCH("migration.md", "etcd port refuses the revisions from before the switch"),
+    COMPACTED_BY_THE_SWITCH("migration.md", "can no longer read or watch at a revision from before `--finish`"),
     COMPACTED_BY_THE_COPY("migration.md", "keeps the changes of the last day, and forgets older changes"),
     NAMED_LOSS("damage.md", "has a line for each loss"),
     DAMAGED_VALUE("damage.md", "damage gives an error and never a wrong value"),
