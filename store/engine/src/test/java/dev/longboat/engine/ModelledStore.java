@@ -194,12 +194,25 @@ final class ModelledStore implements AutoCloseable {
                     .isInstanceOf(undone < 2 ? InvalidRequestException.class : RevisionException.class);
             return;
         }
+        boolean needsForgottenKey = model.keys().stream()
+                .filter(key -> RuleModel.along(key, model.reach()).horizon() >= undone)
+                .map(model::revisionsOf)
+                .anyMatch(revisions -> !revisions.isEmpty() && revisions.getLast() == undone);
         StoreModel.Outcome expected = model.undo(undone, author, clock.wallMillis());
-        Undos kept = store.undos().without(store.prefixHorizons().forgottenAt(KeyRange.all(), undone - 1));
-        Undone done = RuleModel.refuses(
-                        KeyRange.all(), undone - 1, model.reach(), () -> store.undo(undone, author, _ -> {}))
-                ? kept.run(Undo.of(Revisions.of(undone)), author)
-                : store.undo(undone, author, key -> assertThat(model.keys()).contains(key));
+        Undone done;
+        try {
+            done = store.undo(undone, author, key -> assertThat(model.keys()).contains(key));
+            assertThat(needsForgottenKey).isFalse();
+        } catch (RevisionException e) {
+            assertThat(RuleModel.refuses(KeyRange.all(), undone - 1, model.reach(), () -> {
+                        throw e;
+                    }))
+                    .isTrue();
+            done = store.undos()
+                    .without(store.prefixHorizons().forgottenAt(KeyRange.all(), undone - 1))
+                    .run(Undo.of(Revisions.of(undone)), author);
+        }
+
         assertThat(Told.undone(done.revision(), done)).isEqualTo(expected.told());
         answers.update(expected.told().getBytes(StandardCharsets.UTF_8));
     }
