@@ -9,7 +9,7 @@ theme:
   palette:
     - {media: '(prefers-color-scheme: light)', scheme: default}
     - {media: '(prefers-color-scheme: dark)', scheme: slate}
-  features: [navigation.sections, navigation.footer, search.highlight, content.code.copy]
+  features: [navigation.sections, navigation.footer, search.highlight]
 
 plugins: [search]
 extra_css: [tables.css]
