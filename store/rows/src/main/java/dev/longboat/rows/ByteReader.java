@@ -17,6 +17,10 @@ final class ByteReader {
         this.end = to;
     }
 
+    int position() {
+        return position;
+    }
+
     byte get() {
         if (position >= end) {
             throw new BufferUnderflowException();

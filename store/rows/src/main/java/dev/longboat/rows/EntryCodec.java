@@ -57,9 +57,6 @@ public final class EntryCodec {
 
     public static final int HEAD_BYTES = 24;
 
-    /// The most bytes that an effect takes besides its key and its value.
-    private static final long EFFECT_BYTES_MAX = 4 + 11L * Varint.BYTES_MAX;
-
     private static final int VERSION_OFFSET = 0;
     private static final int BEHIND_OFFSET = 1;
     private static final int FEATURES_OFFSET = 2;
@@ -99,10 +96,6 @@ public final class EntryCodec {
 
     /// The most bytes that an entry takes which adopts a draft.
     public static final int ADOPTION_BYTES_MAX = HEAD_BYTES + 1 + Long.BYTES + Varint.BYTES_MAX;
-
-    private static final int BYTES = RowCodec.INLINE;
-    private static final int UPLOADED = RowCodec.SCATTERED;
-    private static final int COMPRESSED_BYTES = RowCodec.COMPRESSED_INLINE;
 
     private EntryCodec() {}
 
@@ -158,20 +151,12 @@ public final class EntryCodec {
 
     /// Returns the most bytes that the deletion of a key takes.
     static long deleteBytesMax(Key key) {
-        return EFFECT_BYTES_MAX + key.size();
+        return (long) EffectCodec.FIXED_BYTES_MAX + key.size();
     }
 
     /// Returns the most bytes that an effect takes, in its entry and in the frames before it.
     public static long bytesMax(Effect effect) {
-        long valueBytes = effect.change() instanceof Change.Put put
-                ? switch (put.value()) {
-                    case Stored.Inline value -> value.length();
-                    case Stored.Uploaded value -> UploadMaps.bytes(value);
-                    case Stored.Compressed value -> value.bytes().length();
-                    case Stored.Framed _, Stored.Scattered _ -> throw written(put.value());
-                }
-                : 0;
-        return EFFECT_BYTES_MAX + effect.storedKey().length + valueBytes;
+        return EffectCodec.bytesMax(effect);
     }
 
     /// Encodes an entry that needs no feature.
@@ -199,7 +184,7 @@ public final class EntryCodec {
             encode(target, transaction.author());
             Varint.put(target, transaction.effects().size());
             for (Effect effect : transaction.effects()) {
-                encode(target, effect);
+                EffectCodec.encode(target, effect);
             }
         }
         if (horizon != 0) {
@@ -213,7 +198,7 @@ public final class EntryCodec {
             target.put(start + VERSION_OFFSET, (byte) VERSION_WITH_FEATURES);
             target.putShort(start + FEATURES_OFFSET, (short) extension.features());
             Varint.put(target, extension.ownEffects().size());
-            extension.ownEffects().forEach(effect -> encode(target, effect));
+            extension.ownEffects().forEach(effect -> EffectCodec.encode(target, effect));
         }
     }
 
@@ -281,64 +266,6 @@ public final class EntryCodec {
         target.putLong(start + BASE_REVISION_OFFSET, head.baseRevision());
         target.putLong(start + COMMIT_TIME_OFFSET, head.commitTime());
         target.position(start + HEAD_BYTES);
-    }
-
-    private static void encode(ByteBuffer target, Effect effect) {
-        switch (effect.change()) {
-            case Change.Put put -> {
-                begin(target, RowCodec.PUT, effect);
-                Varint.put(target, put.createRevision());
-                Varint.put(target, put.version());
-                Varint.put(target, put.lease());
-                encode(target, put.value());
-            }
-            case Change.Delete _ -> begin(target, RowCodec.DELETE, effect);
-            case Change.Removal removal -> {
-                begin(target, RowCodec.REMOVAL, effect);
-                Varint.put(target, removal.from());
-                Varint.put(target, removal.to());
-            }
-        }
-    }
-
-    private static void begin(ByteBuffer target, int kind, Effect effect) {
-        byte[] storedKey = effect.storedKey();
-        Moment at = effect.change().at();
-        target.put((byte) kind);
-        target.put(storedKey[0]);
-        Varint.put(target, storedKey.length - 1);
-        target.put(storedKey, 1, storedKey.length - 1);
-        Varint.put(target, effect.keysDelta() + 1L);
-        Varint.put(target, at.ordinal());
-        Varint.put(target, at.stamp());
-        Varint.put(target, at.previousRevision());
-        Varint.put(target, at.removalRevision());
-    }
-
-    private static void encode(ByteBuffer target, Stored value) {
-        switch (value) {
-            case Stored.Inline(byte[] bytes) -> {
-                target.put((byte) BYTES);
-                Varint.put(target, bytes.length);
-                target.put(bytes);
-            }
-            case Stored.Uploaded uploaded -> {
-                target.put((byte) UPLOADED);
-                Varint.put(target, uploaded.length());
-                target.putLong(uploaded.upload());
-            }
-            case Stored.Compressed(int compression, long length, Stored.Inline(byte[] bytes)) -> {
-                target.put((byte) COMPRESSED_BYTES).put((byte) compression);
-                Varint.put(target, length);
-                Varint.put(target, bytes.length);
-                target.put(bytes);
-            }
-            case Stored.Compressed _, Stored.Framed _, Stored.Scattered _ -> throw written(value);
-        }
-    }
-
-    private static IllegalStateException written(Stored value) {
-        return new IllegalStateException(value + " has been written before its entry");
     }
 
     /// Decodes the head of an entry.
@@ -439,7 +366,7 @@ public final class EntryCodec {
         source.position(start + HEAD_BYTES);
         try {
             for (long left = features(payload) == 0 ? 0 : Varint.take(source); left > 0; left--) {
-                effect(source, start, head.baseRevision(), 0, 0, places, effect -> sink.effect(requireOwn(effect)));
+                sink.effect(requireOwn(EffectCodec.decode(source, start, head.baseRevision(), 0, 0, places)));
             }
             for (int i = 0; i < head.transactions(); i++) {
                 int about = source.get();
@@ -451,7 +378,7 @@ public final class EntryCodec {
                     long author = about == 0 ? 0 : author(source, (about & NAMED) != 0, revision, sink);
                     long count = Varint.take(source);
                     for (int subRevision = 0; subRevision < count; subRevision++) {
-                        effect(source, start, revision, subRevision, author, places, sink);
+                        sink.effect(EffectCodec.decode(source, start, revision, subRevision, author, places));
                     }
                 } else {
                     throw new IllegalArgumentException("a transaction with something unknown about it: " + about);
@@ -510,63 +437,5 @@ public final class EntryCodec {
             sink.named(author, revision);
         }
         return author.number();
-    }
-
-    private static void effect(
-            ByteBuffer source, int start, long revision, int subRevision, long author, Places places, Sink sink) {
-        int kind = source.get();
-        byte keyspace = source.get();
-        ByteBuffer key = slice(source, Varint.take(source));
-        byte[] storedKey = new byte[key.remaining() + 1];
-        storedKey[0] = keyspace;
-        key.get(storedKey, 1, storedKey.length - 1);
-        int keysDelta = Math.toIntExact(Varint.take(source)) - 1;
-        long ordinal = Varint.take(source);
-        long stamp = Varint.take(source);
-        Moment at = new Moment(
-                revision, subRevision, ordinal, stamp, Varint.take(source), Varint.take(source), author, false);
-        Change change = switch (kind) {
-            case RowCodec.PUT ->
-                new Change.Put(
-                        at,
-                        Varint.take(source),
-                        Varint.take(source),
-                        Varint.take(source),
-                        stored(source, start, places));
-            case RowCodec.DELETE -> new Change.Delete(at);
-            case RowCodec.REMOVAL -> new Change.Removal(at, Varint.take(source), Varint.take(source));
-            default -> throw new IllegalArgumentException("an effect of unknown kind " + kind);
-        };
-        sink.effect(new Effect(storedKey, change, keysDelta));
-    }
-
-    private static Stored stored(ByteBuffer source, int start, Places places) {
-        int where = source.get();
-        return switch (where) {
-            case BYTES -> bytes(source, start, places);
-            case COMPRESSED_BYTES ->
-                new Stored.Compressed(
-                        Byte.toUnsignedInt(source.get()), Varint.take(source), bytes(source, start, places));
-            case UPLOADED -> {
-                long length = Varint.take(source);
-                yield places.uploaded(source.getLong(), length);
-            }
-            default -> throw new IllegalArgumentException("a value in unknown place " + where);
-        };
-    }
-
-    private static Stored bytes(ByteBuffer source, int start, Places places) {
-        ByteBuffer bytes = slice(source, Varint.take(source));
-        return places.value(source.position() - bytes.remaining() - start, bytes);
-    }
-
-    /// Returns the next bytes of the source, and moves the source past them.
-    private static ByteBuffer slice(ByteBuffer source, long length) {
-        if (length < 0 || length > source.remaining()) {
-            throw new BufferUnderflowException();
-        }
-        ByteBuffer slice = source.slice(source.position(), (int) length).order(ByteOrder.LITTLE_ENDIAN);
-        source.position(source.position() + (int) length);
-        return slice;
     }
 }

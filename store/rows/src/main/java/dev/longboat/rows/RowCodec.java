@@ -51,12 +51,18 @@ public final class RowCodec {
     static final int COMPRESSED_SCATTERED = 5;
 
     private static final int FIXED_BYTES_MAX = 3 + 10 * Varint.BYTES_MAX + Pointer.ENCODED_BYTES;
+    private static final int FIXED_BYTES_USUAL = 16;
 
     private RowCodec() {}
 
     /// Returns the most bytes that the payload of a change takes.
     public static int bytesMax(Change change) {
         return FIXED_BYTES_MAX + (change instanceof Change.Put put ? inlineBytes(put.value()) : 0);
+    }
+
+    /// Returns about how many bytes the payload of a change takes.
+    public static int bytesAbout(Change change) {
+        return bytesMax(change) - FIXED_BYTES_MAX + FIXED_BYTES_USUAL;
     }
 
     public static byte[] encode(Change change) {
@@ -120,9 +126,13 @@ public final class RowCodec {
         }
     }
 
+    static int kindOf(Change change) {
+        return change instanceof Change.Put ? PUT : change instanceof Change.Delete ? DELETE : REMOVAL;
+    }
+
     private static int begin(Change change, byte[] target, int offset) {
         Moment moment = change.at();
-        int kind = change instanceof Change.Put ? PUT : change instanceof Change.Delete ? DELETE : REMOVAL;
+        int kind = kindOf(change);
         target[offset] = (byte) (kind | (moment.settled() ? SETTLED : 0) | (moment.author() == 0 ? 0 : AUTHORED));
         int at = Varint.put(target, offset + 1, moment.subRevision());
         at = Varint.put(target, at, moment.previousRevision());

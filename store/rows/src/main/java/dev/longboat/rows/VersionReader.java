@@ -6,6 +6,7 @@ import dev.longboat.table.Interest;
 import dev.longboat.table.RowCursor;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -200,6 +201,12 @@ public final class VersionReader {
     /// Returns the version that the read sees like [#decide], but nothing when it cannot know
     /// whether the key existed.
     public Optional<Change.Put> seen(RowCursor cursor, byte[] storedKey) throws IOException {
+        if (cursor.valid() && cursor.revision() <= sight.revisionMax() && Arrays.equals(cursor.key(), storedKey)) {
+            Change first = changeAt(cursor);
+            if (sight.sees(first.at()) && !(first instanceof Change.Removal)) {
+                return live(first);
+            }
+        }
         KeyWalk walk = new KeyWalk(cursor, storedKey, reach, sight);
         return firstSeen(walk, walk.nextFrom(sight.revisionMax()));
     }
