@@ -12,6 +12,9 @@ public final class Key implements Comparable<Key> {
     /// holds the key.
     private final byte[] stored;
 
+    /// The hash code, or 0 before it is computed. Threads may race to set it, as in a `String`.
+    private int hash;
+
     private Key(byte[] stored) {
         this.stored = stored;
     }
@@ -102,7 +105,12 @@ public final class Key implements Comparable<Key> {
 
     @Override
     public int hashCode() {
-        return Arrays.hashCode(stored);
+        int known = hash;
+        if (known == 0) {
+            known = Arrays.hashCode(stored);
+            hash = known;
+        }
+        return known;
     }
 
     @Override

@@ -7,10 +7,11 @@ import java.util.concurrent.atomic.AtomicLongArray;
 
 /// Brings a file that is read at random into the page cache in large chunks.
 ///
-/// Files are written past the page cache, and the system reads ahead only for those who read in
-/// order. So each block of a new file would cost a trip to the device. Once a file is in demand,
-/// the first short read in each chunk reads the whole chunk. No chunk is read twice, so on a
-/// machine that cannot keep them this costs at most one pass each time that the file is opened.
+/// The journal is written past the page cache, and old files may have left it. The system reads
+/// ahead only for those who read in order, so each block would cost a trip to the device. Once a
+/// file is in demand, the first short read in each chunk reads the whole chunk. No chunk is read
+/// twice, so on a machine that cannot keep them this costs at most one pass each time that the file
+/// is opened.
 ///
 /// Safe for concurrent use.
 final class ReadAround {

@@ -51,6 +51,7 @@ import dev.longboat.engine.internal.compaction.PassedTables;
 import dev.longboat.engine.internal.compaction.ReclaimParts;
 import dev.longboat.engine.internal.compaction.Reclaimer;
 import dev.longboat.engine.internal.compaction.SegmentCollector;
+import dev.longboat.engine.internal.compaction.WriteBursts;
 import dev.longboat.engine.internal.lsm.AppliedState;
 import dev.longboat.engine.internal.lsm.EntryLog;
 import dev.longboat.engine.internal.lsm.LiveTable;
@@ -164,7 +165,7 @@ final class StoreOpening implements FrameVisitor {
             manifest = owned(Manifest.open(disk, directory.identity().store()));
             checkKind();
             valueCache = owned(new SlabCache(ports.isInMemory() ? 0 : budget.valueCacheBytes()));
-            blockCache = owned(new BlockCache(budget.blockCacheBytes(), valueCache));
+            blockCache = owned(new BlockCache(budget.blockCacheBytes(), budget.filterBytes(), valueCache));
             values = new ValueReader(valueCache, SlabCache.ENTRY_BYTES_MAX, compressions);
             released = new ReleasedTables(ports.threads());
             files = new TableFiles(
@@ -427,6 +428,7 @@ final class StoreOpening implements FrameVisitor {
                 new Ageing(state, writer, commits, monitor::step),
                 seal,
                 new EagerMerges(state, ports.clock()),
+                new WriteBursts(ports.clock(), state.totals()),
                 new LongHistories(options, ports.clock()),
                 reclaimer,
                 ports.randomness().nextLong());

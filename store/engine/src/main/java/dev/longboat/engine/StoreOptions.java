@@ -254,7 +254,7 @@ public final class StoreOptions {
         private int blockBytes = 4096;
         private long tableBytesMax = 64L << 20;
         private int collectBelowPercent = 60;
-        private long compactionBytesPerSecond = 128L << 20;
+        private long compactionBytesPerSecond = 256L << 20;
         private long ballastBytes = 16L << 20;
         private long quotaBytes;
         private int leasesHeldMax = Integer.MAX_VALUE;
@@ -363,7 +363,8 @@ public final class StoreOptions {
             return this;
         }
 
-        /// The number of runs of similar size that are merged into one, 2 to 64.
+        /// The number of runs of similar size that are merged into one, 2 to 64. During a burst of
+        /// writes, merges wait until there are more than twelve runs.
         public Builder mergeFanIn(int runs) {
             mergeFanIn = runs;
             return this;

@@ -55,6 +55,7 @@ import java.util.stream.Stream;
 /// | `... victim=N` | values should leave segment N |
 /// | `... room=N` | there is room for N MiB |
 /// | `... full` | the disk is full |
+/// | `... burst` | a burst of writes is under way |
 final class MergeScript implements ScriptInterpreter, AutoCloseable {
     private static final UUID STORE = new UUID(1, 2);
     private static final CompactionPicker PICKER = new CompactionPicker(
@@ -140,7 +141,8 @@ final class MergeScript implements ScriptInterpreter, AutoCloseable {
         long room = command.number("room", Integer.MAX_VALUE) << 20;
         return command.has("full")
                 ? PICKER.pickForRoom(runs, unreadable, reach, victims, _ -> false, merge -> merge.fileBytes() <= room)
-                : PICKER.pick(runs, unreadable, reach, victims, merge -> merge.fileBytes() <= room);
+                : PICKER.inBurst(command.has("burst"))
+                        .pick(runs, unreadable, reach, victims, merge -> merge.fileBytes() <= room);
     }
 
     private String show(Optional<Compaction> merge) {

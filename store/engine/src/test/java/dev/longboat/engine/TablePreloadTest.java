@@ -61,9 +61,10 @@ final class TablePreloadTest {
     @Test
     void run_letsMemoryTellThatAKeyIsAbsent() throws IOException {
         assertThatThrownBy(this::lookUp).isInstanceOf(NotCachedException.class);
+        long bytes = store.parts.blockCache().statistics().bytes();
         store.parts.preload().run();
         lookUp();
-        assertThat(entries()).isGreaterThan(entriesOnceOpen);
+        assertThat(store.parts.blockCache().statistics().bytes()).isGreaterThan(bytes);
     }
 
     @Test

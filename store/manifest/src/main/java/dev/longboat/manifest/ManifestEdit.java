@@ -21,7 +21,8 @@ public sealed interface ManifestEdit {
     /// Replaces tables by others that hold what is left of their rows.
     ///
     /// @param replaced the ids of the tables that are replaced
-    /// @param tables the new tables in key order, all of one run; there may be none
+    /// @param tables the new tables in key order, all of one run; there may be none. A table that
+    ///     only moves to this run is in both lists
     record Merged(List<Long> replaced, List<ManifestState.TableEntry> tables) implements ManifestEdit {
         public Merged {
             replaced = List.copyOf(replaced);

@@ -95,8 +95,8 @@ public record ManifestState(
     /// A live table.
     ///
     /// @param footerCrc32c the checksum that its footer must have, which vouches for the whole file
-    /// @param run the run to which it belongs, named by the id of its first table. Tables of one
-    ///     run share no key
+    /// @param run the run to which it belongs, named by the id of a table that it once had.
+    ///     Tables of one run share no key
     /// @param horizon the store's horizon when the table was written
     /// @param history how many of its rows may one day be forgotten
     public record TableEntry(
@@ -109,6 +109,11 @@ public record ManifestState(
             long run,
             long horizon,
             History history) {
+        /// Returns the same table as a part of another run.
+        public TableEntry in(long other) {
+            return new TableEntry(id, fileBytes, rows, revisionMin, revisionMax, footerCrc32c, other, horizon, history);
+        }
+
         /// Checks that the file holds the listed table. The footer tells tables apart.
         public void require(TableSummary found) throws DamagedFileException {
             if (found.footerCrc32c() != footerCrc32c || found.fileBytes() != fileBytes) {

@@ -25,8 +25,7 @@ final class BlockBuilder {
     private int rows;
     private int restartRow;
     private int firstKeyBytes;
-    private byte[] lastKey = new byte[64];
-    private int lastKeyBytes;
+    private byte[] lastKey = {};
 
     BlockBuilder(int restartRows) {
         this.restartRows = restartRows;
@@ -59,6 +58,7 @@ final class BlockBuilder {
         return (long) bytes() + (restart ? Integer.BYTES : 0) + ROW_OVERHEAD_MAX + key.length - shared + payloadBytes;
     }
 
+    /// @param key an array that is not changed any more
     void add(byte[] key, long revision, long ordinal, long stamp, byte[] payload, int payloadBytes) {
         int shared = 0;
         if (isRestartDue(key)) {
@@ -80,7 +80,7 @@ final class BlockBuilder {
         if (rows++ == 0) {
             firstKeyBytes = key.length;
         }
-        remember(key, shared);
+        lastKey = key;
     }
 
     /// Completes the block. [#array] holds it until [#reset].
@@ -105,7 +105,6 @@ final class BlockBuilder {
         rows = 0;
         restartRow = 0;
         firstKeyBytes = 0;
-        lastKeyBytes = 0;
     }
 
     /// Whether the next key is written whole. Whole keys take at most half of the block.
@@ -114,16 +113,8 @@ final class BlockBuilder {
     }
 
     private int sharedWith(byte[] key) {
-        int mismatch = Arrays.mismatch(lastKey, 0, lastKeyBytes, key, 0, key.length);
-        return mismatch < 0 ? lastKeyBytes : mismatch;
-    }
-
-    private void remember(byte[] key, int shared) {
-        if (lastKey.length < key.length) {
-            lastKey = Arrays.copyOf(lastKey, Math.max(key.length, 2 * lastKey.length));
-        }
-        System.arraycopy(key, shared, lastKey, shared, key.length - shared);
-        lastKeyBytes = key.length;
+        int mismatch = Arrays.mismatch(lastKey, key);
+        return mismatch < 0 ? key.length : mismatch;
     }
 
     private void addRestart() {

@@ -11,10 +11,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Partitions and filters are added with three chances, and blocks of rows with none; each chance
 /// lets an entry survive one round of eviction. So a scan over more blocks than fit evicts first
-/// the blocks that were asked for only once, and the index last. The roots of indexes may also be
-/// kept on the heap, where together they take at most a 64th of the cache's size, or 256 KiB if
-/// that is more. Lifetime: owns its memory; close it after the tables. Safe for concurrent use; see
-/// [SlabCache].
+/// the blocks that were asked for only once, and the index last.
+///
+/// A part of the cache may lie on the heap, and hold the [TableFilters] of whole tables. The roots
+/// of indexes may also be kept on the heap, where together they take at most a 64th of the cache's
+/// size in addition, or 256 KiB if that is more.
+///
+/// Lifetime: owns its memory; close it after the tables. Safe for concurrent use; see [SlabCache].
 public final class BlockCache implements Closeable {
     private static final int SCRATCH_COUNT = 64;
 
@@ -24,14 +27,14 @@ public final class BlockCache implements Closeable {
     /// So many references lie between two slots, so that threads do not share a cache line.
     private static final int SCRATCH_STRIDE = 32;
 
-    private static final long HEAP_BYTES_MIN = 256 << 10;
+    private static final long ROOTS_BYTES_MIN = 256 << 10;
 
     private final SlabCache slabs;
 
     /// Takes the blocks of rows for which [#slabs] has no room.
     private final SlabCache borrowed;
-    private final long heapBytesMax;
-    private final AtomicLong heapBytes = new AtomicLong();
+    private final HeapShare roots;
+    private final HeapShare filters;
     private final AtomicLong owners = new AtomicLong();
     private final AtomicReferenceArray<@Nullable BlockScratch> scratches =
             new AtomicReferenceArray<>(SCRATCH_COUNT * SCRATCH_STRIDE);
@@ -47,9 +50,17 @@ public final class BlockCache implements Closeable {
     ///
     /// @param lender an empty cache, which is closed after this one
     public BlockCache(long bytesMax, SlabCache lender) {
-        this.slabs = new SlabCache(bytesMax);
+        this(bytesMax, 0, lender);
+    }
+
+    /// Makes a cache like [#BlockCache(long, SlabCache)] of which a part lies on the heap.
+    ///
+    /// @param filterBytesMax how much of `bytesMax` is for filters on the heap
+    public BlockCache(long bytesMax, long filterBytesMax, SlabCache lender) {
+        this.slabs = new SlabCache(bytesMax - filterBytesMax);
         this.borrowed = lender.lend();
-        this.heapBytesMax = Math.max(HEAP_BYTES_MIN, bytesMax / 64);
+        this.roots = new HeapShare(Math.max(ROOTS_BYTES_MIN, bytesMax / 64));
+        this.filters = new HeapShare(filterBytesMax);
     }
 
     /// The bytes in use include borrowed ones, and the most bytes do not.
@@ -61,8 +72,8 @@ public final class BlockCache implements Closeable {
                 own.misses() - more.hits(),
                 own.evictions() + more.evictions(),
                 own.entries() + more.entries(),
-                own.bytes() + more.bytes(),
-                own.bytesMax());
+                own.bytes() + more.bytes() + filters.bytes(),
+                own.bytesMax() + filters.bytesMax());
     }
 
     @Override
@@ -104,29 +115,14 @@ public final class BlockCache implements Closeable {
         borrowed.clear(owner);
     }
 
-    /// The number of bytes that are kept on the heap.
-    long heapBytes() {
-        return heapBytes.get();
+    /// The heap for the roots of indexes.
+    HeapShare roots() {
+        return roots;
     }
 
-    /// Whether this many more bytes may be kept on the heap.
-    boolean hasHeap(int bytes) {
-        return heapBytes() + bytes <= heapBytesMax;
-    }
-
-    /// Reserves room for bytes that will be kept on the heap.
-    ///
-    /// @return false when there is no room for them
-    boolean takeHeap(int bytes) {
-        if (heapBytes.addAndGet(bytes) <= heapBytesMax) {
-            return true;
-        }
-        giveHeap(bytes);
-        return false;
-    }
-
-    void giveHeap(int bytes) {
-        heapBytes.addAndGet(-bytes);
+    /// The heap for [TableFilters].
+    HeapShare filters() {
+        return filters;
     }
 
     /// Lends buffers for searching to one thread at a time, until they are returned by [#release].

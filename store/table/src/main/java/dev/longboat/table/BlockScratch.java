@@ -49,7 +49,7 @@ final class BlockScratch {
         return node;
     }
 
-    /// Closes all blocks. Drops large arrays, and those that may belong to the [IndexTop].
+    /// Closes all blocks. Drops large arrays, and those that may be a root that the table keeps.
     void reset() {
         index[0].release(0);
         for (int level = 1; level < index.length; level++) {

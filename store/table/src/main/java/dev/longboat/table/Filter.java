@@ -64,6 +64,35 @@ final class Filter {
         return true;
     }
 
+    /// Does the same for a filter that fills an array. It tests several bits between two branches,
+    /// so that their cache misses overlap, and the first branch is nearly always predicted.
+    static boolean mayContain(byte[] filter, long hash) {
+        long bitCount = 8L * (filter.length - HEAD_BYTES);
+        int probes = filter[0];
+        long step = step(hash);
+        long at = hash;
+        int probe = 0;
+        for (; probe + 4 <= probes; probe += 4, at += 4 * step) {
+            int four = bit(filter, at, bitCount)
+                    & bit(filter, at + step, bitCount)
+                    & bit(filter, at + 2 * step, bitCount)
+                    & bit(filter, at + 3 * step, bitCount);
+            if (four == 0) {
+                return false;
+            }
+        }
+        int rest = 1;
+        for (; probe < probes; probe++, at += step) {
+            rest &= bit(filter, at, bitCount);
+        }
+        return rest != 0;
+    }
+
+    private static int bit(byte[] filter, long at, long bitCount) {
+        long bit = Math.unsignedMultiplyHigh(at, bitCount);
+        return filter[HEAD_BYTES + (int) (bit >>> 3)] >> ((int) bit & 7) & 1;
+    }
+
     private static long step(long hash) {
         return Long.rotateLeft(hash, 32) | 1;
     }

@@ -20,7 +20,7 @@ final class IndexWalk {
         this.scratch = scratch;
         this.floor = floor;
         this.interest = interest;
-        this.everything = interest.equals(Interest.ALL);
+        this.everything = interest.isAll();
         this.here = scratch.index(floor);
     }
 

@@ -33,6 +33,11 @@ public record Interest(long changedFrom, long changedTo, long aliveAt) {
         return revisionMax >= changedFrom && revisionMin <= changedTo;
     }
 
+    /// Whether no row is left out.
+    boolean isAll() {
+        return changedFrom == Long.MIN_VALUE && changedTo == Long.MAX_VALUE && aliveAt < 0;
+    }
+
     boolean isIn(Contents contents) {
         return overlaps(contents.revisionMin(), contents.revisionMax()) && contents.endedFrom() > aliveAt;
     }

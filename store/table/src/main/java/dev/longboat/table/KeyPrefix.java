@@ -7,12 +7,17 @@ public final class KeyPrefix {
 
     /// Returns the first eight bytes of a key, big-endian. A shorter key is filled up with zeros.
     public static long of(byte[] key) {
-        if (key.length >= Long.BYTES) {
-            return Long.reverseBytes(Layouts.longAt(key, 0));
+        return of(key, 0, key.length);
+    }
+
+    /// Does the same for a key that is a part of an array.
+    public static long of(byte[] bytes, int from, int length) {
+        if (length >= Long.BYTES) {
+            return Long.reverseBytes(Layouts.longAt(bytes, from));
         }
         long prefix = 0;
         for (int i = 0; i < Long.BYTES; i++) {
-            prefix = prefix << Byte.SIZE | (i < key.length ? key[i] & 0xff : 0);
+            prefix = prefix << Byte.SIZE | (i < length ? bytes[from + i] & 0xff : 0);
         }
         return prefix;
     }

@@ -6,9 +6,9 @@ import java.io.IOException;
 /// its offset (T4). Confined to the writer's thread.
 final class SectionOutput {
     private final TableIdentity identity;
-    private final AlignedOutput output;
+    private final FileOutput output;
 
-    SectionOutput(TableIdentity identity, AlignedOutput output) {
+    SectionOutput(TableIdentity identity, FileOutput output) {
         this.identity = identity;
         this.output = output;
     }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// clock's hand takes either a chance or the entry. If a page has not been touched while as many
 /// bytes were put as the cache holds, it moves to a size that has too few. An entry that is put
 /// with chances takes a page from the size that has the most, so that blocks of rows cannot starve
-/// the filters. On the heap, each entry takes about 35 bytes.
+/// the filters. On the heap, each entry takes about 45 bytes.
 ///
 /// Entries are returned as copies, which are made under the lock of the stripe. Nothing is lent and
 /// nothing has to be pinned, so evicting never waits. The rejected way, with pins and generations

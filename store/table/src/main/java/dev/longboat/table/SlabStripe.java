@@ -71,7 +71,7 @@ final class SlabStripe {
 
     /// Adds a filled slot. No other slot may have the same key.
     void add(long hash, int handle) {
-        if (count >= buckets.length) {
+        if (count >= buckets.length / 2) {
             grow();
         }
         link(bucket(hash), handle);

@@ -21,9 +21,9 @@ import java.util.function.Consumer;
 ///
 /// Opening a table reads its header, footer and facts. The root of the index is read at the first
 /// look-up and kept on the heap, if the cache has room for it there. It takes about 50 bytes for
-/// 400 KiB of rows, however long the keys are. The rest of the index and the filters are read
-/// through the cache. When these are cached, a look-up reads at most one block, and usually none if
-/// the key does not exist.
+/// 400 KiB of rows, however long the keys are. The filters may be loaded onto the heap too.
+/// Everything else is read through the cache. When the index and the filters are in memory, a
+/// look-up reads at most one block, and usually none if the key does not exist.
 ///
 /// Lifetime: owns the file. After [#close], cursors and look-ups that have begun can finish, and
 /// then the file is closed (T8). Safe for concurrent use.
@@ -32,6 +32,10 @@ public final class Table implements Closeable {
     private final TableFile memory;
     private final TableSummary summary;
     private final PinCount pins = new PinCount();
+
+    /// The heap that the filters would take, as far as that is known. Once they have failed to
+    /// load, this is more than any cache has.
+    private volatile long filterBytes = 1;
 
     private Table(TableFile file, TableSummary summary) {
         this.file = file;
@@ -131,8 +135,17 @@ public final class Table implements Closeable {
             return false;
         }
         try (TableSearch search = search()) {
-            return search.mayContain(Target.at(key, Long.MAX_VALUE), TableSearch.hash(key));
+            return search.mayContain(key, TableSearch.hash(key));
         }
+    }
+
+    /// Whether the filters on the heap show that the table has no row of a key. This is much
+    /// cheaper than a search. It is false until [#loadFilters] has loaded them.
+    ///
+    /// @param hash the [TableSearch#hash] of the key
+    public boolean surelyLacks(byte[] key, long hash) {
+        TableFilters filters = file.filters();
+        return filters != null && !filters.mayContain(filters.partitionOf(key, 0), hash);
     }
 
     /// Begins a search for keys. It pins the table until it is closed.
@@ -175,7 +188,9 @@ public final class Table implements Closeable {
             return Optional.empty();
         }
         try (TableSearch search = search(source)) {
-            return Optional.ofNullable(search.find(target, TableSearch.hash(target.key()), Table::copy));
+            return search.mayContain(target.key(), TableSearch.hash(target.key()))
+                    ? Optional.ofNullable(search.read(target, Table::copy))
+                    : Optional.empty();
         }
     }
 
@@ -219,6 +234,31 @@ public final class Table implements Closeable {
             RangeCount count = new RangeCount(file, scratch, from, to, interest, closeMax);
             count.count(summary.firstKey());
             return count;
+        } finally {
+            file.release(scratch);
+            release();
+        }
+    }
+
+    /// Reads all filters onto the heap, unless they are there or the cache has no room for them
+    /// there. After a failure it does nothing any more, and look-ups read each filter by itself.
+    ///
+    /// @param wanted is asked before each filter; loading stops when it says no
+    public void loadFilters(BooleanSupplier wanted) throws IOException {
+        if (file.filters() != null || !file.hasRoomForFilters(filterBytes)) {
+            return;
+        }
+        pin();
+        BlockScratch scratch = file.borrow();
+        try {
+            IndexWalk partitions = new IndexWalk(file, scratch, file.partitionLevel() - 1, Interest.ALL);
+            filterBytes = TableFilters.heapBytes(partitions);
+            if (file.hasRoomForFilters(filterBytes)) {
+                TableFilters.read(file, partitions, wanted).ifPresent(read -> file.keepFilters(read, filterBytes));
+            }
+        } catch (IOException e) {
+            filterBytes = Long.MAX_VALUE / 2;
+            throw e;
         } finally {
             file.release(scratch);
             release();

@@ -25,7 +25,8 @@ final class TableFile {
     private final Footer footer;
     private final BlockCache cache;
     private final long owner;
-    private final IndexTop top;
+    private final HeapShare.Slot<byte[]> top;
+    private final HeapShare.Slot<TableFilters> filters;
     private final boolean memoryOnly;
 
     /// Where the file is opened again to read the device; null if `file` itself reads the device.
@@ -50,7 +51,8 @@ final class TableFile {
         this.footer = footer;
         this.cache = cache;
         this.owner = cache.nextOwner();
-        this.top = new IndexTop(cache);
+        this.top = cache.roots().new Slot<>();
+        this.filters = cache.filters().new Slot<>();
         this.memoryOnly = false;
     }
 
@@ -63,6 +65,7 @@ final class TableFile {
         this.cache = other.cache;
         this.owner = other.owner;
         this.top = other.top;
+        this.filters = other.filters;
         this.memoryOnly = true;
     }
 
@@ -214,15 +217,43 @@ final class TableFile {
         if (target.isOpenAt(identity.file(), span.offset())) {
             return;
         }
-        byte[] bytes = top.bytes();
-        if (bytes == null && cache.hasHeap(span.length())) {
+        byte[] bytes = top.get();
+        if (bytes == null && cache.roots().hasRoom(span.length())) {
             bytes = read(span);
-            top.keep(bytes);
+            top.keep(bytes, bytes.length);
         }
         if (bytes != null) {
             target.open(identity.file(), span.offset(), bytes, bytes.length);
         } else if (!openCached(span.offset(), span.length(), target)) {
             cache.putIndex(owner, span, MemorySegment.ofArray(readInto(span, target)));
+        }
+    }
+
+    /// Returns the filters of the table; null unless they are on the heap.
+    @Nullable
+    TableFilters filters() {
+        return filters.get();
+    }
+
+    /// Whether the heap has room for the filters, which take this many bytes.
+    boolean hasRoomForFilters(long bytes) {
+        return cache.filters().hasRoom(bytes);
+    }
+
+    void keepFilters(TableFilters loaded, long bytes) {
+        filters.keep(loaded, bytes);
+    }
+
+    /// Reads a filter from the disk without using the cache.
+    byte[] readFilter(Span span) throws IOException {
+        byte[] filter = read(span);
+        requireFilter(span, filter);
+        return filter;
+    }
+
+    private void requireFilter(Span span, byte[] bytes) throws DamagedFileException {
+        if (!Filter.isPlausible(bytes, span.length())) {
+            throw damaged(span, "a filter of " + span.length() + " bytes that is none");
         }
     }
 
@@ -256,10 +287,10 @@ final class TableFile {
         byte[] index = new byte[partition.length()];
         System.arraycopy(both, filter.length(), index, 0, index.length);
         verify(partition, index, index.length);
-        if (!Filter.isPlausible(both, filter.length())) {
-            throw damaged(filter, "a filter of " + filter.length() + " bytes that is none");
+        requireFilter(filter, both);
+        if (filters() == null) {
+            cache.putIndex(owner, filter, MemorySegment.ofArray(both));
         }
-        cache.putIndex(owner, filter, MemorySegment.ofArray(both));
         cache.putIndex(owner, partition, MemorySegment.ofArray(index));
         return both;
     }
@@ -267,6 +298,7 @@ final class TableFile {
     /// Closes the file. Call this when no thread reads it any more.
     void close() throws IOException {
         top.release();
+        filters.release();
         file.close();
         for (DiskFile former : replaced) {
             former.close();

@@ -12,7 +12,8 @@ import dev.longboat.disk.Disk;
 /// @param partitionBytes an index partition ends when it reaches this size
 /// @param filterBitsPerKey bits of the filter for each distinct key; five more make a false
 ///     positive ten times rarer
-/// @param bufferBytes the size of one write to the disk, a multiple of [Disk#BLOCK_BYTES]
+/// @param bufferBytes how many bytes are written between two syncs, a multiple of
+///     [Disk#BLOCK_BYTES]
 public record TableOptions(int blockBytes, int restartRows, int partitionBytes, int filterBitsPerKey, int bufferBytes) {
 
     public TableOptions {

@@ -13,11 +13,13 @@ public final class TableSearch implements AutoCloseable {
     private final TableFile file;
     private final BlockScratch scratch;
 
-    /// The index row of the partition to which [#lastKey] has led; null if there is none.
+    /// The index row of the partition to which [#last] has led; null if there is none.
     private @Nullable BlockCursor above;
 
-    private byte[] lastKey = {};
+    private Target last = Target.at(new byte[0], Long.MAX_VALUE);
 
+    /// The number of the partition whose filter on the heap was asked last.
+    private int partition;
     /// @param table pinned for this search
     TableSearch(Table table, TableFile file) {
         this.table = table;
@@ -34,11 +36,23 @@ public final class TableSearch implements AutoCloseable {
     ///
     /// @param hash the [#hash] of the key
     public <T> @Nullable T find(byte[] key, long hash, long revision, RowDecoder<T> decoder) throws IOException {
-        return find(Target.at(key, revision), hash, decoder);
+        return mayContain(key, hash) ? read(Target.at(key, revision), decoder) : null;
     }
 
-    <T> @Nullable T find(Target target, long hash, RowDecoder<T> decoder) throws IOException {
-        if (!mayContain(target, hash)) {
+    /// Whether the filter of the partition with a key's newest row may contain the key.
+    boolean mayContain(byte[] key, long hash) throws IOException {
+        TableFilters filters = file.filters();
+        if (filters != null) {
+            partition = filters.partitionOf(key, partition);
+            return filters.mayContain(partition, hash);
+        }
+        BlockCursor row = descend(Target.at(key, Long.MAX_VALUE));
+        return row.valid() && file.filterAdmits(row, hash);
+    }
+
+    /// Returns the first row of a key that is not before a target, and asks no filter.
+    <T> @Nullable T read(Target target, RowDecoder<T> decoder) throws IOException {
+        if (!descend(target).valid()) {
             return null;
         }
         BlockCursor block = scratch.block;
@@ -47,22 +61,24 @@ public final class TableSearch implements AutoCloseable {
         return block.valid() && block.compareKey(target.key()) == 0 ? block.decode(decoder) : null;
     }
 
-    /// Moves down the index to the partition where the target would be.
-    ///
-    /// @return whether there is such a partition and its filter may contain the key
-    boolean mayContain(Target target, long hash) throws IOException {
+    /// Moves down the index to the row of the partition where the target would be. The row is not
+    /// valid if the target lies behind the table.
+    private BlockCursor descend(Target target) throws IOException {
         byte[] key = target.key();
         BlockCursor row = above;
-        if (row == null || row.compareKey(key) <= 0 || Arrays.compareUnsigned(lastKey, key) >= 0) {
+        if (row == null || row.compareKey(key) <= 0 || !follows(target)) {
             above = null;
             row = scratch.seek(file, target, file.partitionLevel() - 1);
-            if (!row.valid()) {
-                return false;
-            }
-            above = row;
+            above = row.valid() ? row : null;
         }
-        lastKey = key;
-        return file.filterAdmits(row, hash);
+        last = target;
+        return row;
+    }
+
+    /// Whether a target is sure not to lie before the last one.
+    private boolean follows(Target target) {
+        int order = Arrays.compareUnsigned(last.key(), target.key());
+        return order < 0 || (order == 0 && last.isNewest());
     }
 
     @Override

@@ -33,7 +33,7 @@ public final class TableWriter implements Closeable {
 
     private final TableIdentity identity;
     private final TableOptions options;
-    private final AlignedOutput output;
+    private final FileOutput output;
     private final BlockBuilder block;
     private final ContentsTally contents = new ContentsTally();
     private final SectionOutput sections;
@@ -62,7 +62,7 @@ public final class TableWriter implements Closeable {
     private long revisionMax = Long.MIN_VALUE;
     private boolean ended;
 
-    private TableWriter(TableIdentity identity, TableOptions options, AlignedOutput output) {
+    private TableWriter(TableIdentity identity, TableOptions options, FileOutput output) {
         this.identity = identity;
         this.options = options;
         this.output = output;
@@ -75,7 +75,7 @@ public final class TableWriter implements Closeable {
     public static TableWriter create(Disk disk, String name, UUID store, long tableId, TableOptions options)
             throws IOException {
         TableIdentity identity = new TableIdentity(name, store, tableId);
-        AlignedOutput output = new AlignedOutput(disk.create(name, WriteMode.DURABLE), options.bufferBytes());
+        FileOutput output = new FileOutput(disk.create(name, WriteMode.BUFFERED), options.bufferBytes());
         try {
             output.append(HeaderLayout.encode(identity), HeaderLayout.BYTES);
             return new TableWriter(identity, options, output);

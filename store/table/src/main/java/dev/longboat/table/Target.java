@@ -8,4 +8,9 @@ record Target(byte[] key, long revision, long ordinal, long stamp) {
     static Target at(byte[] key, long revision) {
         return new Target(key, revision, Long.MAX_VALUE, Long.MAX_VALUE);
     }
+
+    /// Whether this is the place of the key's newest row, whatever its clocks are.
+    boolean isNewest() {
+        return revision == Long.MAX_VALUE && ordinal == Long.MAX_VALUE && stamp == Long.MAX_VALUE;
+    }
 }

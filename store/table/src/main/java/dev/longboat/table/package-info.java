@@ -3,8 +3,9 @@
 /// **Nouns.** A [TableWriter] writes a [Table] once. The table has rows in blocks, an index of the
 /// blocks whose lowest level consists of partitions with a [Filter] each, and a footer that proves
 /// the rest. A [RowCursor] walks along all rows, or those of an [Interest]. A [MergingCursor]
-/// combines many cursors into one. A [BlockCache] keeps blocks in native memory. The [SlabCache]
-/// below it is also used by other modules, and takes its memory from [HugePages].
+/// combines many cursors into one. A [BlockCache] keeps blocks in native memory, and [TableFilters]
+/// on the heap. The [SlabCache] below it is also used by other modules, and takes its memory from
+/// [HugePages].
 ///
 /// **Files.** `tables/NNNNNNNN.tbl`, format in `docs/formats/table.md`, version 1.
 ///
@@ -26,8 +27,8 @@
 ///   the table's key range.
 /// - T8. A table that is closed while it is read stays readable until the last reader has finished.
 /// - T9. A cache never holds more native memory than it was given, and hands out copies only.
-/// - T10. How much of its index an open table keeps on the heap does not depend on the length of
-///   keys.
+/// - T10. What open tables keep on the heap stays within the shares of their cache, however long
+///   the keys are.
 /// - T11. A cursor with an [Interest] returns every row of interest.
 @NullMarked
 package dev.longboat.table;

@@ -35,10 +35,13 @@ final class FilterTest {
         assertThat(Filter.isPlausible(filter, filter.length)).isTrue();
         for (long hash : hashes) {
             assertThat(Filter.mayContain(memory, 0, filter.length, hash)).isTrue();
+            assertThat(Filter.mayContain(filter, hash)).isTrue();
         }
         int admitted = 0;
         for (int i = 0; i < 100_000; i++) {
-            admitted += Filter.mayContain(memory, 0, filter.length, random.nextLong()) ? 1 : 0;
+            long other = random.nextLong();
+            admitted += Filter.mayContain(filter, other) ? 1 : 0;
+            assertThat(Filter.mayContain(memory, 0, filter.length, other)).isEqualTo(Filter.mayContain(filter, other));
         }
         assertThat(admitted / 100_000.0).isLessThan(most);
     }

@@ -105,7 +105,7 @@ final class TableIndexTest {
             assertThat(table.file().footer().levels()).isGreaterThan(1);
             assertThat(table.file().footer().root().length()).isLessThan(5 * LONG);
             assertHolds(table, rows);
-            assertThat(cache.heapBytes()).isLessThanOrEqualTo(256 << 10);
+            assertThat(cache.roots().bytes()).isLessThanOrEqualTo(256 << 10);
         }
     }
 
@@ -114,14 +114,15 @@ final class TableIndexTest {
         NavigableMap<Rows.Place, Rows.Row> rows = Rows.random(random, 500);
         try (BlockCache cache = new BlockCache(4 << 20)) {
             try (Table table = write(rows, cache)) {
-                assertThat(cache.takeHeap(256 << 10)).isTrue();
+                HeapShare.Slot<String> other = cache.roots().new Slot<>();
+                other.keep("of another table", 256 << 10);
                 assertHolds(table, rows);
-                assertThat(cache.heapBytes()).isEqualTo(256 << 10);
-                cache.giveHeap(256 << 10);
+                assertThat(cache.roots().bytes()).isEqualTo(256 << 10);
+                other.release();
                 assertHolds(table, rows);
-                assertThat(cache.heapBytes()).isPositive();
+                assertThat(cache.roots().bytes()).isPositive();
             }
-            assertThat(cache.heapBytes()).isZero();
+            assertThat(cache.roots().bytes()).isZero();
         }
     }
 

@@ -134,9 +134,10 @@ final class TableWriterTest {
                 1,
                 TableOptions.defaults().withBufferBytes(8192),
                 Rows.random(new Random(3), 300).values());
-        assertThat(transcript.lines()).first().isEqualTo("create t durable");
+        assertThat(transcript.lines()).first().isEqualTo("create t buffered");
         assertThat(transcript.lines()).last().isEqualTo("sync t full");
         assertThat(transcript.lines()).element(1).isEqualTo("write t 0 +8192");
+        assertThat(transcript.lines()).element(2).isEqualTo("sync t data");
         disk.syncDirectory("");
         try (BlockCache cache = new BlockCache(0);
                 Table table = Table.open(disk.crash(CrashChoice.dropAll()), "t", Rows.STORE, 1, cache)) {

@@ -54,6 +54,12 @@ public record MemoryBudget(long totalBytes) {
         return totalBytes / 4;
     }
 
+    /// How many bytes of the [#blockCacheBytes] are on the heap, for the filters of whole tables.
+    /// A key takes about two. They are whole pages of the cache, and little of a small heap.
+    public long filterBytes() {
+        return Math.min(blockCacheBytes() / 4, Runtime.getRuntime().maxMemory() / 16) & -(1L << 20);
+    }
+
     /// How many bytes of heap there are for values that a merge moves to another segment.
     public long movingBytes() {
         return totalBytes / 16;

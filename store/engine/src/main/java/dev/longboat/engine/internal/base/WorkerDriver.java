@@ -31,6 +31,11 @@ public final class WorkerDriver implements Pace {
             return false;
         }
 
+        /// Returns the time until the next regular step.
+        default long pauseMillis(long usual) {
+            return usual;
+        }
+
         /// Called after the last step when the store closes without a failure.
         default void end() throws IOException {}
     }
@@ -59,6 +64,8 @@ public final class WorkerDriver implements Pace {
     /// The number of bytes that were spent since the last wait. Confined to the thread.
     private long ahead;
 
+    /// When the last wait ended, by the monotonic clock. Confined to the thread.
+    private long aheadSince;
     /// @param afterwards called after each piece of work
     /// @param everyMillis the time between two steps when the thread is not woken; 0 for no regular
     ///     steps
@@ -111,7 +118,7 @@ public final class WorkerDriver implements Pace {
         Threads.join(thread);
     }
 
-    /// Counts bytes, and waits each time the work is a tenth of a second ahead of its pace.
+    /// Counts bytes. After those of a tenth of a second, it waits for what is left of that time.
     @Override
     public void spend(long bytes) throws AbandonedException {
         ahead += bytes;
@@ -120,16 +127,16 @@ public final class WorkerDriver implements Pace {
         }
         long millis = ahead * 1000 / bytesPerSecond;
         ahead = 0;
-        if (!breathe(millis)) {
+        if (!breatheUntil(aheadSince + millis * NANOS_PER_MILLI)) {
             throw new AbandonedException("the store is closing");
         }
+        aheadSince = clock.monotonicNanos();
     }
 
-    /// Waits this long, or until the store closes.
+    /// Waits until a time of the monotonic clock, or until the store closes.
     ///
     /// @return false when the thread should end
-    private synchronized boolean breathe(long millis) {
-        long until = clock.monotonicNanos() + millis * NANOS_PER_MILLI;
+    private synchronized boolean breatheUntil(long until) {
         try {
             long left = until - clock.monotonicNanos();
             while (!closing && left > 0) {
@@ -144,7 +151,7 @@ public final class WorkerDriver implements Pace {
 
     private void run() {
         try {
-            while (await(work.isUrgent())) {
+            while (await(work.isUrgent(), work.pauseMillis(everyMillis))) {
                 work();
             }
             if (!health.hasFailed()) {
@@ -157,6 +164,7 @@ public final class WorkerDriver implements Pace {
     }
 
     private void work() throws IOException {
+        aheadSince = clock.monotonicNanos();
         try {
             while (!isClosing() && work.step(this)) {
                 afterwards.run();
@@ -172,10 +180,10 @@ public final class WorkerDriver implements Pace {
     /// Waits until there may be work.
     ///
     /// @return false when the thread should end
-    private synchronized boolean await(boolean isUrgent) throws InterruptedException {
+    private synchronized boolean await(boolean isUrgent, long pauseMillis) throws InterruptedException {
         while (!woken && !closing) {
             isPolling = isUrgent;
-            wait(stuck ? RETRY_MILLIS : isUrgent ? URGENT_MILLIS : everyMillis);
+            wait(stuck ? RETRY_MILLIS : isUrgent ? URGENT_MILLIS : pauseMillis);
             woken |= stuck || everyMillis > 0;
         }
         woken = false;

@@ -1,7 +1,6 @@
 package dev.longboat.engine.internal.compaction;
 
 import dev.longboat.engine.internal.lsm.LiveTable;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -33,13 +32,6 @@ public record Compaction(
 
     Compaction(List<LiveTable> inputs, OptionalLong run, boolean bottom, Reason reason) {
         this(inputs, run, bottom, reason, Optional.empty());
-    }
-
-    /// Whether the border lies behind the first of two keys, and not behind the second.
-    boolean separates(byte[] key, byte[] next) {
-        return border.isPresent()
-                && Arrays.compareUnsigned(key, border.get().firstKey()) < 0
-                && Arrays.compareUnsigned(border.get().firstKey(), next) <= 0;
     }
 
     public long fileBytes() {

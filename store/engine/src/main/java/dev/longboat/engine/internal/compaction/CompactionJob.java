@@ -11,15 +11,19 @@ import dev.longboat.manifest.ManifestState;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.HistoryFilter;
 import dev.longboat.rows.Reach;
+import dev.longboat.rows.RowCodec;
 import dev.longboat.rows.StoredKeys;
 import dev.longboat.rows.VersionReader;
 import dev.longboat.table.MergingCursor;
 import dev.longboat.table.RowCursor;
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +40,7 @@ final class CompactionJob {
     private final HistoryFilter.Above above;
     private final OwnRows own;
     private final Relocation relocation;
-    private final UnreadableTables unreadable;
+    private final Deque<byte[]> borders;
     private final long tableBytesMax;
     private final SpaceGuard.Promise room;
     private final Pace pace;
@@ -50,7 +54,7 @@ final class CompactionJob {
     private long bytesNoted;
 
     /// @param reach how far back the reads that see the result can look at most
-    /// @param unreadable the tables at whose keys a new table is begun
+    /// @param borders the keys at which a new table is begun
     /// @param room is told what has been written
     CompactionJob(
             Compaction compaction,
@@ -60,7 +64,7 @@ final class CompactionJob {
             HistoryFilter.Above above,
             OwnRows own,
             Relocation relocation,
-            UnreadableTables unreadable,
+            NavigableSet<byte[]> borders,
             long tableBytesMax,
             SpaceGuard.Promise room,
             Pace pace) {
@@ -71,7 +75,7 @@ final class CompactionJob {
         this.above = above;
         this.own = own;
         this.relocation = relocation;
-        this.unreadable = unreadable;
+        this.borders = new ArrayDeque<>(borders);
         this.tableBytesMax = tableBytesMax;
         this.room = room;
         this.pace = pace;
@@ -100,7 +104,7 @@ final class CompactionJob {
                     own.end(sink); // The store's own rows come before all others.
                     filter.row(rows.key(), change);
                 }
-                pace.spend(rows.key().length + rows.payload().remaining());
+                pace.spend(rows.key().length + RowCodec.bytesAbout(change));
             }
             own.end(sink);
             filter.end();
@@ -135,12 +139,11 @@ final class CompactionJob {
         relocation.row(key, change, shadows, this::write);
     }
 
-    /// Writes a row. A new table is begun when this one is full, at the border of the merge, and
-    /// where the keys of an obstacle begin or end. That is always between two keys, because no two
-    /// tables of a run may hold the same key.
+    /// Writes a row. A new table is begun when this one is full, and at each border. That is always
+    /// between two keys, because no two tables of a run may hold the same key.
     private void write(byte[] key, Change change, boolean shadows) throws IOException {
         boolean isFull = output != null && output.bytes() >= tableBytesMax && !Arrays.equals(key, lastKey);
-        if (isFull || compaction.separates(lastKey, key) || unreadable.separate(lastKey, key)) {
+        if (passesBorder(key) || isFull) {
             finishTable();
         }
         if (output == null) {
@@ -151,6 +154,14 @@ final class CompactionJob {
         output.refer(change);
         note(output.bytesWritten());
         lastKey = key;
+    }
+
+    private boolean passesBorder(byte[] key) {
+        int before = borders.size();
+        while (!borders.isEmpty() && Arrays.compareUnsigned(borders.getFirst(), key) <= 0) {
+            borders.removeFirst();
+        }
+        return borders.size() < before;
     }
 
     private void note(long bytesWritten) {

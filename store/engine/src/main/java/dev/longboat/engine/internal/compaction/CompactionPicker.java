@@ -25,6 +25,9 @@ import java.util.stream.Stream;
 /// space. This happens when the runs above the bottom have grown to its size, or earlier, when
 /// their rows let enough older rows be forgotten.
 ///
+/// In one of the [WriteBursts], runs are merged only when there are too many, and a larger run
+/// stays out. So each merge is wide, and a row of a bulk load is rewritten about once.
+///
 /// If there is no room for a merge, it does not hold up others: every reason to merge names several
 /// merges, the best one first. A damaged table stays where it is, and holds up only the rows whose
 /// keys meet its own; see [UnreadableTables].
@@ -34,10 +37,14 @@ import java.util.stream.Stream;
 ///
 /// @param fanIn how many runs make a merge worthwhile
 /// @param tableBytesMax the size at which a run goes on in another table
-public record CompactionPicker(int fanIn, long tableBytesMax) {
+/// @param isInBurst whether a burst of writes is under way
+public record CompactionPicker(int fanIn, long tableBytesMax, boolean isInBurst) {
     /// A run joins the newer runs of a merge when it is at most this many times as large as all of
     /// them together.
-    private static final int GROWTH_MAX = 2;
+    private static final double GROWTH_MAX = 2;
+
+    /// The same in a burst. It is above 1, so that runs of about the same size count as equal.
+    private static final double BURST_GROWTH_MAX = 1.0625;
 
     /// With more runs than this, the newest ones are merged whatever their sizes.
     static final int RUNS_MAX = 12;
@@ -47,6 +54,14 @@ public record CompactionPicker(int fanIn, long tableBytesMax) {
 
     /// Garbage is merged away when it may be at least one row in this many.
     private static final int GARBAGE_SHARE = 4;
+
+    public CompactionPicker(int fanIn, long tableBytesMax) {
+        this(fanIn, tableBytesMax, false);
+    }
+
+    public CompactionPicker inBurst(boolean isSo) {
+        return new CompactionPicker(fanIn, tableBytesMax, isSo);
+    }
 
     /// Returns the merge to do now, if there is one.
     ///
@@ -63,7 +78,7 @@ public record CompactionPicker(int fanIn, long tableBytesMax) {
         return first(
                 unreadable,
                 fits,
-                () -> fewerRuns(runs, unreadable),
+                () -> isInBurst && runs.size() <= RUNS_MAX ? Stream.empty() : fewerRuns(runs, unreadable),
                 () -> garbageAbove(runs, unreadable, reach),
                 () -> garbageWithin(runs, reach, GARBAGE_SHARE),
                 () -> values(runs, victims));
@@ -198,9 +213,10 @@ public record CompactionPicker(int fanIn, long tableBytesMax) {
     }
 
     private int endOfLikes(List<SortedRun> runs, int from) {
+        double growthMax = isInBurst ? BURST_GROWTH_MAX : GROWTH_MAX;
         long bytes = runs.get(from).fileBytes();
         int to = from + 1;
-        while (to < runs.size() && runs.get(to).fileBytes() <= GROWTH_MAX * bytes && !isLargeBottom(runs, to)) {
+        while (to < runs.size() && runs.get(to).fileBytes() <= growthMax * bytes && !isLargeBottom(runs, to)) {
             bytes += runs.get(to).fileBytes();
             to++;
         }

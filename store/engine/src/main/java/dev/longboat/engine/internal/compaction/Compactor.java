@@ -29,9 +29,13 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Compaction of the LSM tree. It keeps reads fast and the directory small, one piece of work at a
 /// time: it merges tables, moves values out of segments that are mostly garbage, and deletes
@@ -61,6 +65,7 @@ public final class Compactor implements WorkerDriver.Work {
     private final Ageing ageing;
     private final EarlySeal earlySeal;
     private final EagerMerges eager;
+    private final WriteBursts bursts;
     private final Reclaimer reclaimer;
     private long nextMove;
 
@@ -85,6 +90,7 @@ public final class Compactor implements WorkerDriver.Work {
             Ageing ageing,
             EarlySeal earlySeal,
             EagerMerges eager,
+            WriteBursts bursts,
             LongHistories longHistories,
             Reclaimer reclaimer,
             long firstMove) {
@@ -105,6 +111,7 @@ public final class Compactor implements WorkerDriver.Work {
         this.ageing = ageing;
         this.earlySeal = earlySeal;
         this.eager = eager;
+        this.bursts = bursts;
         this.reclaimer = reclaimer;
         this.nextMove = firstMove;
     }
@@ -125,6 +132,7 @@ public final class Compactor implements WorkerDriver.Work {
         TableSet set = state.hold();
         try {
             ageing.step(set);
+            bursts.observe(state.totals());
             passed.noteReplacements(values.replacements().count() + damaged.replacementCount());
             collector.noteReplacements(damaged.replacementCount());
             eager.observe(set, manifest.state().nextTable());
@@ -187,6 +195,11 @@ public final class Compactor implements WorkerDriver.Work {
     @Override
     public boolean isUrgent() {
         return reclaimer.hasWork();
+    }
+
+    @Override
+    public long pauseMillis(long usual) {
+        return bursts.isOn() ? WriteBursts.SAMPLE_MILLIS : usual;
     }
 
     private ReclaimPass.Merges merges(TableSet set, Reach reach, Pace pace) {
@@ -273,7 +286,7 @@ public final class Compactor implements WorkerDriver.Work {
                         victims,
                         table -> settled.contains(table.entry().id()),
                         fits)
-                : picker.pick(set.runs(), unreadable, reach, victims, fits);
+                : picker.inBurst(bursts.isOn()).pick(set.runs(), unreadable, reach, victims, fits);
         return attempt(picked, unreadable, reach, victims, pace);
     }
 
@@ -349,13 +362,17 @@ public final class Compactor implements WorkerDriver.Work {
     }
 
     private void merge(
-            Compaction compaction,
+            Compaction picked,
             UnreadableTables unreadable,
             Reach reach,
             TableSet whole,
             Set<Integer> victims,
             Pace pace)
             throws IOException {
+        TrivialMoves moves = new TrivialMoves(picked, victims, options.tableBytesMax());
+        Compaction compaction = moves.rest();
+        NavigableSet<byte[]> borders = new TreeSet<>(moves.borders());
+        borders.addAll(unreadable.borders());
         // From here on, moved values lie in the journal, and nothing refers to them before the
         // edit.
         try (SegmentPins.Range _ = collector.pinMoves();
@@ -377,7 +394,7 @@ public final class Compactor implements WorkerDriver.Work {
                             state.leases()::mayExist,
                             state),
                     relocation,
-                    unreadable,
+                    borders,
                     options.tableBytesMax(),
                     room,
                     pace);
@@ -385,7 +402,7 @@ public final class Compactor implements WorkerDriver.Work {
             List<LiveTable> written = open(entries);
             written.forEach(table -> table.noteWrittenWith(reach));
             preload.loadNew(written);
-            install(compaction, entries, written);
+            install(compaction, written, moves.moved());
             collector.merged(victims, compaction, written);
             reclaimer.merged(victims, written);
             settle(compaction, entries);
@@ -420,12 +437,21 @@ public final class Compactor implements WorkerDriver.Work {
         }
     }
 
-    private void install(Compaction compaction, List<ManifestState.TableEntry> entries, List<LiveTable> written)
-            throws IOException {
-        List<Long> ids =
-                compaction.inputs().stream().map(each -> each.entry().id()).toList();
+    /// @param moved the tables that join the run of the written ones
+    private void install(Compaction compaction, List<LiveTable> written, List<LiveTable> moved) throws IOException {
+        List<Long> ids = Stream.concat(compaction.inputs().stream(), moved.stream())
+                .map(each -> each.entry().id())
+                .toList();
+        List<LiveTable> joined = Stream.concat(written.stream(), moved.stream())
+                .sorted(LiveTable.BY_KEY)
+                .toList();
+        OptionalLong run = compaction.run();
         try {
-            manifest.append(new ManifestEdit.Merged(ids, entries));
+            manifest.append(new ManifestEdit.Merged(
+                    ids,
+                    joined.stream()
+                            .map(each -> each.entry().in(run.orElse(each.entry().run())))
+                            .toList()));
         } catch (ExhaustedException e) {
             written.forEach(LiveTable::delete);
             throw e;
@@ -435,6 +461,7 @@ public final class Compactor implements WorkerDriver.Work {
             }
             throw e;
         }
-        state.merged(compaction.inputs(), written);
+        moved.forEach(table -> table.moveTo(run.orElseThrow()));
+        state.merged(compaction.inputs(), joined);
     }
 }

@@ -15,7 +15,6 @@ import java.util.function.Predicate;
 public final class UnreadableTables {
     private final List<Obstacle> unreadable = new ArrayList<>();
 
-    /// The keys at which merges begin a new table.
     private final NavigableSet<byte[]> borders = new TreeSet<>(Arrays::compareUnsigned);
 
     /// @param at the place of its run, counted from the newest one
@@ -46,15 +45,14 @@ public final class UnreadableTables {
                 .anyMatch(each -> each.at() > at && each.table().overlaps(table));
     }
 
-    /// Whether merges begin a new table behind the first of two keys, and not behind the second.
-    boolean separate(byte[] key, byte[] next) {
-        byte[] border = borders.higher(key);
-        return border != null && Arrays.compareUnsigned(border, next) <= 0;
+    /// The keys at which merges begin a new table.
+    NavigableSet<byte[]> borders() {
+        return borders;
     }
 
     /// Whether obstacles separate some keys of a table from others.
     boolean divide(LiveTable table) {
-        return separate(table.firstKey(), table.lastKey());
+        return !borders.subSet(table.firstKey(), false, table.lastKey(), true).isEmpty();
     }
 
     /// Whether a table of the run at `at` must stay there with all of its keys.

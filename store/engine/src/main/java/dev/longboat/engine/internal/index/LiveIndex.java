@@ -77,10 +77,9 @@ public final class LiveIndex {
         KeyLog.Entry change = new KeyLog.Entry(key, effect.change().at().revision(), effect.keysDelta(), isRemoval);
         synchronized (this) {
             log.add(change);
-            if (change.delta() < 0 && spans.containing(key).isEmpty()) {
+            if (!spans.apply(change) && change.delta() < 0) {
                 samples.note(key);
             }
-            spans.apply(change);
             spans.evictIfFull();
         }
     }
@@ -207,7 +206,7 @@ public final class LiveIndex {
         }
         synchronized (this) {
             if (log.reaches(asOf.revision())) {
-                later.addAll(log.after(asOf.revision()).since(searched).within(range));
+                later.addAll(log.since(searched).within(range));
                 spans.replace(range, found, later);
                 spans.evictIfFull();
             }

@@ -33,7 +33,9 @@ final class Rollback {
             return shortened(range, LiveIndex.inOrder(present, order), order);
         }
         KeyRange part = -growth(later) > CHANGES_ENOUGH ? firstPart(range, later, order) : range;
-        List<KeyLog.Entry> changes = new KeyLog.Tail(later).within(part);
+        List<KeyLog.Entry> changes = later.stream()
+                .filter(each -> part.contains(Key.ofStored(each.key())))
+                .toList();
         NavigableSet<byte[]> keys = new TreeSet<>(Arrays::compareUnsigned);
         present.stream().filter(key -> part.contains(Key.ofStored(key))).forEach(keys::add);
         for (KeyLog.Entry change : changes.reversed()) {

@@ -48,11 +48,17 @@ final class SpanMap {
     }
 
     /// Applies a change to the span of its key, if there is one.
-    void apply(KeyLog.Entry change) {
+    ///
+    /// @return whether there was one
+    boolean apply(KeyLog.Entry change) {
         KeySpan span = containing(change.key()).orElse(null);
-        if (span == null) {
-            return;
+        if (span != null) {
+            apply(change, span);
         }
+        return span != null;
+    }
+
+    private void apply(KeyLog.Entry change, KeySpan span) {
         long before = span.keyBytes();
         if (!span.tryApply(change)) { // A repair may have left this node without rows that its leader has.
             remove(span);

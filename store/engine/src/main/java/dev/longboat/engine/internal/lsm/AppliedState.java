@@ -302,7 +302,7 @@ public final class AppliedState {
         public Stored value(int offset, ByteBuffer bytes) {
             if (bytes.remaining() <= inlineBytesMax) {
                 byte[] copy = new byte[bytes.remaining()];
-                bytes.duplicate().get(copy);
+                bytes.get(bytes.position(), copy);
                 return new Stored.Inline(copy);
             }
             Pointer pointer = Pointer.to(entry.at().plus(offset), entry.generation(), bytes);
@@ -412,9 +412,12 @@ public final class AppliedState {
     }
 
     /// Replaces tables by those into which they were merged.
+    ///
+    /// @param tables the new tables, and those that have moved to their run
     public synchronized void merged(List<LiveTable> replaced, List<LiveTable> tables) throws IOException {
         TableSet set = current;
         Set<LiveTable> gone = new HashSet<>(replaced);
+        gone.addAll(tables);
         List<LiveTable> left = TableOrder.replace(
                 set.tables(), gone::contains, tables, table -> table.entry().run());
         replaced.forEach(LiveTable::retire);

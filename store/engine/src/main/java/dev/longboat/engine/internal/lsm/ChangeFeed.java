@@ -63,7 +63,7 @@ public final class ChangeFeed {
     synchronized void add(List<List<byte[]>> storedKeys) {
         for (List<byte[]> keys : storedKeys) {
             long revision = recent.end();
-            recent.add(keys.toArray(byte[][]::new));
+            recent.add(keys);
             for (int i = 0; i < keys.size() && !quiet.isEmpty(); i++) {
                 for (Watcher each : quiet.take(keys.get(i))) {
                     if (each.minds(keys.get(i))) {

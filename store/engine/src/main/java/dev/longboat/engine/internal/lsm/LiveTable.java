@@ -12,6 +12,7 @@ import dev.longboat.table.Table;
 import dev.longboat.table.TableSearch;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -26,9 +27,15 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Safe for concurrent use.
 public final class LiveTable {
+    /// The order of the tables of a run.
+    public static final Comparator<LiveTable> BY_KEY =
+            (one, other) -> Arrays.compareUnsigned(one.firstKey, other.firstKey);
+
     private static final System.Logger LOGGER = System.getLogger("dev.longboat.engine");
 
-    private final ManifestState.TableEntry entry;
+    /// Changes only when the table moves to another run.
+    private volatile ManifestState.TableEntry entry;
+
     private final Table table;
     private final Disk disk;
     private final SegmentPins pins;
@@ -60,6 +67,13 @@ public final class LiveTable {
 
     public ManifestState.TableEntry entry() {
         return entry;
+    }
+
+    /// Makes the table a part of another run, in the table sets that are made from now on. Only the
+    /// store-compaction thread calls this.
+    @SuppressWarnings("NonAtomicVolatileUpdate")
+    public void moveTo(long run) {
+        entry = entry.in(run);
     }
 
     public Table table() {
@@ -115,14 +129,14 @@ public final class LiveTable {
     }
 
     /// Whether a key lies between the first and the last one.
-    boolean spans(byte[] storedKey) {
+    private boolean spans(byte[] storedKey) {
         return Arrays.compareUnsigned(storedKey, lastKey) <= 0 && Arrays.compareUnsigned(firstKey, storedKey) <= 0;
     }
 
     /// Returns the change that a look-up asks for; null if it is not in this table.
     @Nullable
     Change find(Probe probe) throws IOException {
-        if (!spans(probe.key())) {
+        if (table.surelyLacks(probe.key(), probe.hash()) || !spans(probe.key())) {
             return null;
         }
         try (TableSearch search = probe.mayRead() ? table.search() : table.searchInMemory()) {

@@ -4,14 +4,11 @@ import dev.longboat.journal.Pointer;
 import dev.longboat.manifest.Applied;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.Moment;
-import dev.longboat.rows.RowCodec;
 import dev.longboat.table.Interest;
 import dev.longboat.table.RowCursor;
 import dev.longboat.table.RowDecoder;
 import dev.longboat.table.Table;
-import dev.longboat.table.TableSearch;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,8 +18,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// The newest rows, kept in memory in the order of ascending keys and descending revisions. Only
-/// inline values are in it. The rows lie in a [RowArena], a [SkipList] orders them, and
-/// [NewestRows] finds them by key.
+/// inline values are in it. They lie in [HeapRows].
 ///
 /// A memtable takes rows, is sealed, and is flushed to a table. From then
 /// on it keeps no rows itself, and those that still hold it read the table. So the heap has only
@@ -34,9 +30,6 @@ import org.jspecify.annotations.Nullable;
 /// Safe for concurrent use: one thread adds, any thread reads. A reader must ignore rows above the
 /// revision at which it began, because some rows of those revisions may still be missing.
 public final class Memtable {
-    /// About how many bytes of heap a row takes besides its key and payload.
-    private static final int ROW_OVERHEAD_BYTES = RowArena.HEAD_BYTES + SkipList.NODE_BYTES + NewestRows.KEY_BYTES;
-
     /// How many bytes a row takes in a table besides its key and payload.
     public static final int TABLE_ROW_OVERHEAD_BYTES = 16;
 
@@ -46,7 +39,7 @@ public final class Memtable {
     /// If a range has at least this many rows in that level, these alone tell how many it has.
     private static final int SAMPLES_ENOUGH = 64;
 
-    private volatile Place place = new Place.Heap();
+    private volatile Place place = new HeapRows();
 
     private final AtomicLong bytes = new AtomicLong();
     private final AtomicLong count = new AtomicLong();
@@ -73,58 +66,7 @@ public final class Memtable {
     }
 
     /// Where the rows are.
-    public sealed interface Place {
-        /// The rows are on the heap. Safe for concurrent use, like the memtable.
-        final class Heap implements Place {
-            private final RowArena rows = new RowArena();
-            private final SkipList order = new SkipList(rows);
-            private final NewestRows newest = new NewestRows(rows, order);
-
-            private Heap() {}
-
-            SkipList order() {
-                return order;
-            }
-
-            /// Returns a copy of a node's row.
-            Row row(int node) {
-                long address = order.address(node);
-                return rows.decode(
-                        address,
-                        (revision, ordinal, stamp, bytes, from, to) -> new Row(
-                                rows.key(address), revision, ordinal, stamp, Arrays.copyOfRange(bytes, from, to)));
-            }
-
-            long revision(int node) {
-                return rows.revision(order.address(node));
-            }
-
-            private int compareKey(int node, byte[] key) {
-                return rows.compareKey(order.address(node), key);
-            }
-
-            private @Nullable Change find(Probe probe) {
-                int node = newest.get(probe.key(), probe.hash());
-                if (node == NewestRows.UNKNOWN || (node != SkipList.NONE && revision(node) > probe.revision())) {
-                    node = order.ceiling(probe.key(), probe.revision(), 0);
-                    if (node != SkipList.NONE && compareKey(node, probe.key()) != 0) {
-                        return null;
-                    }
-                }
-                return node == SkipList.NONE ? null : rows.decode(order.address(node), RowCodec.DECODER);
-            }
-
-            /// Returns the nodes of a level in order, from one on.
-            private IntStream nodes(int first, int level) {
-                return IntStream.iterate(first, node -> node != SkipList.NONE, node -> order.next(node, level));
-            }
-
-            private IntStream nodes(byte[] from, byte[] to, int level) {
-                return nodes(order.ceiling(from, Long.MAX_VALUE, level), level)
-                        .takeWhile(node -> compareKey(node, to) < 0);
-            }
-        }
-
+    public sealed interface Place permits HeapRows, Place.Flushed {
         /// The rows are in a table that holds all of them and nothing else.
         record Flushed(LiveTable table) implements Place {}
     }
@@ -160,7 +102,7 @@ public final class Memtable {
     void release() throws IOException {
         if (holders.decrementAndGet() == 0) {
             switch (place) {
-                case Place.Heap _ -> segments.close();
+                case HeapRows _ -> segments.close();
                 case Place.Flushed(LiveTable table) -> table.release();
             }
         }
@@ -186,17 +128,14 @@ public final class Memtable {
     /// Adds a row, which must not be older than any other of its key. Must not be called after the
     /// memtable has been sealed.
     public void add(byte[] storedKey, Change change) {
-        Place.Heap heap = heap();
         if (change instanceof Change.Removal) {
             removals = true;
         }
         Moment at = change.at();
-        long address = heap.rows.append(storedKey, change);
-        int node = heap.order.insert(address, storedKey, at.revision());
-        if (node != SkipList.NONE) {
-            heap.newest.put(storedKey, TableSearch.hash(storedKey), node);
+        int payloadBytes = heap().add(storedKey, change);
+        if (payloadBytes > 0) {
             // Only one thread adds, so these need no atomic addition.
-            bytes.setRelease(bytes.get() + storedKey.length + heap.rows.payloadBytes(address) + ROW_OVERHEAD_BYTES);
+            bytes.setRelease(bytes.get() + storedKey.length + payloadBytes + HeapRows.ROW_OVERHEAD_BYTES);
             shadowing.setRelease(shadowing.get() + (at.previousRevision() == 0 ? 0 : 1));
             count.setRelease(count.get() + 1);
         }
@@ -210,8 +149,8 @@ public final class Memtable {
         }
     }
 
-    private Place.Heap heap() {
-        if (!(place instanceof Place.Heap heap)) {
+    private HeapRows heap() {
+        if (!(place instanceof HeapRows heap)) {
             throw new IllegalStateException("the memtable has been flushed");
         }
         return heap;
@@ -226,7 +165,7 @@ public final class Memtable {
     @Nullable
     Change find(Probe probe) throws IOException {
         Place now = place;
-        return now instanceof Place.Flushed(LiveTable table) ? table.find(probe) : ((Place.Heap) now).find(probe);
+        return now instanceof Place.Flushed(LiveTable table) ? table.find(probe) : ((HeapRows) now).find(probe);
     }
 
     public MemtableCursor cursor() {
@@ -250,7 +189,7 @@ public final class Memtable {
 
     /// About how many bytes the rows take in a table.
     public long tableBytes() {
-        return bytes.get() - count.get() * (ROW_OVERHEAD_BYTES - TABLE_ROW_OVERHEAD_BYTES);
+        return bytes.get() - count.get() * (HeapRows.ROW_OVERHEAD_BYTES - TABLE_ROW_OVERHEAD_BYTES);
     }
 
     public long count() {
@@ -266,7 +205,7 @@ public final class Memtable {
     /// must be in order. If there are thousands, this is an estimate.
     public long count(byte[] from, byte[] to, Interest interest) throws IOException {
         return switch (place) {
-            case Place.Heap heap -> {
+            case HeapRows heap -> {
                 Spread spread = Spread.of(heap, from, to, interest);
                 yield spread.nodes().count() * spread.each();
             }
@@ -279,7 +218,7 @@ public final class Memtable {
     /// is not valid if there is no such row.
     public RowCursor cursorAt(byte[] from, byte[] to, Interest interest, long number) throws IOException {
         return switch (place) {
-            case Place.Heap heap -> {
+            case HeapRows heap -> {
                 Spread spread = Spread.of(heap, from, to, interest);
                 Optional<Row> row = spread.nodes()
                         .skip(number / spread.each())
@@ -302,14 +241,23 @@ public final class Memtable {
     ///
     /// @param each how many rows each of them stands for
     private record Spread(IntStream nodes, int each) {
-        static Spread of(Place.Heap heap, byte[] from, byte[] to, Interest interest) {
+        static Spread of(HeapRows heap, byte[] from, byte[] to, Interest interest) {
             boolean isMany =
-                    heap.nodes(from, to, SAMPLE_LEVEL).limit(SAMPLES_ENOUGH).count() == SAMPLES_ENOUGH;
+                    nodes(heap, from, to, SAMPLE_LEVEL).limit(SAMPLES_ENOUGH).count() == SAMPLES_ENOUGH;
             int level = isMany ? SAMPLE_LEVEL : 0;
             return new Spread(
-                    heap.nodes(from, to, level)
+                    nodes(heap, from, to, level)
                             .filter(node -> interest.overlaps(heap.revision(node), heap.revision(node))),
                     1 << (SkipList.LEVEL_SHIFT * level));
+        }
+
+        /// Returns the nodes of a level that lie in a range, in order.
+        private static IntStream nodes(HeapRows heap, byte[] from, byte[] to, int level) {
+            SkipList order = heap.ordered();
+            return IntStream.iterate(
+                    order.ceiling(from, Long.MAX_VALUE, level),
+                    node -> node != SkipList.NONE && heap.compareKey(node, to) < 0,
+                    node -> order.next(node, level));
         }
     }
 

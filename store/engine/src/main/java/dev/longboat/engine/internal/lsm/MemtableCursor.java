@@ -41,12 +41,12 @@ public final class MemtableCursor implements RowCursor {
 
     /// Returns the rows on the heap, or null when they have been flushed. Then the cursor stands in
     /// the table.
-    private Memtable.Place.@Nullable Heap heap() throws IOException {
+    private @Nullable HeapRows heap() throws IOException {
         if (flushed != null) {
             return null;
         }
         return switch (memtable.place()) {
-            case Memtable.Place.Heap heap -> heap;
+            case HeapRows heap -> heap;
             case Memtable.Place.Flushed(LiveTable live) -> {
                 RowCursor rows = live.table().cursor();
                 flushed = rows;
@@ -66,11 +66,11 @@ public final class MemtableCursor implements RowCursor {
 
     @Override
     public void seek(byte[] key, long revision) throws IOException {
-        Memtable.Place.Heap rows = heap();
+        HeapRows rows = heap();
         if (rows == null) {
             table().seek(key, revision);
         } else {
-            moveAhead(rows, rows.order().ceiling(key, revision, 0));
+            moveAhead(rows, rows.ordered().ceiling(key, revision, 0));
         }
     }
 
@@ -78,7 +78,7 @@ public final class MemtableCursor implements RowCursor {
     /// question until one is left.
     @Override
     public void seekAtMost(byte[] key, long revision, long ordinal, long stamp) throws IOException {
-        Memtable.Place.Heap rows = heap();
+        HeapRows rows = heap();
         if (rows == null) {
             table().seekAtMost(key, revision, ordinal, stamp);
             return;
@@ -87,7 +87,7 @@ public final class MemtableCursor implements RowCursor {
         long beyond = revision;
         long tried = revision;
         do {
-            moveTo(rows, rows.order().ceiling(key, tried, 0));
+            moveTo(rows, rows.ordered().ceiling(key, tried, 0));
             Memtable.Row row = current;
             if (row != null && (row.ordinal() > ordinal || row.stamp() > stamp) && Arrays.equals(row.key(), key)) {
                 beyond = row.revision();
@@ -101,37 +101,37 @@ public final class MemtableCursor implements RowCursor {
 
     @Override
     public void seekBefore(byte[] key, long revision) throws IOException {
-        Memtable.Place.Heap rows = heap();
+        HeapRows rows = heap();
         if (rows == null) {
             table().seekBefore(key, revision);
         } else {
-            moveTo(rows, rows.order().lower(key, revision));
+            moveTo(rows, rows.ordered().lower(key, revision));
         }
     }
 
     @Override
     public void seekFirst() throws IOException {
-        Memtable.Place.Heap rows = heap();
+        HeapRows rows = heap();
         if (rows == null) {
             table().seekFirst();
         } else {
-            moveAhead(rows, rows.order().next(SkipList.NONE, 0));
+            moveAhead(rows, rows.ordered().next(SkipList.NONE, 0));
         }
     }
 
     @Override
     public void seekLast() throws IOException {
-        Memtable.Place.Heap rows = heap();
+        HeapRows rows = heap();
         if (rows == null) {
             table().seekLast();
         } else {
-            moveTo(rows, rows.order().last());
+            moveTo(rows, rows.ordered().last());
         }
     }
 
     @Override
     public void next() throws IOException {
-        Memtable.Place.Heap rows = heap();
+        HeapRows rows = heap();
         if (rows == null) {
             table().next();
         } else {
@@ -142,7 +142,7 @@ public final class MemtableCursor implements RowCursor {
 
     /// Moves to the first row of interest from this node on. If that is far away, moves to a row on
     /// the way to it.
-    private void moveAhead(Memtable.Place.Heap rows, int from) {
+    private void moveAhead(HeapRows rows, int from) {
         int at = from;
         for (int passed = 0; at != SkipList.NONE && passed < PASSED_MAX; passed++) {
             long revision = rows.revision(at);
@@ -154,14 +154,14 @@ public final class MemtableCursor implements RowCursor {
         moveTo(rows, at);
     }
 
-    private void moveTo(Memtable.Place.Heap rows, int target) {
+    private void moveTo(HeapRows rows, int target) {
         node = target;
         current = target == SkipList.NONE ? null : rows.row(target);
     }
 
     @Override
     public void previous() throws IOException {
-        Memtable.Place.Heap rows = heap();
+        HeapRows rows = heap();
         if (rows == null) {
             table().previous();
         } else {

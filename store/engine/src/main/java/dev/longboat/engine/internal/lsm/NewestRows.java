@@ -3,12 +3,12 @@ package dev.longboat.engine.internal.lsm;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 
-/// A hash table from each key of a memtable to the node of its newest row, so that most look-ups
-/// need no search of the [SkipList]. It uses linear probing. A slot has 32 bits of the key's hash
-/// in its upper half and the node in its lower half, or is 0.
+/// A hash table from each key of a [RowArena] to the number of its newest row. It uses linear
+/// probing. A slot has 32 bits of the key's hash in its upper half and the row in its lower half,
+/// or is 0.
 ///
 /// Keys that were chosen to collide would make every probe long. The table then gives up, and
-/// leaves all look-ups to the skip list.
+/// leaves all look-ups to the [SkipList].
 ///
 /// Safe for concurrent use: one thread puts, and readers take no lock. When the table grows, a
 /// look-up that is still in the old array sees the rows up to that moment.
@@ -26,18 +26,16 @@ final class NewestRows {
     private static final VarHandle SLOT = MethodHandles.arrayElementVarHandle(long[].class);
 
     private final RowArena rows;
-    private final SkipList order;
     private volatile long[] slots = new long[16];
 
     /// Only the thread that puts uses this.
     private int keys;
 
-    NewestRows(RowArena rows, SkipList order) {
+    NewestRows(RowArena rows) {
         this.rows = rows;
-        this.order = order;
     }
 
-    /// Returns the node of a key's newest row, [SkipList#NONE] if it has none, or [#UNKNOWN].
+    /// Returns the number of a key's newest row, [RowArena#NONE] if it has none, or [#UNKNOWN].
     int get(byte[] key, long hash) {
         long[] all = slots;
         for (int probe = 0; probe < Math.min(PROBES_MAX, all.length); probe++) {
@@ -49,14 +47,14 @@ final class NewestRows {
         return UNKNOWN;
     }
 
-    /// Makes a node the newest of its key.
-    void put(byte[] key, long hash, int node) {
+    /// Makes a row the newest of its key.
+    void put(byte[] key, long hash, int row) {
         long[] all = slots;
         for (int probe = 0; probe < Math.min(PROBES_MAX, all.length); probe++) {
             int at = ((int) hash + probe) & (all.length - 1);
             long slot = all[at];
             if (slot == 0 || holds(slot, key, hash)) {
-                SLOT.setRelease(all, at, hash << Integer.SIZE | node);
+                SLOT.setRelease(all, at, hash << Integer.SIZE | row);
                 if (slot == 0 && ++keys > all.length / 2) {
                     slots = doubled(all);
                 }
@@ -67,7 +65,7 @@ final class NewestRows {
     }
 
     private boolean holds(long slot, byte[] key, long hash) {
-        return hashIn(slot) == (int) hash && rows.compareKey(order.address((int) slot), key) == 0;
+        return hashIn(slot) == (int) hash && rows.compareKey(rows.address((int) slot), key) == 0;
     }
 
     private static int hashIn(long slot) {

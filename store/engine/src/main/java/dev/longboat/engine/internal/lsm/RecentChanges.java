@@ -1,19 +1,17 @@
 package dev.longboat.engine.internal.lsm;
 
+import java.util.List;
+
 /// Remembers which keys the newest revisions changed, for as many revisions as fit into a budget.
 /// It holds neither what happened to the keys nor their values. These are read from the store.
 ///
 /// Guarded by the [ChangeFeed] that it belongs to.
 final class RecentChanges {
-    private static final byte[][] NONE = {};
     private static final int SLOTS_MIN = 256;
-    private static final int KEY_OVERHEAD_BYTES = 24;
-    private static final int REVISION_OVERHEAD_BYTES = 24;
-
     private final long bytesMax;
 
     /// The keys of revision `r` are at `r` modulo the length, which is a power of two.
-    private byte[][][] slots = new byte[SLOTS_MIN][][];
+    private PackedKeys[] slots = new PackedKeys[SLOTS_MIN];
 
     private long first;
     private long end;
@@ -38,24 +36,24 @@ final class RecentChanges {
 
     /// Adds the next revision, and forgets the oldest ones that exceed the budget.
     ///
-    /// @param storedKeys kept without a copy, so they must not be changed any more
-    void add(byte[][] storedKeys) {
+    /// @param storedKeys they must not be changed any more
+    void add(List<byte[]> storedKeys) {
         if (end - first == slots.length) {
             grow();
         }
-        slots[slot(end)] = storedKeys;
-        bytes += bytes(storedKeys);
+        slots[slot(end)] = new PackedKeys(storedKeys);
+        bytes += slots[slot(end)].heapBytes();
         end++;
         while (bytes > bytesMax) {
-            bytes -= bytes(slots[slot(first)]);
-            slots[slot(first)] = NONE;
+            bytes -= slots[slot(first)].heapBytes();
+            slots[slot(first)] = PackedKeys.NONE;
             first++;
         }
     }
 
     /// Forgets all revisions, and goes on with a later one.
     void restartAt(long next) {
-        slots = new byte[SLOTS_MIN][][];
+        slots = new PackedKeys[SLOTS_MIN];
         first = next;
         end = next;
         bytes = 0;
@@ -63,11 +61,11 @@ final class RecentChanges {
 
     /// Returns the keys that a revision changed. It must be at least [#first()] and below [#end()].
     byte[][] of(long revision) {
-        return slots[slot(revision)];
+        return slots[slot(revision)].unpacked();
     }
 
     private void grow() {
-        byte[][][] larger = new byte[2 * slots.length][][];
+        PackedKeys[] larger = new PackedKeys[2 * slots.length];
         for (long revision = first; revision < end; revision++) {
             larger[(int) (revision & (larger.length - 1))] = slots[slot(revision)];
         }
@@ -76,13 +74,5 @@ final class RecentChanges {
 
     private int slot(long revision) {
         return (int) (revision & (slots.length - 1));
-    }
-
-    private static long bytes(byte[][] storedKeys) {
-        long bytes = REVISION_OVERHEAD_BYTES;
-        for (byte[] key : storedKeys) {
-            bytes += KEY_OVERHEAD_BYTES + key.length;
-        }
-        return bytes;
     }
 }

@@ -3,33 +3,40 @@ package dev.longboat.engine.internal.lsm;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.Moment;
 import dev.longboat.rows.RowCodec;
+import dev.longboat.table.KeyPrefix;
 import dev.longboat.table.RowDecoder;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /// Holds the rows of a memtable one after another in a few large arrays, so that the garbage
-/// collector has no object to trace or copy for a row. The *address* of a row consists of the
-/// number of its array in the upper half, and its offset there in the lower half.
+/// collector has no object to trace or copy for a row. Rows are numbered from 1. The *address* of a
+/// row consists of the number of its array in the upper half, and its offset there in the lower.
 ///
 /// ```
-///  0           4               8          16        24      32
-/// +-----------+---------------+----------+---------+-------+-- ... --+-- ... --+
-/// | key bytes | payload bytes | revision | ordinal | stamp | key     | payload |
-/// +-----------+---------------+----------+---------+-------+-- ... --+-- ... --+
+///  0           4               8          16        24      32      36
+/// +-----------+---------------+----------+---------+-------+-------+-- ... --+-- ... --+
+/// | key bytes | payload bytes | revision | ordinal | stamp | older | key     | payload |
+/// +-----------+---------------+----------+---------+-------+-------+-- ... --+-- ... --+
 /// ```
 ///
-/// Safe for concurrent use: one thread appends, and rows never change. Other threads may read a
-/// row whose address was published to them safely.
+/// Safe for concurrent use: one thread appends, and rows never change. Other threads may read the
+/// rows up to [#count], and those whose number or address was published to them safely.
 final class RowArena {
-    /// How many bytes a row takes here besides its key and payload.
-    static final int HEAD_BYTES = 32;
+    /// Stands for no row.
+    static final int NONE = 0;
 
+    /// About how many bytes a row takes here besides its key and payload, with its address.
+    static final int ROW_BYTES = 48;
+
+    private static final int HEAD_BYTES = 36;
     private static final int PAYLOAD_BYTES_OFFSET = 4;
     private static final int REVISION_OFFSET = 8;
     private static final int ORDINAL_OFFSET = 16;
     private static final int STAMP_OFFSET = 24;
+    private static final int OLDER_OFFSET = 32;
 
     /// The arrays double from the first size to the second, so that a quiet store takes little. The
     /// largest fill one region of a small heap, together with the array's own head.
@@ -43,11 +50,18 @@ final class RowArena {
     /// Replaced by a longer copy when an array is added.
     private volatile byte[][] chunks = {new byte[CHUNK_BYTES_MIN]};
 
+    /// The address of each row. Replaced by a longer copy when it is full.
+    private volatile long[] addresses = new long[16];
+
+    private final AtomicInteger count = new AtomicInteger();
+
     /// How much of the last array is used. Only the thread that appends uses this.
     private int used;
 
-    /// Adds a row, and returns its address.
-    long append(byte[] key, Change change) {
+    /// Adds a row, and returns its number.
+    ///
+    /// @param older what [#older] is to return
+    int append(byte[] key, Change change, int older) {
         byte[][] all = withRoom(HEAD_BYTES + key.length + RowCodec.bytesMax(change));
         byte[] chunk = all[all.length - 1];
         int start = used;
@@ -60,7 +74,28 @@ final class RowArena {
         LONG.set(chunk, start + ORDINAL_OFFSET, at.ordinal());
         LONG.set(chunk, start + STAMP_OFFSET, at.stamp());
         System.arraycopy(key, 0, chunk, start + HEAD_BYTES, key.length);
-        return (long) (all.length - 1) << Integer.SIZE | start;
+        INT.set(chunk, start + OLDER_OFFSET, older);
+        int row = count.getPlain() + 1;
+        if (row == addresses.length) {
+            addresses = Arrays.copyOf(addresses, 2 * row);
+        }
+        addresses[row] = (long) (all.length - 1) << Integer.SIZE | start;
+        count.setRelease(row);
+        return row;
+    }
+
+    int count() {
+        return count.getAcquire();
+    }
+
+    long address(int row) {
+        return addresses[row];
+    }
+
+    /// Returns the number of the row before this one with the same key, or [#NONE]. It is negative
+    /// if that is unknown.
+    int older(long address) {
+        return (int) INT.get(chunk(address), (int) address + OLDER_OFFSET);
     }
 
     private byte[][] withRoom(int bytes) {
@@ -84,6 +119,28 @@ final class RowArena {
         byte[] chunk = chunk(address);
         int from = (int) address + HEAD_BYTES;
         return Arrays.compareUnsigned(chunk, from, from + (int) INT.get(chunk, (int) address), other, 0, other.length);
+    }
+
+    /// Compares two rows by ascending keys and descending revisions.
+    int compare(long one, long other) {
+        byte[] chunk = chunk(one);
+        byte[] otherChunk = chunk(other);
+        int from = (int) one + HEAD_BYTES;
+        int otherFrom = (int) other + HEAD_BYTES;
+        int byKey = Arrays.compareUnsigned(
+                chunk,
+                from,
+                from + (int) INT.get(chunk, (int) one),
+                otherChunk,
+                otherFrom,
+                otherFrom + (int) INT.get(otherChunk, (int) other));
+        return byKey != 0 ? byKey : Long.compare(revision(other), revision(one));
+    }
+
+    /// Returns the [KeyPrefix] of a row's key.
+    long keyPrefix(long address) {
+        byte[] chunk = chunk(address);
+        return KeyPrefix.of(chunk, (int) address + HEAD_BYTES, (int) INT.get(chunk, (int) address));
     }
 
     /// Returns a copy of a row's key.

@@ -17,9 +17,9 @@ import java.util.Arrays;
 /// The first eight bytes of the key decide most comparisons without a look at the row. An insert
 /// begins from the place of the last one, so rows that come in order need no search.
 ///
-/// Safe for concurrent use: one thread inserts, and readers take no lock. A node is complete before
-/// a link to it is released. When the array is full, a copy replaces it, and a search that is still
-/// in the old array sees the rows up to that moment.
+/// Safe for concurrent use: one thread at a time inserts, and readers take no lock. A node is
+/// complete before a link to it is released. When the array is full, a copy replaces it, and a
+/// search that is still in the old array sees the rows up to that moment.
 final class SkipList {
     /// Stands for no node. It is the index of the head, to which no link leads.
     static final int NONE = 0;
@@ -107,11 +107,10 @@ final class SkipList {
 
     /// Inserts a row, unless the list has one with the same key and revision.
     ///
-    /// @return its node, or [#NONE] if it was not inserted
-    int insert(long address, byte[] key, long revision) {
-        long prefix = KeyPrefix.of(key);
-        if (!moveFinger(nodes, prefix, key, revision)) {
-            return NONE;
+    /// @param prefix the [KeyPrefix] of its key
+    void insert(long address, long prefix) {
+        if (!moveFinger(nodes, prefix, address)) {
+            return;
         }
         int height = nextHeight();
         long[] all = withRoom(LINKS + height);
@@ -126,19 +125,18 @@ final class SkipList {
             LINK.setRelease(all, finger[level] + LINKS + level, (long) node);
             finger[level] = node;
         }
-        return node;
     }
 
     /// Sets the finger to the last nodes before a place.
     ///
     /// @return false if a row is at that place
-    private boolean moveFinger(long[] all, long prefix, byte[] key, long revision) {
+    private boolean moveFinger(long[] all, long prefix, long address) {
         int top = LEVELS - 1;
         int before = NONE;
-        if (finger[0] != NONE && compare(all, finger[0], prefix, key, revision) < 0) {
+        if (finger[0] != NONE && compare(all, finger[0], prefix, address) < 0) {
             // The lowest level in which the place is still next to the finger bounds the search.
             top = 0;
-            while (top < LEVELS - 1 && isBefore(all, next(all, finger[top], top), prefix, key, revision)) {
+            while (top < LEVELS - 1 && isBefore(all, next(all, finger[top], top), prefix, address)) {
                 top++;
             }
             before = finger[top];
@@ -147,19 +145,26 @@ final class SkipList {
         for (int level = top; level >= 0; level--) {
             int known = after;
             after = next(all, before, level);
-            while (after != known && isBefore(all, after, prefix, key, revision)) {
+            while (after != known && isBefore(all, after, prefix, address)) {
                 before = after;
                 after = next(all, before, level);
             }
             finger[level] = before;
         }
-        return after == NONE || compare(all, after, prefix, key, revision) != 0;
+        return after == NONE || compare(all, after, prefix, address) != 0;
     }
 
-    private boolean isBefore(long[] all, int node, long prefix, byte[] key, long revision) {
-        return node != NONE && compare(all, node, prefix, key, revision) < 0;
+    private boolean isBefore(long[] all, int node, long prefix, long address) {
+        return node != NONE && compare(all, node, prefix, address) < 0;
     }
 
+    /// Compares a node with another row.
+    private int compare(long[] all, int node, long prefix, long address) {
+        long own = all[node + PREFIX];
+        return own == prefix ? rows.compare(all[node], address) : Long.compareUnsigned(own, prefix);
+    }
+
+    /// Compares a node with a place.
     private int compare(long[] all, int node, long prefix, byte[] key, long revision) {
         long own = all[node + PREFIX];
         if (own != prefix) {
@@ -170,7 +175,7 @@ final class SkipList {
     }
 
     /// Takes heights from the multiples of the golden ratio. These spread evenly, so a level is a
-    /// fair sample of the rows, and an entry is applied without a random number (E2).
+    /// fair sample of the rows.
     private int nextHeight() {
         return Math.min(LEVELS, 1 + Long.numberOfLeadingZeros(++inserted * GOLDEN_RATIO) / LEVEL_SHIFT);
     }

@@ -1,14 +1,11 @@
 package dev.longboat.engine.internal.lsm;
 
 import dev.longboat.rows.Change;
-import dev.longboat.rows.RowCodec;
 import dev.longboat.table.Interest;
 import dev.longboat.table.RowCursor;
-import dev.longboat.table.TableSearch;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -19,11 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// @param id the run's id, which each of its tables also names
 /// @param tables the tables, at least one
 public record SortedRun(long id, List<LiveTable> tables) {
-    private static final Comparator<LiveTable> BY_KEY =
-            (one, other) -> Arrays.compareUnsigned(one.firstKey(), other.firstKey());
-
     public SortedRun {
-        tables = tables.stream().sorted(BY_KEY).toList();
+        tables = tables.stream().sorted(LiveTable.BY_KEY).toList();
     }
 
     /// Groups tables into their runs. The runs are in the order of the first table of each.
@@ -47,34 +41,6 @@ public record SortedRun(long id, List<LiveTable> tables) {
     Change find(Probe probe) throws IOException {
         int at = lastFrom(probe.key());
         return at < 0 ? null : tables.get(at).find(probe);
-    }
-
-    /// Answers those look-ups that have no answer yet, and visits each table once for them.
-    ///
-    /// @param probes in the order of their keys
-    /// @param found the answer to each so far
-    /// @param pulse is run for each look-up in a table
-    void findAll(Probe[] probes, @Nullable Change[] found, Runnable pulse) throws IOException {
-        int next = 0;
-        while (next < probes.length) {
-            int at = found[next] == null ? lastFrom(probes[next].key()) : -1;
-            if (at < 0 || !tables.get(at).spans(probes[next].key())) {
-                next++;
-                continue;
-            }
-            LiveTable table = tables.get(at);
-            try (TableSearch search = table.table().search()) {
-                for (;
-                        next < probes.length && Arrays.compareUnsigned(probes[next].key(), table.lastKey()) <= 0;
-                        next++) {
-                    if (found[next] == null) {
-                        Probe probe = probes[next];
-                        found[next] = search.find(probe.key(), probe.hash(), probe.revision(), RowCodec.DECODER);
-                        pulse.run();
-                    }
-                }
-            }
-        }
     }
 
     /// Returns the index of the last table whose first key is not above this key, or -1 when there
@@ -102,12 +68,14 @@ public record SortedRun(long id, List<LiveTable> tables) {
 
     /// Returns the part of the run that may have rows of interest.
     Optional<SortedRun> having(Interest interest) {
-        List<LiveTable> wanted = new ArrayList<>(tables);
-        wanted.removeIf(table -> !table.mayHave(interest));
-        if (wanted.size() == tables.size()) {
-            return Optional.of(this);
+        for (int i = 0; i < tables.size(); i++) {
+            if (!tables.get(i).mayHave(interest)) {
+                List<LiveTable> wanted =
+                        tables.stream().filter(table -> table.mayHave(interest)).toList();
+                return wanted.isEmpty() ? Optional.empty() : Optional.of(new SortedRun(id, wanted));
+            }
         }
-        return wanted.isEmpty() ? Optional.empty() : Optional.of(new SortedRun(id, wanted));
+        return Optional.of(this);
     }
 
     public long fileBytes() {

@@ -12,10 +12,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /// Loads parts of the tables into memory once a store is open, so that its first reads need the
-/// disk no more often than later ones. First it loads the indexes and filters, from the newest
-/// table to the oldest, until half of the cache is full. Then it loads the blocks of rows, but only
-/// if there is room for all of them. Loading a few of many blocks would take processor time from
-/// the first reads and rarely save one of them a read from disk.
+/// disk no more often than later ones. First it loads the filters and then the indexes, from the
+/// newest table to the oldest, until half of the cache is full. Then it loads the blocks of rows,
+/// but only if there is room for all of them. Loading a few of many blocks would take processor
+/// time from the first reads and rarely save one of them a read from disk.
 ///
 /// A table that a flush or a merge has written is loaded too, if all have room. Reads of its keys
 /// would otherwise go to the disk again, block by block.
@@ -43,6 +43,7 @@ public final class TablePreload implements Runnable {
         try {
             TableSet set = state.hold();
             try {
+                loadFilters(set.tables());
                 for (LiveTable each : set.tables()) {
                     each.table().loadIndex(() -> !stopped && !isHalfFull());
                     if (stopped || isHalfFull()) {
@@ -62,13 +63,18 @@ public final class TablePreload implements Runnable {
         }
     }
 
-    /// Loads tables that nobody reads yet, if they have room beside the present ones.
+    /// Loads the filters of tables that nobody reads yet, and the rest if it has room beside the
+    /// present tables. Older tables get the room for filters that merges have freed.
     public void loadNew(List<LiveTable> written) {
         try {
             TableSet set = state.hold();
             List<LiveTable> all =
-                    Stream.concat(set.tables().stream(), written.stream()).toList();
-            state.release(set);
+                    Stream.concat(written.stream(), set.tables().stream()).toList();
+            try {
+                loadFilters(all);
+            } finally {
+                state.release(set);
+            }
             if (haveRoom(all)) {
                 for (LiveTable each : written) {
                     each.table().loadIndex(() -> !stopped);
@@ -77,6 +83,12 @@ public final class TablePreload implements Runnable {
             }
         } catch (IOException | StoreException _) {
             // Damaged or closed: the next read of the table meets this too and reports it.
+        }
+    }
+
+    private void loadFilters(List<LiveTable> tables) throws IOException {
+        for (LiveTable each : tables) {
+            each.table().loadFilters(() -> !stopped);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.longboat.engine.internal.lsm;
 
+import dev.longboat.api.Key;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.RowSource;
 import dev.longboat.table.Interest;
@@ -146,21 +147,17 @@ public final class TableSet implements RowSource {
     /// Does [#find] for many keys at once. It goes from run to run and not from key to key, so that
     /// the keys share the index and the filters of a table, as in RocksDB's `MultiGet`.
     ///
-    /// @param storedKeys in ascending order
     /// @param pulse is run for each look-up that may read the disk
     /// @return the change of each key, or null
-    public @Nullable Change[] findAll(byte[][] storedKeys, long revision, Runnable pulse) throws IOException {
-        Probe[] probes = new Probe[storedKeys.length];
-        @Nullable Change[] found = new Change[storedKeys.length];
-        for (int i = 0; i < probes.length; i++) {
-            probes[i] = new Probe(storedKeys[i], revision, true);
-            found[i] = findInMemtables(probes[i]);
-            pulse.run();
+    public @Nullable Change[] findAll(List<Key> keys, long revision, Runnable pulse) throws IOException {
+        ProbeBatch batch = new ProbeBatch(keys, revision, pulse);
+        for (Memtable memtable : memtables) {
+            batch.search(memtable);
         }
         for (SortedRun run : runs) {
-            run.findAll(probes, found, pulse);
+            batch.search(run);
         }
-        return found;
+        return batch.answers();
     }
 
     /// Returns a cursor over the rows of interest, and possibly some others. The cursor does not

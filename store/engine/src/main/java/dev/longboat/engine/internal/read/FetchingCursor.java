@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /// A cursor that runs ahead of its reader and loads small values together. Values that were written
 /// one after another lie next to each other, so one read loads many. The cursor runs further ahead
-/// the longer it is read, so that a short look costs little. Confined to one thread at a time.
-/// Lifetime: owns the cursor under it.
+/// the longer it is read, so that a short look costs little, and not at all while the values lie in
+/// their rows. Confined to one thread at a time. Lifetime: owns the cursor under it.
 public final class FetchingCursor implements KeyCursor {
     private static final int AHEAD_MIN = 4;
     private static final int AHEAD_MAX = 256;
@@ -64,9 +64,14 @@ public final class FetchingCursor implements KeyCursor {
     @Override
     public boolean next() {
         if (ahead.isEmpty()) {
-            fetch();
+            current = advance() ? keys.current() : null;
+            if (current != null && !current.value().isLoaded()) {
+                fetch(current);
+            }
         }
-        current = ahead.isEmpty() ? null : take(ahead.removeFirst());
+        if (!ahead.isEmpty()) {
+            current = take(ahead.removeFirst());
+        }
         if (current == null && failure != null) {
             throw failure;
         }
@@ -109,13 +114,14 @@ public final class FetchingCursor implements KeyCursor {
         keys.close();
     }
 
-    private void fetch() {
+    /// Loads the value of a pair, together with those of the next pairs.
+    private void fetch(KeyValue first) {
         List<Fetched> small = new ArrayList<>();
         List<Pointer> pointers = new ArrayList<>();
         long bytes = 0;
         long keyBytes = 0;
-        while (ahead.size() < aheadMax && bytes < AHEAD_BYTES_MAX && keyBytes < AHEAD_KEY_BYTES_MAX && advance()) {
-            Fetched next = new Fetched(keys.current());
+        do {
+            Fetched next = new Fetched(ahead.isEmpty() ? first : keys.current());
             keyBytes += next.pair.key().size();
             Optional<Pointer> pointer = StoredValue.of(next.pair).smallRead(VALUE_BYTES_MAX);
             if (pointer.isPresent()) {
@@ -124,7 +130,7 @@ public final class FetchingCursor implements KeyCursor {
                 bytes += pointer.get().length();
             }
             ahead.add(next);
-        }
+        } while (ahead.size() < aheadMax && bytes < AHEAD_BYTES_MAX && keyBytes < AHEAD_KEY_BYTES_MAX && advance());
         List<byte[]> read = pointers.isEmpty() ? List.of() : readIfWhole(pointers);
         bytesFetched += bytes;
         for (int i = 0; i < read.size(); i++) {

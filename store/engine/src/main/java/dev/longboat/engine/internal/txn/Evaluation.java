@@ -101,7 +101,11 @@ final class Evaluation {
     /// Runs the steps and returns the answer to each. The list is incomplete if the transaction
     /// must wait.
     List<OperationResult> run(List<Proposer.Step> steps) throws IOException {
-        view.foresee(NamedKeys.of(steps));
+        List<Key> named = NamedKeys.of(steps);
+        if (!named.isEmpty()) {
+            view.foresee(named);
+            own.expect(named.size());
+        }
         List<OperationResult> results = runEach(steps);
         if (!deferred) {
             if (site != null) {

@@ -13,6 +13,13 @@ import org.jspecify.annotations.Nullable;
 final class KeyStates {
     private Map<Key, KeyState> states = new HashMap<>();
 
+    /// Makes room for about this many states, unless there are some already.
+    void expect(int count) {
+        if (states.isEmpty()) {
+            states = HashMap.newHashMap(count);
+        }
+    }
+
     @Nullable
     KeyState get(Key key) {
         return states.get(key);

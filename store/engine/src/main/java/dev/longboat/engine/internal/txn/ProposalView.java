@@ -37,6 +37,7 @@ import dev.longboat.rows.VersionReader;
 import dev.longboat.table.Interest;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -157,17 +158,15 @@ public final class ProposalView {
         if (foreseen.isEmpty()) {
             foreseen = HashMap.newHashMap(keys.size());
         }
-        byte[][] wanted = new byte[keys.size()][];
-        int count = 0;
+        List<Key> wanted = new ArrayList<>(keys.size());
         for (Key key : keys) {
             if (inFlight.state(key).isEmpty() && !foreseen.containsKey(key)) {
-                wanted[count++] = key.stored();
+                wanted.add(key);
             }
         }
-        wanted = KeySort.sorted(wanted, count);
         @Nullable Change[] found = tables.findAll(wanted, inFlight.baseRevision(), budget::beat);
-        for (int i = 0; i < count; i++) {
-            foreseen.put(Key.ofStored(wanted[i]), Optional.ofNullable(found[i]));
+        for (int i = 0; i < found.length; i++) {
+            foreseen.put(wanted.get(i), Optional.ofNullable(found[i]));
         }
     }
 

@@ -44,6 +44,14 @@ final class MemtableModelTest {
             Change put = put(revision, random.nextInt(revision % 997 == 0 ? 3 << 20 : 200));
             memtable.add(key, put);
             model.put(new Place(key, revision), RowCodec.encode(put));
+            // The order catches up with one row, with a few, and with hundreds.
+            if (random.nextInt(revision < revisions / 2 ? 4 : 400) == 0) {
+                try (MemtableCursor rows = memtable.cursor()) {
+                    Place place = new Place(key(random), revision);
+                    rows.seek(place.key(), place.revision());
+                    assertAt(rows, model.ceilingEntry(place));
+                }
+            }
         }
 
         assertThat(memtable.count()).isEqualTo(model.size());
@@ -83,6 +91,19 @@ final class MemtableModelTest {
     }
 
     @Test
+    void everyVersionOfABusyKey_isFound_beforeAndAfterTheRowsAreInOrder() throws IOException {
+        for (int revision = 2; revision <= 300; revision++) {
+            memtable.add(numbered(1), put(revision, 1));
+        }
+
+        for (long revision = 300; revision >= 2; revision--) {
+            assertThat(memtable.find(numbered(1), revision).map(RowCodec::encode))
+                    .contains(RowCodec.encode(put(revision, 1)));
+        }
+        assertThat(memtable.find(numbered(1), 1)).isEmpty();
+    }
+
+    @Test
     void manyRows_areEstimatedWithinATenth() throws IOException {
         for (int i = 0; i < 20_000; i++) {
             memtable.add(numbered(i), put(i + 1, 0));
@@ -96,15 +117,14 @@ final class MemtableModelTest {
     @Test
     void keysWhoseHashesCollide_makeTheHashTableGiveUp_andNeverAnswerWrongly() {
         RowArena arena = new RowArena();
-        SkipList order = new SkipList(arena);
-        NewestRows newest = new NewestRows(arena, order);
-        List<Integer> nodes = new ArrayList<>();
+        NewestRows newest = new NewestRows(arena);
+        List<Integer> numbers = new ArrayList<>();
         for (int i = 0; i <= NewestRows.PROBES_MAX; i++) {
             for (int known = 0; known < i; known++) {
-                assertThat(newest.get(numbered(known), 7)).isEqualTo(nodes.get(known));
+                assertThat(newest.get(numbered(known), 7)).isEqualTo(numbers.get(known));
             }
-            nodes.add(order.insert(arena.append(numbered(i), put(1, 0)), numbered(i), 1));
-            newest.put(numbered(i), 7, nodes.getLast());
+            numbers.add(arena.append(numbered(i), put(1, 0), RowArena.NONE));
+            newest.put(numbered(i), 7, numbers.getLast());
         }
 
         assertThat(newest.get(numbered(0), 7)).isEqualTo(NewestRows.UNKNOWN);

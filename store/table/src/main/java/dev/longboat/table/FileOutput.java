@@ -9,16 +9,19 @@ import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 
-/// Appends to a new file through one large buffer, in durable writes of whole blocks. Lifetime:
-/// owns the file and the buffer. Confined to one thread at a time.
-final class AlignedOutput implements Closeable {
+/// Appends to a new file through one large buffer. The bytes go through the page cache, where the
+/// next look-ups and merges find them. Each buffer is synced at once, so that a commit never waits
+/// behind more than one of them.
+///
+/// Lifetime: owns the file and the buffer. Confined to one thread at a time.
+final class FileOutput implements Closeable {
     private final DiskFile file;
     private final Arena bufferArena = Arena.ofShared();
     private final ByteBuffer buffer;
     private long written;
     private boolean closed;
 
-    AlignedOutput(DiskFile file, int bufferBytes) {
+    FileOutput(DiskFile file, int bufferBytes) {
         this.file = file;
         this.buffer = AlignedBuffers.allocate(bufferArena, bufferBytes);
     }
@@ -41,6 +44,7 @@ final class AlignedOutput implements Closeable {
             from += part;
             if (!buffer.hasRemaining()) {
                 drain();
+                file.sync(SyncKind.DATA);
             }
         }
     }
@@ -51,8 +55,7 @@ final class AlignedOutput implements Closeable {
         append(new byte[Disk.BLOCK_BYTES], zeros);
     }
 
-    /// Writes the rest of the buffer, which must be a whole number of blocks, and makes the file
-    /// durable.
+    /// Writes the rest of the buffer, and makes the file durable.
     void finish() throws IOException {
         drain();
         file.sync(SyncKind.FULL);

@@ -1,0 +1,99 @@
+package dev.longboat.engine.internal.compaction;
+
+import dev.longboat.disk.Disk;
+import dev.longboat.engine.internal.lsm.LiveTable;
+import dev.longboat.manifest.ManifestState;
+import dev.longboat.rows.StoredKeys;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+
+/// Divides the tables of a merge into those that are rewritten and those that only join the new run
+/// in the manifest, which LevelDB calls a *trivial move*. A table moves if it is large, has nothing
+/// that the merge could leave out, and no other row of the merge lies between its keys.
+///
+/// The store's own rows sort first, so every flushed table spans those of the others. A large merge
+/// therefore gives these rows a table of their own. After that, the rows of a sorted load are not
+/// written again. Immutable.
+final class TrivialMoves {
+    /// A table is large if it is at least one part in this many of a full one. Smaller ones are
+    /// rewritten, or the store would have too many files.
+    private static final int LARGE_SHARE = 4;
+
+    /// Any table, even of one row, has two blocks.
+    private static final long LARGE_BYTES_MIN = 3L * Disk.BLOCK_BYTES;
+
+    /// In a smaller merge, a further table would be a noticeable share of the space.
+    private static final long DIVIDED_BYTES_MIN = 128 << 10;
+
+    private static final byte[] BEHIND_OWN_ROWS = {StoredKeys.SYSTEM + 1};
+
+    private final List<LiveTable> moved = new ArrayList<>();
+    private final Compaction rest;
+
+    private final NavigableSet<byte[]> borders = new TreeSet<>(Arrays::compareUnsigned);
+
+    /// @param victims the segments that values must leave
+    TrivialMoves(Compaction merge, Set<Integer> victims, long tableBytesMax) {
+        long largeBytes = Math.max(tableBytesMax / LARGE_SHARE, LARGE_BYTES_MIN);
+        boolean mayMove = merge.reason() == Compaction.Reason.FEWER_RUNS;
+        List<LiveTable> rewritten = new ArrayList<>();
+        for (LiveTable table : merge.inputs()) {
+            boolean moves = mayMove
+                    && table.entry().fileBytes() >= largeBytes
+                    && staysAsItIs(table, victims)
+                    && merge.inputs().stream().noneMatch(other -> !other.equals(table) && hasRowsWithin(other, table));
+            (moves ? moved : rewritten).add(table);
+        }
+        moved.forEach(table -> borders.add(table.firstKey()));
+        merge.border().ifPresent(table -> borders.add(table.firstKey()));
+        if (mayMove && merge.fileBytes() >= Math.max(largeBytes, DIVIDED_BYTES_MIN)) {
+            borders.add(BEHIND_OWN_ROWS);
+        }
+        // A merge without a run replaces whole runs, so the name of the oldest becomes free.
+        OptionalLong run = moved.isEmpty() || merge.run().isPresent()
+                ? merge.run()
+                : OptionalLong.of(merge.inputs().getLast().entry().run());
+        this.rest = new Compaction(rewritten, run, merge.bottom(), merge.reason(), merge.border());
+    }
+
+    private static boolean staysAsItIs(LiveTable table, Set<Integer> victims) {
+        ManifestState.History history = table.entry().history();
+        return history.shadowing() == 0
+                && history.removals() == 0
+                && !StoredKeys.isOwn(table.firstKey())
+                && Collections.disjoint(table.bytesPerSegment().keySet(), victims);
+    }
+
+    /// Whether a table has a row between the first and the last key of another. If it cannot tell,
+    /// the merge reads it and reports the damage.
+    private static boolean hasRowsWithin(LiveTable table, LiveTable other) {
+        try {
+            byte[] end = Arrays.copyOf(other.lastKey(), other.lastKey().length + 1);
+            return table.table().summary(other.firstKey(), end).rows() > 0;
+        } catch (IOException _) {
+            return true;
+        }
+    }
+
+    /// The tables that join the run of [#rest] as they are.
+    List<LiveTable> moved() {
+        return moved;
+    }
+
+    /// The merge of the other tables, of which there may be none.
+    Compaction rest() {
+        return rest;
+    }
+
+    /// The keys at which the merge begins a new table.
+    NavigableSet<byte[]> borders() {
+        return borders;
+    }
+}

@@ -1,0 +1,105 @@
+package dev.longboat.engine;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longboat.api.Key;
+import dev.longboat.api.NewValue;
+import dev.longboat.api.Operation;
+import dev.longboat.api.StoreStatistics;
+import dev.longboat.api.Transaction;
+import dev.longboat.testkit.CrashChoice;
+import dev.longboat.testkit.SimClock;
+import dev.longboat.testkit.SimDisk;
+import dev.longboat.testkit.SimRandomness;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/// Merges move the tables of a sorted load in the manifest, and write their rows only once.
+final class TrivialMovesTest {
+    private static final int BATCH = 250;
+    private static final int BATCHES = 64;
+    private static final StoreOptions OPTIONS = StoreOptions.builder()
+            .memoryBytes(32L << 20)
+            .memtableRowsMax(BATCH)
+            .mergeFanIn(2)
+            .tableBytesMax(256 << 10)
+            .ballastBytes(0)
+            .zeroAheadBytes(0)
+            .build();
+
+    private final SimDisk disk = new SimDisk();
+    private final Map<String, String> model = new TreeMap<>();
+
+    @Test
+    void sortedLoad_isMergedFarLessThanAScatteredOne() {
+        long scattered;
+        try (Store store = open(new SimDisk())) {
+            IntStream.range(0, BATCHES).forEach(batch -> put(store, batch, BATCHES, "old"));
+            scattered = store.statistics().compactionWrittenBytes();
+        }
+        try (Store store = open(disk)) {
+            IntStream.range(0, BATCHES).forEach(batch -> put(store, batch * BATCH, 1, "old"));
+
+            StoreStatistics sorted = store.statistics();
+            assertThat(sorted.compactionWrittenBytes()).isLessThan(scattered * 2 / 3);
+            assertThat(contents(store)).isEqualTo(model);
+        }
+    }
+
+    @Test
+    void movedTables_keepTheirPlaceAmongNewerAndOlderRows_acrossPowerCuts() {
+        List<SimDisk> cuts = new ArrayList<>();
+        List<Map<String, String>> expected = new ArrayList<>();
+        try (Store store = open(disk)) {
+            for (int batch = 0; batch < BATCHES; batch++) {
+                put(store, batch * BATCH, 1, "old");
+                if (batch % 16 == 15) {
+                    put(store, batch * BATCH / 2, 3, "new" + batch);
+                }
+                if (batch % 7 == 0) {
+                    cuts.add(disk.crash(CrashChoice.dropAll()));
+                    expected.add(new TreeMap<>(model));
+                }
+            }
+            assertThat(contents(store)).isEqualTo(model);
+            model.forEach((key, value) -> assertThat(
+                            store.get(Key.of(key)).orElseThrow().value().text())
+                    .isEqualTo(value));
+        }
+        for (int i = 0; i < cuts.size(); i++) {
+            try (Store store = open(cuts.get(i))) {
+                assertThat(contents(store)).isEqualTo(expected.get(i));
+            }
+        }
+    }
+
+    private void put(Store store, int first, int step, String mark) {
+        Operation[] puts = new Operation[BATCH];
+        for (int i = 0; i < BATCH; i++) {
+            String key = "key/%06d".formatted(first + i * step);
+            String value = (key + mark).repeat(8);
+            puts[i] = new Operation.Put(Key.of(key), NewValue.of(value.getBytes(UTF_8)));
+            model.put(key, value);
+        }
+        var _ = store.commit(Transaction.of(puts));
+    }
+
+    private static Map<String, String> contents(Store store) {
+        Map<String, String> found = new TreeMap<>();
+        try (RangeCursor pairs = store.prefix("")) {
+            pairs.forEachRemaining(
+                    pair -> found.put(pair.key().text(), pair.value().text()));
+        }
+        return found;
+    }
+
+    private static Store open(SimDisk on) {
+        return Store.open(
+                new StorePorts(on, new SimClock(ModelledStore.EPOCH_MILLIS), new SimRandomness(7), false), OPTIONS);
+    }
+}
