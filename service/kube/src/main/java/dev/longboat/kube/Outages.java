@@ -2,7 +2,6 @@ package dev.longboat.kube;
 
 import com.google.protobuf.ByteString;
 import dev.longboat.etcdproto.internal.copy.CopyRecords;
-import dev.longboat.etcdproto.internal.copy.Outage;
 import dev.longboat.etcdproto.internal.copy.StoredKey;
 import dev.longboat.etcdproto.internal.copy.TimeDoubt;
 import dev.longboat.kube.Notice.Reason;
