@@ -16,10 +16,11 @@ public final class MergingCursor implements RowCursor {
     private final RowCursor[] inputs;
     private final int[] heap;
 
-    /// The key of each input in the heap, and its first eight bytes, which decide most comparisons.
+    /// The place of each input in the heap. The first eight bytes of a key decide most comparisons.
     private final byte[][] keys;
 
     private final long[] prefixes;
+    private final long[] revisions;
     private int size;
     private boolean descending;
     private boolean closed;
@@ -29,6 +30,7 @@ public final class MergingCursor implements RowCursor {
         this.heap = new int[this.inputs.length];
         this.keys = new byte[heap.length][];
         this.prefixes = new long[heap.length];
+        this.revisions = new long[heap.length];
     }
 
     /// An ascending cursor leaves inputs where they are that have already come as far. So a short
@@ -113,38 +115,43 @@ public final class MergingCursor implements RowCursor {
     private void advance() throws IOException {
         int count = size;
         size = 0;
-        while (count > 1) {
-            int second = count > 2 && isAhead(heap[2], heap[1]) ? 2 : 1;
-            if (compare(heap[second], heap[0]) != 0) {
-                break;
-            }
-            count = step(second, count);
-        }
-        size = step(0, count);
+        long prefix = prefixes[heap[0]];
+        byte[] key = keys[heap[0]];
+        long revision = revisions[heap[0]];
+        do {
+            count = stepTop(count);
+        } while (count > 0
+                && prefixes[heap[0]] == prefix
+                && revisions[heap[0]] == revision
+                && Arrays.equals(keys[heap[0]], key));
+        size = count;
     }
 
-    private int step(int position, int count) throws IOException {
-        RowCursor input = inputs[heap[position]];
+    private int stepTop(int count) throws IOException {
+        RowCursor input = inputs[heap[0]];
         if (descending) {
             input.previous();
         } else {
             input.next();
         }
         int left = count;
-        if (!load(heap[position])) {
-            heap[position] = heap[--left];
+        if (!load(heap[0])) {
+            heap[0] = heap[--left];
         }
-        siftDown(position, left);
+        siftDown(0, left);
         return left;
     }
 
-    /// Notes the key of an input that has moved, and returns whether it stands on a row.
+    /// Notes the place of an input that has moved, and returns whether it stands on a row.
     private boolean load(int input) {
-        if (!inputs[input].valid()) {
+        RowCursor rows = inputs[input];
+        if (!rows.valid()) {
             return false;
         }
-        keys[input] = inputs[input].key();
-        prefixes[input] = KeyPrefix.of(keys[input]);
+        byte[] key = rows.key();
+        keys[input] = key;
+        prefixes[input] = KeyPrefix.of(key);
+        revisions[input] = rows.revision();
         return true;
     }
 
@@ -222,7 +229,7 @@ public final class MergingCursor implements RowCursor {
             return Long.compareUnsigned(prefixes[a], prefixes[b]);
         }
         int order = Arrays.compareUnsigned(keys[a], keys[b]);
-        return order != 0 ? order : Long.compare(inputs[b].revision(), inputs[a].revision());
+        return order != 0 ? order : Long.compare(revisions[b], revisions[a]);
     }
 
     private static int compare(RowCursor row, byte[] key, long revision) {
@@ -259,7 +266,7 @@ public final class MergingCursor implements RowCursor {
 
     @Override
     public long revision() {
-        return top().revision();
+        return revisions[source()];
     }
 
     @Override

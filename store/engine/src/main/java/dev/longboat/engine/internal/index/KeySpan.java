@@ -35,7 +35,9 @@ final class KeySpan {
     KeySpan(KeyRange range, List<byte[]> keys, long deadRows, long changedAt) {
         this.range = range;
         this.keys = new ArrayList<>(keys);
-        this.keyBytes = keys.stream().mapToLong(KeySpan::bytesOf).sum();
+        for (byte[] key : this.keys) {
+            keyBytes += bytesOf(key);
+        }
         this.count = keys.size();
         this.deadRows = deadRows;
         this.changedAt = changedAt;

@@ -60,8 +60,11 @@ public final class RunCursor implements RowCursor {
 
     @Override
     public void next() throws IOException {
-        current().next();
-        skipForward();
+        RowCursor table = current();
+        table.next();
+        if (!table.valid()) {
+            skipForward();
+        }
     }
 
     @Override
