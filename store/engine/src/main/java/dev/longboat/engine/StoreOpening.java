@@ -383,7 +383,7 @@ final class StoreOpening implements FrameVisitor {
                 new Quota(options.quotaBytes(), new LiveBytes(manifest, journal), ports.clock()),
                 () -> manifest.state().tableBytes() + 2 * state.active().tableBytes(),
                 replicator instanceof ReplicaWriter);
-        MemtableLimit limit = new MemtableLimit(log, state, manifest, options, budget, replayedBytes);
+        MemtableLimit limit = new MemtableLimit(log, state, manifest, options, options.isRowsMaxSet(), budget, replayedBytes);
         CommitClock commits = new CommitClock(ports.clock());
         Uptime uptime = new Uptime(ports.clock(), () -> replicator.mayUse(Features.LEASE_UPKEEP, log));
         Shortage shortage = new Shortage(space, state, ports.clock());
@@ -428,7 +428,7 @@ final class StoreOpening implements FrameVisitor {
                 new Ageing(state, writer, commits, monitor::step),
                 seal,
                 new EagerMerges(state, ports.clock()),
-                new WriteBursts(ports.clock(), state.totals()),
+                new WriteBursts(ports.clock(), state.totals(), !options.isFanInSet()),
                 new LongHistories(options, ports.clock()),
                 reclaimer,
                 ports.randomness().nextLong());

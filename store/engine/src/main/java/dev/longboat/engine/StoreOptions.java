@@ -139,6 +139,16 @@ public final class StoreOptions {
         return chosen.closingFlushBytesMin;
     }
 
+    /// Whether the program has called [Builder#memtableRowsMax(int)].
+    boolean isRowsMaxSet() {
+        return chosen.isRowsMaxSet;
+    }
+
+    /// Whether the program has called [Builder#mergeFanIn(int)].
+    boolean isFanInSet() {
+        return chosen.isFanInSet;
+    }
+
     /// See [Builder#mergeFanIn(int)].
     public int mergeFanIn() {
         return chosen.mergeFanIn;
@@ -251,6 +261,8 @@ public final class StoreOptions {
         private long replayBytesMax = 64L << 20;
         private long closingFlushBytesMin = 2L << 20;
         private int mergeFanIn = 4;
+        private boolean isRowsMaxSet;
+        private boolean isFanInSet;
         private int blockBytes = 4096;
         private long tableBytesMax = 64L << 20;
         private int collectBelowPercent = 60;
@@ -280,6 +292,8 @@ public final class StoreOptions {
             replayBytesMax = from.replayBytesMax;
             closingFlushBytesMin = from.closingFlushBytesMin;
             mergeFanIn = from.mergeFanIn;
+            isRowsMaxSet = from.isRowsMaxSet;
+            isFanInSet = from.isFanInSet;
             blockBytes = from.blockBytes;
             tableBytesMax = from.tableBytesMax;
             collectBelowPercent = from.collectBelowPercent;
@@ -341,10 +355,11 @@ public final class StoreOptions {
         /// The number of rows after which a memtable is flushed, from 1. A restart replays up to
         /// about this many rows, at some microseconds each. A smaller number makes more and smaller
         /// tables, and so more work for merges. The default is 65,536, and down to 32,768 if the
-        /// heap has less than 256 MiB. With the default, a memtable also ends after 32,768
+        /// heap has less than 256 MiB. Unless this is set, a memtable also ends after 32,768
         /// transactions.
         public Builder memtableRowsMax(int rows) {
             memtableRowsMax = rows;
+            isRowsMaxSet = true;
             return this;
         }
 
@@ -363,10 +378,11 @@ public final class StoreOptions {
             return this;
         }
 
-        /// The number of runs of similar size that are merged into one, 2 to 64. During a burst of
-        /// writes, merges wait until there are more than twelve runs.
+        /// The number of runs of similar size that are merged into one, 2 to 64. Unless this is
+        /// set, merges wait during a burst of writes, until there are more than twelve runs.
         public Builder mergeFanIn(int runs) {
             mergeFanIn = runs;
+            isFanInSet = true;
             return this;
         }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.longboat.testkit.HangTimeout;
 import dev.longboat.api.Key;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
@@ -80,6 +81,19 @@ final class LoneWriterTest {
 
         assertThat(threads.getFirst().join()).isEqualTo("store-journal");
         assertThat(revisionOf("later/0")).isEqualTo(revisionOf(key) + 1);
+    }
+
+    @Test
+    void lastCommit_getsItsMark_whileTheCallerGoesOnWithCommitsThatChangeNothing() {
+        var _ = putUntilOwnWrite(() -> {});
+        long end = System.nanoTime() + HangTimeout.DURATION.toNanos();
+
+        while (store.parts.journal().markNeeded() && System.nanoTime() < end) {
+            var _ = store.commit(Transaction.of(Operation.delete(Key.of("absent"))));
+            LockSupport.parkNanos(1_000_000);
+        }
+
+        assertThat(store.parts.journal().markNeeded()).isFalse();
     }
 
     private long revisionOf(String key) {

@@ -3,6 +3,14 @@ package dev.longboat.engine;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longboat.testkit.CrashMoment;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import dev.longboat.table.Table;
+import dev.longboat.manifest.ManifestState;
+import dev.longboat.api.CorruptionException;
+import java.util.Random;
+import java.util.Arrays;
 import dev.longboat.api.Key;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
@@ -78,6 +86,44 @@ final class TrivialMovesTest {
         }
     }
 
+    /// The tables above a damaged one must be cut at its keys. A move would not do that, and the
+    /// same merge would be picked for ever.
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void damagedTableAtTheBottom_letsTheMergesComeToRest(int which) {
+        StoreOptions options = OPTIONS.toBuilder().memtableRowsMax(500).mergeFanIn(4).build();
+        Random random = new Random(1);
+        String rotten;
+        try (Store store = open(disk, options)) {
+            insert(store, random, 40);
+            List<ManifestState.TableEntry> tables = store.parts.manifest().state().tables();
+            List<ManifestState.TableEntry> large = tables.stream()
+                    .filter(table -> table.run() == tables.getLast().run() && table.fileBytes() > 100_000)
+                    .toList();
+            rotten = Table.nameOf(large.get(2 * which % large.size()).id());
+        }
+        disk.atRest().flipBit(rotten, 8L * 50_000);
+        try (Store store = open(disk, options)) {
+            // Merges run inside a commit here, so only a power cut would end an endless one.
+            disk.crashAtCall(disk.calls() + 60_000, CrashMoment.BEFORE);
+            insert(store, random, 80);
+
+            assertThat(store.statistics().compactions()).isBetween(10L, 1000L);
+        }
+    }
+
+    private static void insert(Store store, Random random, int batches) {
+        for (int batch = 0; batch < batches; batch++) {
+            Operation[] puts = new Operation[500];
+            Arrays.setAll(puts, _ -> Operation.put("%016x".formatted(random.nextLong()), "v".repeat(100)));
+            try {
+                var _ = store.commit(Transaction.of(puts));
+            } catch (CorruptionException _) {
+                // A false positive of a filter has met the damaged block.
+            }
+        }
+    }
+
     private void put(Store store, int first, int step, String mark) {
         Operation[] puts = new Operation[BATCH];
         for (int i = 0; i < BATCH; i++) {
@@ -99,7 +145,11 @@ final class TrivialMovesTest {
     }
 
     private static Store open(SimDisk on) {
+        return open(on, OPTIONS);
+    }
+
+    private static Store open(SimDisk on, StoreOptions options) {
         return Store.open(
-                new StorePorts(on, new SimClock(ModelledStore.EPOCH_MILLIS), new SimRandomness(7), false), OPTIONS);
+                new StorePorts(on, new SimClock(ModelledStore.EPOCH_MILLIS), new SimRandomness(7), false), options);
     }
 }

@@ -76,6 +76,11 @@ public final class BlockCache implements Closeable {
                 own.bytesMax() + filters.bytesMax());
     }
 
+    /// The most bytes that blocks may take, without borrowed memory.
+    public long blockBytesMax() {
+        return slabs.statistics().bytesMax();
+    }
+
     @Override
     public void close() {
         slabs.close();

@@ -1,7 +1,8 @@
 package dev.longboat.engine.internal.base;
 
 /// Divides the memory of a store. The caches and the write buffer are in native memory. The
-/// memtables, the index of live keys and what watches need are on the heap. Immutable.
+/// memtables, the filters of tables, the index of live keys and what watches need are on the heap.
+/// Immutable.
 ///
 /// @param totalBytes how many bytes there are for everything together
 public record MemoryBudget(long totalBytes) {

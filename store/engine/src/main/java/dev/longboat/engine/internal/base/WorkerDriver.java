@@ -66,6 +66,7 @@ public final class WorkerDriver implements Pace {
 
     /// When the last wait ended, by the monotonic clock. Confined to the thread.
     private long aheadSince;
+
     /// @param afterwards called after each piece of work
     /// @param everyMillis the time between two steps when the thread is not woken; 0 for no regular
     ///     steps

@@ -188,6 +188,11 @@ public final class Committer {
         }
     }
 
+    /// Returns the end of what has been written.
+    Position durable() {
+        return log.journal().durable();
+    }
+
     /// Whether the proposals of callers should wait, because the space for them is being freed.
     public boolean stallsCallers() {
         boolean stalls = shortage.stallsWrites();

@@ -47,6 +47,7 @@ public final class MemtableLimit {
     /// What flushes memtables; null until the store is wired.
     private @Nullable Background background;
 
+    /// @param isRowsMaxSet whether the program has chosen the number of rows
     /// @param replayedBytes how many bytes of the journal this start replayed; the next one would
     ///     have to replay them too
     public MemtableLimit(
@@ -54,6 +55,7 @@ public final class MemtableLimit {
             AppliedState state,
             Manifest manifest,
             StoreOptions options,
+            boolean isRowsMaxSet,
             MemoryBudget budget,
             long replayedBytes) {
         this.log = log;
@@ -62,7 +64,7 @@ public final class MemtableLimit {
         this.bytesMax = budget.memtableBytes();
         this.tableBytesMax = Math.max(TABLE_BYTES_LEAST, options.tableBytesMax());
         this.rowsMax = options.memtableRowsMax();
-        this.transactionsMax = rowsMax == MemoryBudget.memtableRowsDefault() ? TRANSACTIONS_MAX : Long.MAX_VALUE;
+        this.transactionsMax = isRowsMaxSet ? Long.MAX_VALUE : TRANSACTIONS_MAX;
         this.replayBytesMax = options.replayBytesMax();
         this.closingBytesMin = options.closingFlushBytesMin();
         this.journalBytesAtSeal = -replayedBytes;

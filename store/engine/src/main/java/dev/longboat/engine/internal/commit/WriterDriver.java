@@ -1,5 +1,6 @@
 package dev.longboat.engine.internal.commit;
 
+import dev.longboat.journal.Position;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.StoreException;
@@ -56,8 +57,8 @@ public final class WriterDriver implements Writer {
     /// Whether the thread waits for work, and none has come. Set only under the lock.
     private volatile boolean isIdle;
 
-    /// Whether a caller has taken the turn since the thread last looked.
-    private volatile boolean wasBorrowed;
+    /// Whether a caller has written a batch since the thread last looked.
+    private volatile boolean hasCallerWritten;
 
     public WriterDriver(Committer committer, StoreHealth health, WriteBudget writeBudget, Clock clock) {
         this.committer = committer;
@@ -88,10 +89,13 @@ public final class WriterDriver implements Writer {
             return;
         }
         try {
-            wasBorrowed = true;
+            Position before = committer.durable();
             waiting.stall(false);
             waiting.add(proposal);
             step();
+            if (!committer.durable().equals(before)) {
+                hasCallerWritten = true;
+            }
         } catch (Throwable e) { // As on the store-journal thread: the store cannot go on.
             health.fail(e);
             proposal.fail(Failures.ofWrite(e));
@@ -229,8 +233,8 @@ public final class WriterDriver implements Writer {
                     wait(pause);
                     // A lone writer keeps the turn. A mark between two of its steps would cost a
                     // sync.
-                    while (isIdle && (wasBorrowed || turn.isLocked())) {
-                        wasBorrowed = false;
+                    while (isIdle && (hasCallerWritten || turn.isLocked())) {
+                        hasCallerWritten = false;
                         wait(IDLE_MILLIS / 2);
                     }
                 }

@@ -125,7 +125,11 @@ public final class Compactor implements WorkerDriver.Work {
             files.deleteReleased(); // A merge may take long, and others want the space.
             pace.spend(bytes);
         };
-        return space.tried(() -> attempt(deleting));
+        boolean hasWorked = space.tried(() -> attempt(deleting));
+        if (hasWorked) {
+            preload.loadNew(List.of()); // Only now have the replaced tables given their room back.
+        }
+        return hasWorked;
     }
 
     private boolean attempt(Pace pace) throws IOException {

@@ -42,7 +42,10 @@ final class TrivialMoves {
     /// @param victims the segments that values must leave
     TrivialMoves(Compaction merge, Set<Integer> victims, long tableBytesMax) {
         long largeBytes = Math.max(tableBytesMax / LARGE_SHARE, LARGE_BYTES_MIN);
-        boolean mayMove = merge.reason() == Compaction.Reason.FEWER_RUNS;
+        // A merge within one run is meant to cut or change its table.
+        boolean mayMove = merge.reason() == Compaction.Reason.FEWER_RUNS
+                && merge.inputs().stream()
+                        .anyMatch(table -> !merge.run().equals(OptionalLong.of(table.entry().run())));
         List<LiveTable> rewritten = new ArrayList<>();
         for (LiveTable table : merge.inputs()) {
             boolean moves = mayMove

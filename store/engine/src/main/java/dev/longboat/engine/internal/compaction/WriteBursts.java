@@ -16,11 +16,14 @@ public final class WriteBursts {
     private static final long CHANGES_PER_SECOND_MIN = 20_000;
 
     private final Clock clock;
+    private final boolean mayDelay;
     private long sampledNanos;
     private long sampledChanges;
     private boolean isOn;
 
-    public WriteBursts(Clock clock, Totals now) {
+    /// @param mayDelay false if the program has said when runs are merged; then nothing is a burst
+    public WriteBursts(Clock clock, Totals now, boolean mayDelay) {
+        this.mayDelay = mayDelay;
         this.clock = clock;
         this.sampledNanos = clock.monotonicNanos();
         this.sampledChanges = now.puts() + now.deletes();
@@ -31,7 +34,7 @@ public final class WriteBursts {
         long millis = TimeUnit.NANOSECONDS.toMillis(nanos - sampledNanos);
         if (millis >= SAMPLE_MILLIS) {
             long changes = now.puts() + now.deletes();
-            isOn = (changes - sampledChanges) * 1000 / millis >= CHANGES_PER_SECOND_MIN;
+            isOn = mayDelay && (changes - sampledChanges) * 1000 / millis >= CHANGES_PER_SECOND_MIN;
             sampledNanos = nanos;
             sampledChanges = changes;
         }

@@ -108,6 +108,6 @@ public final class TablePreload implements Runnable {
         long bytes = tables.stream()
                 .mapToLong(each -> each.table().summary().fileBytes())
                 .sum();
-        return bytes <= cache.statistics().bytesMax() * 2 / 3;
+        return bytes <= cache.blockBytesMax() * 2 / 3;
     }
 }

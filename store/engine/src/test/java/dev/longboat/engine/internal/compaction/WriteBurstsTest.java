@@ -12,7 +12,7 @@ final class WriteBurstsTest {
     private static final long OLD_PUTS = 50_000_000;
 
     private final SimClock clock = new SimClock();
-    private final WriteBursts bursts = new WriteBursts(clock, new Totals(0, 0, OLD_PUTS, 0));
+    private final WriteBursts bursts = new WriteBursts(clock, new Totals(0, 0, OLD_PUTS, 0), true);
 
     @Test
     void burst_beginsWithFastPutsOrDeletes_andEndsWithThem() {
