@@ -31,7 +31,9 @@ final class LongEvaluationTest {
     private static final int KEYS = 2000;
     private static final Duration READ = Duration.ofMillis(10);
 
-    private final Trio trio = new Trio(NodeOptions.of(StoreOptions.tiny()));
+    /// With so little memory, a store caches nothing.
+    private final Trio trio = new Trio(NodeOptions.of(StoreOptions.tiny().withMemoryBytes(2 << 20)));
+
     private final NodeId leader = trio.leader();
     private final NodeId follower = trio.followers().getFirst();
     private final long term = trio.node(leader).status().term();

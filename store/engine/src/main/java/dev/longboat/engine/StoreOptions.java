@@ -257,7 +257,7 @@ public final class StoreOptions {
         private int zeroAheadBytes = JournalOptions.defaults().zeroAheadBytes();
         private int inlineValueBytesMax = 512;
         private int extentBytes = 1 << 20;
-        private int memtableRowsMax = MemoryBudget.memtableRowsDefault();
+        private int memtableRowsMax = 64 << 10;
         private long replayBytesMax = 64L << 20;
         private long closingFlushBytesMin = 2L << 20;
         private int mergeFanIn = 4;
@@ -354,8 +354,8 @@ public final class StoreOptions {
 
         /// The number of rows after which a memtable is flushed, from 1. A restart replays up to
         /// about this many rows, at some microseconds each. A smaller number makes more and smaller
-        /// tables, and so more work for merges. The default is 65,536, and down to 32,768 if the
-        /// heap has less than 256 MiB. Unless this is set, a memtable also ends after 32,768
+        /// tables, and so more work for merges. The default is 65,536. A memtable takes at most a
+        /// sixteenth of the heap. Unless this is set, a memtable also ends after 32,768
         /// transactions.
         public Builder memtableRowsMax(int rows) {
             memtableRowsMax = rows;

@@ -2,6 +2,7 @@ package dev.longboat.engine.internal.base;
 
 /// Divides the memory of a store. The caches and the write buffer are in native memory. The
 /// memtables, the filters of tables, the index of live keys and what watches need are on the heap.
+/// The total may be too much for the heap, so each of these parts is also limited to a share of it.
 /// Immutable.
 ///
 /// @param totalBytes how many bytes there are for everything together
@@ -15,6 +16,8 @@ public record MemoryBudget(long totalBytes) {
     /// The largest budget, which the caches can still address.
     public static final long TOTAL_BYTES_MAX = 1L << 40;
 
+    private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
+
     /// Writers wait while the index of live keys evicts, which takes longer the larger it is.
     private static final long LIVE_INDEX_BYTES_MAX = 256L << 20;
 
@@ -25,13 +28,6 @@ public record MemoryBudget(long totalBytes) {
         }
     }
 
-    /// Returns after how many rows a memtable is flushed by default. More rows mean fewer merges,
-    /// but a longer replay. The default budget does not know the heap, so this number protects a
-    /// small one.
-    public static int memtableRowsDefault() {
-        return Math.clamp(Runtime.getRuntime().maxMemory() / 4096, 32 << 10, 64 << 10);
-    }
-
     /// How many bytes there are for values that were read or written lately. While these need
     /// little, blocks of rows may borrow the rest.
     public long valueCacheBytes() {
@@ -40,13 +36,13 @@ public record MemoryBudget(long totalBytes) {
 
     /// How many bytes of heap there are for the index of live keys.
     public long liveIndexBytes() {
-        return Math.min(totalBytes / 16, LIVE_INDEX_BYTES_MAX);
+        return Math.min(Math.min(totalBytes / 16, HEAP_BYTES / 8), LIVE_INDEX_BYTES_MAX);
     }
 
     /// How many bytes of heap there are for the keys that were changed lately. Watches that read
     /// the past have as much again.
     public long changeFeedBytes() {
-        return totalBytes / 64;
+        return Math.min(totalBytes / 64, HEAP_BYTES / 32);
     }
 
     /// How many bytes there are for blocks, indexes and filters of tables. In addition, the roots
@@ -58,7 +54,7 @@ public record MemoryBudget(long totalBytes) {
     /// How many bytes of the [#blockCacheBytes] are on the heap, for the filters of whole tables.
     /// A key takes about two. They are whole pages of the cache, and little of a small heap.
     public long filterBytes() {
-        return Math.min(blockCacheBytes() / 4, Runtime.getRuntime().maxMemory() / 16) & -(1L << 20);
+        return Math.min(blockCacheBytes() / 4, HEAP_BYTES / 16) & -(1L << 20);
     }
 
     /// How many bytes of heap there are for values that a merge moves to another segment.
@@ -69,12 +65,16 @@ public record MemoryBudget(long totalBytes) {
     /// How many bytes the rows of one transaction may take that is worked out beforehand. They all
     /// go into one memtable.
     public long draftBytes() {
-        return SEALED_MAX * memtableBytes();
+        return SEALED_MAX * memtableShare();
     }
 
     /// How many bytes there are for one memtable. Up to [#SEALED_MAX] more may wait to
     /// be flushed.
     public long memtableBytes() {
+        return Math.min(memtableShare(), HEAP_BYTES / 16);
+    }
+
+    private long memtableShare() {
         return totalBytes / 4 / (1 + SEALED_MAX);
     }
 }
