@@ -1,5 +1,6 @@
 package dev.longboat.releases;
 
+import dev.longboat.client.LongboatClient;
 import dev.longboat.rig.Ports;
 import java.io.IOException;
 import java.io.InputStream;
@@ -99,7 +100,9 @@ final class Interfaces {
         try (ServerUnderTest server = started.get()) {
             // Metrics of calls appear with the first call, and need a login once there are users.
             ClientScript.run(client, build, directory, server.port(), script(kind));
-            if (kind.equals("replicated")) {
+            if (kind.equals("single")) {
+                askForHealth(server);
+            } else if (kind.equals("replicated")) {
                 awaitOtherSite(server);
             }
             for (String path : PAGES) {
@@ -108,6 +111,16 @@ final class Interfaces {
             if (!kind.equals("etcd")) {
                 ClientScript.run(client, build, directory, server.port(), script(kind + "-later"));
             }
+        }
+    }
+
+    /// Makes the call of the Java client that `lbclient health` does not need, so that it has its
+    /// metrics.
+    private static void askForHealth(ServerUnderTest server) {
+        try (LongboatClient java = LongboatClient.connect("127.0.0.1:" + server.port())) {
+            var _ = java.cluster().health();
+        } catch (NoSuchMethodError _) {
+            // A release before 1.3.0 has no such call.
         }
     }
 
