@@ -383,7 +383,8 @@ final class StoreOpening implements FrameVisitor {
                 new Quota(options.quotaBytes(), new LiveBytes(manifest, journal), ports.clock()),
                 () -> manifest.state().tableBytes() + 2 * state.active().tableBytes(),
                 replicator instanceof ReplicaWriter);
-        MemtableLimit limit = new MemtableLimit(log, state, manifest, options, options.isRowsMaxSet(), budget, replayedBytes);
+        MemtableLimit limit =
+                new MemtableLimit(log, state, manifest, options, options.isRowsMaxSet(), budget, replayedBytes);
         CommitClock commits = new CommitClock(ports.clock());
         Uptime uptime = new Uptime(ports.clock(), () -> replicator.mayUse(Features.LEASE_UPKEEP, log));
         Shortage shortage = new Shortage(space, state, ports.clock());

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.longboat.testkit.HangTimeout;
 import dev.longboat.api.Key;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
@@ -14,6 +13,7 @@ import dev.longboat.api.Transaction;
 import dev.longboat.api.WatchQuery;
 import dev.longboat.disk.Clock;
 import dev.longboat.testkit.CallKind;
+import dev.longboat.testkit.HangTimeout;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
 import java.util.ArrayList;

@@ -3,29 +3,29 @@ package dev.longboat.engine;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longboat.testkit.CrashMoment;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.longboat.table.Table;
-import dev.longboat.manifest.ManifestState;
 import dev.longboat.api.CorruptionException;
-import java.util.Random;
-import java.util.Arrays;
 import dev.longboat.api.Key;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.StoreStatistics;
 import dev.longboat.api.Transaction;
+import dev.longboat.manifest.ManifestState;
+import dev.longboat.table.Table;
 import dev.longboat.testkit.CrashChoice;
+import dev.longboat.testkit.CrashMoment;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Merges move the tables of a sorted load in the manifest, and write their rows only once.
 final class TrivialMovesTest {
@@ -91,12 +91,14 @@ final class TrivialMovesTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
     void damagedTableAtTheBottom_letsTheMergesComeToRest(int which) {
-        StoreOptions options = OPTIONS.toBuilder().memtableRowsMax(500).mergeFanIn(4).build();
+        StoreOptions options =
+                OPTIONS.toBuilder().memtableRowsMax(500).mergeFanIn(4).build();
         Random random = new Random(1);
         String rotten;
         try (Store store = open(disk, options)) {
             insert(store, random, 40);
-            List<ManifestState.TableEntry> tables = store.parts.manifest().state().tables();
+            List<ManifestState.TableEntry> tables =
+                    store.parts.manifest().state().tables();
             List<ManifestState.TableEntry> large = tables.stream()
                     .filter(table -> table.run() == tables.getLast().run() && table.fileBytes() > 100_000)
                     .toList();

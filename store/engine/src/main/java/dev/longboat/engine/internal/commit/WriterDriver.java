@@ -1,6 +1,5 @@
 package dev.longboat.engine.internal.commit;
 
-import dev.longboat.journal.Position;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.StoreException;
@@ -9,6 +8,7 @@ import dev.longboat.engine.internal.base.Failures;
 import dev.longboat.engine.internal.base.StoreHealth;
 import dev.longboat.engine.internal.base.Threads;
 import dev.longboat.engine.internal.base.WriteBudget;
+import dev.longboat.journal.Position;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;

@@ -45,7 +45,8 @@ final class TrivialMoves {
         // A merge within one run is meant to cut or change its table.
         boolean mayMove = merge.reason() == Compaction.Reason.FEWER_RUNS
                 && merge.inputs().stream()
-                        .anyMatch(table -> !merge.run().equals(OptionalLong.of(table.entry().run())));
+                        .anyMatch(table -> !merge.run()
+                                .equals(OptionalLong.of(table.entry().run())));
         List<LiveTable> rewritten = new ArrayList<>();
         for (LiveTable table : merge.inputs()) {
             boolean moves = mayMove
