@@ -35,6 +35,7 @@ public final class TableSearch implements AutoCloseable {
     /// Returns the newest row of a key whose revision is at most `revision`; null if there is none.
     ///
     /// @param hash the [#hash] of the key
+    @SuppressWarnings("exports") // Only checkers read the annotation.
     public <T> @Nullable T find(byte[] key, long hash, long revision, RowDecoder<T> decoder) throws IOException {
         return mayContain(key, hash) ? read(Target.at(key, revision), decoder) : null;
     }
