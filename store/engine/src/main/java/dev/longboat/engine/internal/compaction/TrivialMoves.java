@@ -52,7 +52,7 @@ final class TrivialMoves {
             boolean moves = mayMove
                     && table.entry().fileBytes() >= largeBytes
                     && staysAsItIs(table, victims)
-                    && merge.inputs().stream().noneMatch(other -> !other.equals(table) && hasRowsWithin(other, table));
+                    && merge.inputs().stream().noneMatch(other -> !other.equals(table) && isInterleaved(table, other));
             (moves ? moved : rewritten).add(table);
         }
         moved.forEach(table -> borders.add(table.firstKey()));
@@ -75,12 +75,12 @@ final class TrivialMoves {
                 && Collections.disjoint(table.bytesPerSegment().keySet(), victims);
     }
 
-    /// Whether a table has a row between the first and the last key of another. If it cannot tell,
-    /// the merge reads it and reports the damage.
-    private static boolean hasRowsWithin(LiveTable table, LiveTable other) {
+    /// Whether another table has a row between the first and the last key of a table. If it cannot
+    /// tell, the merge reads it and reports the damage.
+    private static boolean isInterleaved(LiveTable table, LiveTable other) {
         try {
-            byte[] end = Arrays.copyOf(other.lastKey(), other.lastKey().length + 1);
-            return table.table().summary(other.firstKey(), end).rows() > 0;
+            byte[] end = Arrays.copyOf(table.lastKey(), table.lastKey().length + 1);
+            return other.table().summary(table.firstKey(), end).rows() > 0;
         } catch (IOException _) {
             return true;
         }

@@ -77,6 +77,7 @@ final class KeyLog {
             this.end = end;
         }
 
+        @SuppressWarnings("ByteBufferBackingArray") // Each part is a duplicate of an allocated buffer.
         List<Entry> within(KeyRange range) {
             byte[] from = range.storedFrom();
             byte[] to = range.storedTo();
