@@ -148,8 +148,9 @@ enum StoreBug {
         return new DelegatingDisk(disk) {
             @Override
             public DiskFile create(String name, WriteMode mode) throws IOException {
-                boolean concerned = name.startsWith(prefix) && mode == WriteMode.DURABLE;
-                return concerned ? unsynced(super.create(name, WriteMode.BUFFERED)) : super.create(name, mode);
+                return name.startsWith(prefix)
+                        ? unsynced(super.create(name, WriteMode.BUFFERED))
+                        : super.create(name, mode);
             }
         };
     }
