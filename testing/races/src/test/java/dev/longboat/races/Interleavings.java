@@ -1,5 +1,7 @@
 package dev.longboat.races;
 
+import org.jetbrains.lincheck.datastructures.ManagedStrategyGuarantee;
+import java.util.List;
 import org.jetbrains.lincheck.datastructures.ModelCheckingOptions;
 
 /// Sets how thoroughly the calls of a data structure are interleaved. The test draws random
@@ -15,15 +17,17 @@ public record Interleavings(int threads, int calls, int around) {
 
     /// Runs the interleavings and checks every result.
     ///
+    /// @param guarantees the methods inside which no other thread is run
     /// @throws AssertionError if no sequential order of the calls explains their results
-    public void check(Class<?> structure) {
-        new ModelCheckingOptions()
+    public void check(Class<?> structure, ManagedStrategyGuarantee... guarantees) {
+        ModelCheckingOptions options = new ModelCheckingOptions()
                 .threads(threads)
                 .actorsPerThread(calls)
                 .actorsBefore(around)
                 .actorsAfter(around)
                 .iterations(Integer.getInteger("longboat.count", SCENARIOS))
-                .invocationsPerIteration(OF_EACH)
-                .check(structure);
+                .invocationsPerIteration(OF_EACH);
+        List.of(guarantees).forEach(options::addGuarantee);
+        options.check(structure);
     }
 }

@@ -1,5 +1,7 @@
 package dev.longboat.engine.internal.lsm;
 
+import static org.jetbrains.lincheck.datastructures.ManagedStrategyGuaranteeKt.forClasses;
+
 import dev.longboat.races.Interleavings;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.Moment;
@@ -68,6 +70,12 @@ public final class MemtableRacesTest {
 
     @Test
     void anyInterleaving_showsWholeRevisions() {
-        new Interleavings(2, 2, 1).check(MemtableRacesTest.class);
+        // Lincheck cannot follow a view of a byte array. MemtableStress races inside these methods.
+        new Interleavings(2, 2, 1)
+                .check(
+                        MemtableRacesTest.class,
+                        forClasses("dev.longboat.table.Layouts", "dev.longboat.table.KeyPrefix", RowArena.class.getName())
+                                .allMethods()
+                                .ignore());
     }
 }
