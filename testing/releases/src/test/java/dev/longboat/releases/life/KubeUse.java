@@ -118,9 +118,12 @@ record KubeUse() implements Use {
             assertThat(store.fate().isNamed(key)).as("%s has %s", key, password).isTrue();
             cell.refused(Reason.NAMED_LOSS);
         }
-        store.run("kube history secret " + name + " -n " + space);
+        // After a trim, the value that a salvage has lost may have been the only one.
+        boolean isGone = password.equals("nothing");
+        store.attempt("kube history secret " + name + " -n " + space).exitedWith(isGone ? 3 : 0);
         delete(store, key);
-        store.run("kube undo secret " + name + " -n " + space + " --since 1h --deleted-only --yes");
+        store.attempt("kube undo secret " + name + " -n " + space + " --since 1h --deleted-only --yes")
+                .exitedWith(isGone ? 5 : 0);
         assertThat(note(store, key)).as("the password after an undo").isEqualTo(password);
     }
 
