@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -171,19 +172,26 @@ final class RotationRecipeTest {
         String asWeb = "LONGBOAT_CERT=web.crt LONGBOAT_CERT_KEY=web.key bin/lbclient get greeting";
         shell.run(asWeb + " --endpoint localhost:50054   # repeat until it has joined", "hello");
         shell.run("kill $f1 $n1 $n2 $n3; wait; cmp ca.crt front/tls/authority.crt");
-        assertThat(filesWithTheKey()).hasSize(4).allMatch(file -> file.matches("(data/n\\d|front)/tls/authority.key"));
+        assertThat(filesWithTheKey())
+                .hasSize(8)
+                .allMatch(file -> file.matches("(data/n\\d|front)/tls/(authority.key|rotation)"));
     }
 
-    /// Searches the stores, the backup and the logs for the new key, in DER and as PEM.
+    /// Searches the stores, the backup and the logs for the new key, in DER and in Base64.
     private List<String> filesWithTheKey() throws IOException {
         String line = Files.readAllLines(directory.resolve("data/n1/tls/authority.key"))
                 .get(1);
-        String bytes = new String(Base64.getDecoder().decode(line), StandardCharsets.ISO_8859_1);
+        byte[] start = Base64.getDecoder().decode(line);
+        List<String> forms = new ArrayList<>(List.of(new String(start, StandardCharsets.ISO_8859_1)));
+        // Base64 has three forms of the same bytes, depending on how many come before them.
+        for (int from = 0; from < 3; from++) {
+            forms.add(Base64.getEncoder().encodeToString(Arrays.copyOfRange(start, from, from + start.length - 3)));
+        }
         List<String> found = new ArrayList<>();
         try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 String content = Files.readString(file, StandardCharsets.ISO_8859_1);
-                if (content.contains(line) || content.contains(bytes)) {
+                if (forms.stream().anyMatch(content::contains)) {
                     found.add(directory.relativize(file).toString());
                 }
             }
