@@ -1,7 +1,7 @@
 package dev.longboat.races;
 
-import org.jetbrains.lincheck.datastructures.ManagedStrategyGuarantee;
 import java.util.List;
+import org.jetbrains.lincheck.datastructures.ManagedStrategyGuarantee;
 import org.jetbrains.lincheck.datastructures.ModelCheckingOptions;
 
 /// Sets how thoroughly the calls of a data structure are interleaved. The test draws random

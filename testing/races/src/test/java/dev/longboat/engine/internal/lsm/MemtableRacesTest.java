@@ -74,7 +74,10 @@ public final class MemtableRacesTest {
         new Interleavings(2, 2, 1)
                 .check(
                         MemtableRacesTest.class,
-                        forClasses("dev.longboat.table.Layouts", "dev.longboat.table.KeyPrefix", RowArena.class.getName())
+                        forClasses(
+                                        "dev.longboat.table.Layouts",
+                                        "dev.longboat.table.KeyPrefix",
+                                        RowArena.class.getName())
                                 .allMethods()
                                 .ignore());
     }
