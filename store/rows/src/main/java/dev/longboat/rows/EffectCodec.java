@@ -84,9 +84,15 @@ final class EffectCodec {
 
     /// Reads the effect at the position of a buffer, and moves the position behind it.
     ///
-    /// @param start where the payload of the entry begins in the buffer
+    /// @param source a duplicate of the payload
+    /// @param payload the payload of the entry, of which the value becomes a slice
     static Effect decode(
-            ByteBuffer source, int start, long revision, int subRevision, long author, EntryCodec.Places places) {
+            ByteBuffer source,
+            ByteBuffer payload,
+            long revision,
+            int subRevision,
+            long author,
+            EntryCodec.Places places) {
         int kind = source.get();
         byte keyspace = source.get();
         byte[] storedKey = new byte[1 + available(source, dev.longboat.rows.Varint.take(source))];
@@ -107,7 +113,7 @@ final class EffectCodec {
                         numbers.varint(),
                         numbers.varint(),
                         numbers.varint(),
-                        stored(numbers, source, start, places));
+                        stored(numbers, source, payload, places));
             case RowCodec.DELETE -> new Change.Delete(at);
             case RowCodec.REMOVAL -> new Change.Removal(at, numbers.varint(), numbers.varint());
             default -> throw new IllegalArgumentException("an effect of unknown kind " + kind);
@@ -119,7 +125,7 @@ final class EffectCodec {
     }
 
     /// Reads the last numbers of a put, and moves the source behind them and behind the value.
-    private static Stored stored(ByteReader numbers, ByteBuffer source, int start, EntryCodec.Places places) {
+    private static Stored stored(ByteReader numbers, ByteBuffer source, ByteBuffer payload, EntryCodec.Places places) {
         int where = numbers.get();
         if (where != BYTES && where != COMPRESSED_BYTES && where != UPLOADED) {
             throw new IllegalArgumentException("a value in unknown place " + where);
@@ -132,9 +138,11 @@ final class EffectCodec {
         if (where == UPLOADED) {
             return places.uploaded(source.getLong(), length);
         }
-        ByteBuffer bytes = source.slice(offset, available(source, storedBytes)).order(ByteOrder.LITTLE_ENDIAN);
+        // Not a slice of the source. Java 25's C2 allocates neither of the two, and would give the
+        // caller null for its source if it deoptimized in the call below (ReduceAllocationMerges).
+        ByteBuffer bytes = payload.slice(offset, available(source, storedBytes)).order(ByteOrder.LITTLE_ENDIAN);
         source.position(offset + bytes.remaining());
-        Stored place = places.value(offset - start, bytes);
+        Stored place = places.value(offset - payload.position(), bytes);
         return where == BYTES ? place : new Stored.Compressed(compression, length, place);
     }
 

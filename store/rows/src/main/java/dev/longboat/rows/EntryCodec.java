@@ -366,7 +366,7 @@ public final class EntryCodec {
         source.position(start + HEAD_BYTES);
         try {
             for (long left = features(payload) == 0 ? 0 : Varint.take(source); left > 0; left--) {
-                sink.effect(requireOwn(EffectCodec.decode(source, start, head.baseRevision(), 0, 0, places)));
+                sink.effect(requireOwn(EffectCodec.decode(source, payload, head.baseRevision(), 0, 0, places)));
             }
             for (int i = 0; i < head.transactions(); i++) {
                 int about = source.get();
@@ -378,7 +378,7 @@ public final class EntryCodec {
                     long author = about == 0 ? 0 : author(source, (about & NAMED) != 0, revision, sink);
                     long count = Varint.take(source);
                     for (int subRevision = 0; subRevision < count; subRevision++) {
-                        sink.effect(EffectCodec.decode(source, start, revision, subRevision, author, places));
+                        sink.effect(EffectCodec.decode(source, payload, revision, subRevision, author, places));
                     }
                 } else {
                     throw new IllegalArgumentException("a transaction with something unknown about it: " + about);

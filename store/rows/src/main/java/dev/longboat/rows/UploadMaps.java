@@ -56,7 +56,7 @@ public final class UploadMaps {
         ByteBuffer source = payload.duplicate().order(ByteOrder.LITTLE_ENDIAN);
         long length = source.getLong(start + LENGTH_OFFSET);
         boolean compressed = source.get(start + COMPRESSED_OFFSET) != 0;
-        ByteBuffer map = source.position(start + HEAD_BYTES).slice();
+        ByteBuffer map = payload.slice(start + HEAD_BYTES, payload.remaining() - HEAD_BYTES);
         Pointer pointer = Pointer.to(at.plus(HEAD_BYTES), generation, map);
         known.put(
                 source.getLong(start),
