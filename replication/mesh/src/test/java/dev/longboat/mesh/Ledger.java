@@ -23,6 +23,10 @@ final class Ledger {
     /// For each key, the highest ordinal that any trim or purge may have reached.
     private final Map<Key, Long> trimmedUpTo = new HashMap<>();
 
+    /// For each site and key, the highest ordinal among versions that the site may have removed
+    /// while it did not share the key. No update tells of them, but a later purge covers them.
+    private final Map<List<Object>, Long> droppedUpTo = new HashMap<>();
+
     /// The values that somebody has tried to erase.
     private final Set<String> erased = new HashSet<>();
 
@@ -87,8 +91,13 @@ final class Ledger {
         }
     }
 
-    void mayTrim(Key key, long ordinal) {
-        trimmedUpTo.merge(key, ordinal, Math::max);
+    void mayDropUpTo(String site, Key key, long ordinal) {
+        droppedUpTo.merge(List.of(site, key), ordinal, Math::max);
+    }
+
+    /// @param ordinal the highest ordinal among the updates that the site has of the key
+    void mayTrim(String site, Key key, long ordinal) {
+        trimmedUpTo.merge(key, Math.max(ordinal, droppedUpTo.getOrDefault(List.of(site, key), 0L)), Math::max);
     }
 
     void mayErase(Key key, String value) {

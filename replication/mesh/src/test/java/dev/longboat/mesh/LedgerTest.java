@@ -21,4 +21,21 @@ final class LedgerTest {
 
         assertThatThrownBy(() -> ledger.check(key, List.of(erased), true)).hasMessageContaining("has come back");
     }
+
+    @Test
+    void purge_reachesTheOrdinalsThatItsOwnSiteHasDropped_andNoFurther() {
+        Key key = Key.of("a");
+        Ledger ledger = new Ledger(new World(1));
+        ledger.wrote(new Ledger.Written("bergen", key, 7, 1000, Optional.of("concurrent")));
+        ledger.mayDropUpTo("oslo", key, 8);
+
+        ledger.mayTrim("tromso", key, 6);
+        assertThatThrownBy(() -> ledger.check(key, List.of(), true)).hasMessageContaining("is missing");
+
+        ledger.mayTrim("oslo", key, 6);
+        ledger.check(key, List.of(), true);
+
+        ledger.wrote(new Ledger.Written("bergen", key, 9, 2000, Optional.of("later")));
+        assertThatThrownBy(() -> ledger.check(key, List.of(), true)).hasMessageContaining("ordinal=9");
+    }
 }

@@ -135,6 +135,7 @@ final class SiteClient {
     /// lost by that.
     private void cleanUp(SiteStore site, Key key, Deed deed) {
         ledger.mayDrop(site.name(), key);
+        ledger.mayDropUpTo(site.name(), key, highestOrdinal(site, key));
         if (deed == Deed.DELETE) {
             mayReplace(site, key);
         }
@@ -204,18 +205,23 @@ final class SiteClient {
             site.store().get(key).ifPresent(newest -> seen.remove(nameOf(newest.value())));
         }
         seen.forEach(value -> ledger.maySettle(key, value));
-        try (UpdateScan scan = site.scan(KeyRange.only(key))) {
-            Stream.generate(scan::next)
-                    .takeWhile(Optional::isPresent)
-                    .forEach(held -> ledger.mayTrim(
-                            key, held.orElseThrow().update().rank().ordinal()));
-        }
+        ledger.mayTrim(site.name(), key, highestOrdinal(site, key));
         remove(site, key, operation).forEach(gone -> ledger.removed(site.name(), gone));
         world.require(
                 !(operation instanceof Operation.Purge)
                         || SiteViews.kept(site, key).stream()
                                 .allMatch(it -> it.value().isEmpty()),
                 () -> "a purge has left " + SiteViews.kept(site, key));
+    }
+
+    private static long highestOrdinal(SiteStore site, Key key) {
+        try (UpdateScan scan = site.scan(KeyRange.only(key))) {
+            return Stream.generate(scan::next)
+                    .takeWhile(Optional::isPresent)
+                    .mapToLong(held -> held.orElseThrow().update().rank().ordinal())
+                    .max()
+                    .orElse(0);
+        }
     }
 
     /// Commits a removal, and returns the puts that the site no longer has.
