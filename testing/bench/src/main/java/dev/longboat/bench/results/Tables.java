@@ -308,9 +308,9 @@ public final class Tables {
         return number >= 1000 && number % 1000 == 0 ? number / 1000 + " k" : Long.toString(number);
     }
 
-    /// Returns a text such as `0.93`, `12.4`, `483` or `53,122`.
+    /// Returns a text such as `0.0042`, `0.93`, `12.4`, `483` or `53,122`.
     public static String number(double value) {
-        String form = value >= 100 ? "%,.0f" : value >= 10 ? "%.1f" : "%.2f";
+        String form = value >= 100 ? "%,.0f" : value >= 10 ? "%.1f" : value >= 0.1 || value <= 0 ? "%.2f" : "%.2g";
         return String.format(Locale.ROOT, form, value);
     }
 

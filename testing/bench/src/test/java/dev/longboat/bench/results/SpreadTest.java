@@ -14,7 +14,7 @@ final class SpreadTest {
         "40 30 35, 35.0",
         "41 30 35, 35.0 (30.0–41.0)",
         "0 2 0, 0.00 (0.00–2.00)",
-        "0.001 0.002 0.003, 0.00"
+        "0.001 0.002 0.003, 0.0020 (0.0010–0.0030)"
     })
     void range_isGiven_whenTheMostIsOverAThirdAboveTheLeast(String runs, String text) {
         Rows rows = new Rows(Stream.of(runs.split(" "))
