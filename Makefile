@@ -75,7 +75,7 @@ bench: build ## the three experiments beside the peers, briefly: minutes; figure
 bench-etcd: build ## measure the etcd API beside etcd 3.5.16 with etcd's own benchmark, which it installs; some minutes and 5 GB of disk
 	@bin/lbbench etcd-api --etcd "$$(scripts/etcd-tool etcd)/etcd" --benchmark "$$(scripts/etcd-tool etcd-tests)/benchmark" $(ARGS)
 
-report: build ## measure the marked figures of the docs and fill them in, about 100 minutes; ended, it goes on where it was; ARGS=--full is longer
+report: build ## measure the marked figures of the docs and fill them in, in one to two hours; ended, it goes on where it was; ARGS=--full is longer
 	@$(peers) bin/lbbench all --report --out $(or $(REPORT),target/report) $(pages) $(ARGS)
 
 jmh: build ## the microbenchmarks; make jmh ARGS=TableBench

@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
 final class AllExperiments implements Callable<Integer> {
     @Option(
             names = "--report",
-            description = "All figures that the docs mark, in about 100 minutes and with 50 GB of disk.")
+            description = "All figures that the docs mark, in one to two hours and with 50 GB of disk.")
     private boolean report;
 
     @Option(names = "--full", description = "An hour and a half, and 50 GB of disk, instead of a few minutes.")
