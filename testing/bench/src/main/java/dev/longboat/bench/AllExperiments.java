@@ -29,7 +29,7 @@ final class AllExperiments implements Callable<Integer> {
             description = "All figures that the docs mark, in one to two hours and with 50 GB of disk.")
     private boolean report;
 
-    @Option(names = "--full", description = "An hour and a half, and 50 GB of disk, instead of a few minutes.")
+    @Option(names = "--full", description = "An hour or more, and 50 GB of disk, instead of a few minutes.")
     private boolean full;
 
     @Option(
