@@ -1,6 +1,7 @@
 package dev.longboat.grpc.method;
 
 import dev.longboat.calls.ConnectionBudget;
+import dev.longboat.calls.Limits;
 import dev.longboat.calls.Reply;
 import io.grpc.ServerCall;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -24,6 +25,9 @@ public final class Outbox {
     /// After so many messages, it is worth a look whether they have all left.
     private static final int MESSAGES_A_LOOK = 8;
 
+    /// The bytes that may wait in the transport during a slow start. It is less than one chunk.
+    private static final int STARTING_BYTES = Limits.CHUNK_BYTES / 2;
+
     private final ServerCall<?, Reply> call;
     private final ConnectionBudget budget;
     private final int queuedBytesMax;
@@ -34,8 +38,11 @@ public final class Outbox {
     /// The messages that were sent since everything had last left.
     private final AtomicInteger messagesLeaving = new AtomicInteger();
 
-    /// Whether the transport was asked to signal when nothing is left.
-    private boolean emptying;
+    /// The transport is ready while fewer bytes than these wait in it.
+    private int threshold;
+
+    /// The bytes that are still to be sent in a slow start.
+    private int slowBytes;
 
     private volatile boolean ended;
 
@@ -44,7 +51,20 @@ public final class Outbox {
         this.call = call;
         this.budget = budget;
         this.queuedBytesMax = queuedBytesMax;
-        call.setOnReadyThreshold(queuedBytesMax);
+        setThreshold(queuedBytesMax);
+    }
+
+    /// Lets only one chunk wait at a time, until as many bytes have been sent as may wait later. So
+    /// a call that is cancelled early has not made and sent much for nothing.
+    void startSlowly() {
+        slowBytes = queuedBytesMax;
+    }
+
+    private void setThreshold(int bytes) {
+        if (threshold != bytes) {
+            threshold = bytes;
+            call.setOnReadyThreshold(bytes);
+        }
     }
 
     /// Returns whether the transport accepts more. If not, it will signal when it does.
@@ -56,14 +76,11 @@ public final class Outbox {
         if (messages > 0 && messages % MESSAGES_A_LOOK == 0 && isEmpty()) {
             return true;
         }
-        if (emptying) {
-            emptying = false;
-            call.setOnReadyThreshold(queuedBytesMax);
-        }
+        setThreshold(slowBytes > 0 ? STARTING_BYTES : queuedBytesMax);
         if (!call.isReady()) {
             return false;
         }
-        leave(queuedBytesMax);
+        leave(threshold);
         return true;
     }
 
@@ -73,6 +90,7 @@ public final class Outbox {
         bytesLeaving.addAndGet(reply.bytes());
         budget.take(MESSAGE_BYTES);
         messagesLeaving.incrementAndGet();
+        slowBytes = Math.max(0, slowBytes - reply.bytes());
         call.sendMessage(reply);
         if (ended) {
             leaveAll();
@@ -89,8 +107,7 @@ public final class Outbox {
 
     /// Returns whether everything has left. If not, the transport will signal when it has.
     public boolean isEmpty() {
-        emptying = true;
-        call.setOnReadyThreshold(1);
+        setThreshold(1);
         if (!call.isReady()) {
             return false;
         }

@@ -102,6 +102,9 @@ final class ReplyPump {
             return Optional.of(budget.refusal());
         }
         isLengthy = opened.beginsWithLengthyWork();
+        if (opened.isOftenCancelled()) {
+            outbox.startSlowly();
+        }
         grace.renew();
         source = opened;
         signal();

@@ -58,6 +58,11 @@ public interface ReplySource extends AutoCloseable {
         return false;
     }
 
+    /// Returns whether callers often take only the first messages. The answer then starts slowly.
+    default boolean isOftenCancelled() {
+        return false;
+    }
+
     /// Returns whether the source keeps files whose room the store needs. May be called on any
     /// thread.
     default boolean isInTheWay() {

@@ -354,6 +354,11 @@ public final class StreamedMethod<Q> implements ServerCallHandler<Received<Q>, R
             }
 
             @Override
+            public boolean isOftenCancelled() {
+                return source.isOftenCancelled();
+            }
+
+            @Override
             public boolean isInTheWay() {
                 return source.isInTheWay();
             }

@@ -102,6 +102,11 @@ public final class RangeSource implements ReplySource {
         return query.countOnly() && !ended;
     }
 
+    @Override
+    public boolean isOftenCancelled() {
+        return true;
+    }
+
     private Reply chunk(GuardedSnapshot pinned, KeyCursor pairs) {
         List<Reply.Part> parts = new ArrayList<>();
         if (count == 0) {

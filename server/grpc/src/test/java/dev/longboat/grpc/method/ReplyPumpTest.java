@@ -24,6 +24,7 @@ import dev.longboat.proto.v1.GetStreamResponse;
 import dev.longboat.proto.v1.RangeRequest;
 import dev.longboat.proto.v1.WatchRequest;
 import dev.longboat.testkit.SimClock;
+import io.grpc.Metadata;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -159,6 +160,35 @@ final class ReplyPumpTest {
         assertThat(new ReplyPump(call, resources, () -> {}, _ -> {}).start(slow))
                 .isEmpty();
         return call;
+    }
+
+    @Test
+    void range_queuesOneChunkAtATime_untilAMegabyteHasLeft() {
+        IntStream.range(0, 400).forEach(i -> service.set("k" + i, pattern(10_000, i)));
+        Queue<Runnable> turns = new ArrayDeque<>();
+        RecordedCall<RangeRequest> call =
+                new RecordedCall<>(service.resources.budget().open());
+        call.queues = true;
+        var listener = new StreamedMethod<RangeRequest>(
+                        simulated(new SimClock(), turns),
+                        (request, store) -> new RangeSource(store, RangeQuery.of(request), () -> {}, () -> {}))
+                .startCall(call, new Metadata());
+        listener.onMessage(new Received.Message<>(
+                RangeRequest.newBuilder().setPrefix(OpenService.bytes("k")).build(), 3));
+        listener.onHalfClose();
+
+        List<Integer> queued = new ArrayList<>();
+        for (int sent = 0; sent <= 2 * MIB; sent += queued.getLast()) {
+            turns.remove().run();
+            queued.add(call.queuedBytes);
+            call.queuedBytes = 0;
+            listener.onReady();
+        }
+        listener.onCancel();
+        turns.remove().run();
+
+        assertThat(queued.subList(0, 3)).allMatch(bytes -> bytes < Limits.CHUNK_BYTES * 1.1);
+        assertThat(queued.getLast()).isGreaterThanOrEqualTo(Limits.STREAM_QUEUED_BYTES);
     }
 
     @Test

@@ -25,6 +25,12 @@ public final class RecordedCall<Q> extends ServerCall<Received<Q>, Reply> {
     /// Whether the transport accepts more.
     public volatile boolean ready = true;
 
+    /// Whether messages wait in the transport until the test sets [#queuedBytes] back.
+    public boolean queues;
+
+    public int queuedBytes;
+    private int threshold = Integer.MAX_VALUE;
+
     /// How many requests were asked for.
     int requested;
 
@@ -54,6 +60,7 @@ public final class RecordedCall<Q> extends ServerCall<Received<Q>, Reply> {
     @Override
     public void sendMessage(Reply reply) {
         events.add("sending");
+        queuedBytes += queues ? reply.bytes() : 0;
         whileSending.run();
         events.add("sent");
     }
@@ -64,8 +71,13 @@ public final class RecordedCall<Q> extends ServerCall<Received<Q>, Reply> {
     }
 
     @Override
+    public void setOnReadyThreshold(int bytes) {
+        threshold = bytes;
+    }
+
+    @Override
     public boolean isReady() {
-        return ready;
+        return ready && queuedBytes < threshold;
     }
 
     @Override
