@@ -335,8 +335,8 @@ final class StoreRepairTest {
     /// The leader keeps its office, because both answer it. But it cannot confirm itself to them
     /// until one of them has taken its first entry.
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void followers_markedBeforeANewLeaderHasCommitted_heal(boolean runsOnStandIn) throws IOException {
+    @CsvSource({"cut, cut", "missing, cut", "identity, identity"})
+    void followers_markedBeforeANewLeaderHasCommitted_heal(String first, String second) throws IOException {
         damage.put(Damage.KEYS);
         trio.pass(Duration.ofSeconds(1));
         List<NodeId> elected = new ArrayList<>();
@@ -350,10 +350,11 @@ final class StoreRepairTest {
         for (NodeId follower : followers) {
             SimDisk disk = trio.disk(follower).crash(CrashChoice.dropAll());
             String segment = damage.files(follower, ".seg").getLast();
-            if (runsOnStandIn && follower.equals(followers.getFirst())) {
-                disk.atRest().remove(segment);
-            } else {
-                disk.atRest().resize(segment, disk.atRest().bytes(segment).length - 7);
+            switch (follower.equals(followers.getFirst()) ? first : second) {
+                case "missing" -> disk.atRest().remove(segment);
+                case "identity" ->
+                    disk.atRest().flipBit(damage.files(follower, "IDENTITY").getLast(), 3);
+                default -> disk.atRest().resize(segment, disk.atRest().bytes(segment).length - 7);
             }
             trio.restore(follower, disk);
             assertThat(damage.report(follower).state()).isEqualTo(DamageReport.State.NEEDS_STORE);

@@ -59,7 +59,7 @@ record KubeUse() implements Use {
                         .isEqualTo("blue");
                 restoreFragile(store, cell, space, "gone" + pass);
             }
-            undoDeletion(store, cell, space, "db" + pass);
+            undoDeletion(store, cell, space, "db" + pass, store.fate().isTrimmed(revision));
         };
     }
 
@@ -111,7 +111,8 @@ record KubeUse() implements Use {
     }
 
     /// Deletes a Secret now, and takes that back by a span that begins before all events.
-    private static void undoDeletion(Deployment store, Cell cell, String space, String name) throws IOException {
+    private static void undoDeletion(Deployment store, Cell cell, String space, String name, boolean isTrimmed)
+            throws IOException {
         String key = key("Secret", space + "/" + name);
         String password = note(store, key);
         if (!password.equals(BadDisk.fragile("new"))) {
@@ -119,7 +120,7 @@ record KubeUse() implements Use {
             cell.refused(Reason.NAMED_LOSS);
         }
         // After a trim, the value that a salvage has lost may have been the only one.
-        boolean isGone = password.equals("nothing");
+        boolean isGone = isTrimmed && password.equals("nothing");
         store.attempt("kube history secret " + name + " -n " + space).exitedWith(isGone ? 3 : 0);
         delete(store, key);
         store.attempt("kube undo secret " + name + " -n " + space + " --since 1h --deleted-only --yes")
