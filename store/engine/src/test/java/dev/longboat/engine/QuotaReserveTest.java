@@ -156,8 +156,15 @@ final class QuotaReserveTest {
             fill(store, jobBytes);
             long added = jobs(store).size();
             StoreMap<String, Long> counts = store.map("count/", Codec.TEXT, Codec.DECIMAL);
-            for (long i = 0; i < added; i++) {
-                jobs(store).runNext(Duration.ZERO, job -> job.finish(() -> counts.merge("done", 1L, Long::sum)));
+            for (long done = 0; done < added; ) {
+                try {
+                    jobs(store).runNext(Duration.ZERO, job -> job.finish(() -> counts.merge("done", 1L, Long::sum)));
+                    done++;
+                } catch (ResourceExhaustedException e) {
+                    // A fast disk takes so small a reserve within the second between two compactions.
+                    assertThat(quotaMebibytes).as(e.getMessage()).isOne();
+                    Thread.sleep(100);
+                }
             }
             assertThat(counts).containsEntry("done", added);
             while (catchThrowableOfType(
