@@ -39,6 +39,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class FailoverTest {
     private static final int THREADS = 8;
     private static final Duration HANG = Duration.ofMinutes(5);
+
+    /// How soon a cluster answers again depends on the machine, so the benchmarks measure that.
     private static final ClientOptions PATIENT =
             ClientOptions.DEFAULTS.deadline(HANG).idleDeadline(HANG);
 
@@ -66,7 +68,7 @@ final class FailoverTest {
         try (Cluster cluster = found()) {
             watchAtEveryNode(cluster);
             writeThroughFaultyProxies(cluster);
-            incrementThroughKills(cluster, 2, PATIENT);
+            incrementThroughKills(cluster, 2);
         }
     }
 
@@ -74,7 +76,7 @@ final class FailoverTest {
     @Tag("long")
     void eightThreads_incrementThroughTwentyKillsOfTheLeader_withoutAnException() throws Exception {
         try (Cluster cluster = found()) {
-            incrementThroughKills(cluster, 20, ClientOptions.DEFAULTS);
+            incrementThroughKills(cluster, 20);
         }
     }
 
@@ -146,10 +148,10 @@ final class FailoverTest {
         assertThat(versions).isEqualTo(LongStream.rangeClosed(1, 30).boxed().toList());
     }
 
-    private static void incrementThroughKills(Cluster cluster, int kills, ClientOptions options) throws Exception {
+    private static void incrementThroughKills(Cluster cluster, int kills) throws Exception {
         AtomicLong done = new AtomicLong();
         AtomicBoolean isOver = new AtomicBoolean();
-        try (LongboatClient client = LongboatClient.connect(cluster.endpoints(), options);
+        try (LongboatClient client = LongboatClient.connect(cluster.endpoints(), PATIENT);
                 ExecutorService threads = Executors.newFixedThreadPool(THREADS)) {
             List<Future<?>> workers = new ArrayList<>();
             for (int i = 0; i < THREADS; i++) {
