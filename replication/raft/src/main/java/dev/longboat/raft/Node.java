@@ -429,10 +429,10 @@ public final class Node implements AutoCloseable {
         Optional<RaftReplica> next = copy.isPresent() ? openSnapshot(copy.get(), own) : Optional.empty();
         copy = Optional.empty();
         if (next.isPresent()) {
-
             boolean wasSetBack = directory.isSetBack();
             boolean wasDamaged = directory.isMarked() || old.repairs().state().isUnsound();
             try {
+                old.images().revoke();
                 directory.switchToNext();
             } finally {
                 raftReplica = next.get(); // Only now is its health the node's. A failure closes it.

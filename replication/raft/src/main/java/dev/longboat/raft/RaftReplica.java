@@ -7,6 +7,7 @@ import dev.longboat.engine.Features;
 import dev.longboat.engine.Replica;
 import dev.longboat.engine.ReplicaEntry;
 import dev.longboat.engine.Store;
+import dev.longboat.engine.internal.repair.OpenImages;
 import dev.longboat.raft.RepairState.Action;
 import java.io.Closeable;
 import java.io.IOException;
@@ -94,6 +95,10 @@ final class RaftReplica implements Closeable {
 
     Features featuresInUse() {
         return replica.featuresInUse();
+    }
+
+    OpenImages images() {
+        return replica.unwrap(OpenImages.class);
     }
 
     Repairs repairs() {

@@ -9,6 +9,7 @@ import dev.longboat.engine.internal.base.UnreadableException;
 import dev.longboat.engine.internal.commit.Proposal;
 import dev.longboat.engine.internal.lsm.EntryLog;
 import dev.longboat.engine.internal.lsm.UncommittedTail;
+import dev.longboat.engine.internal.repair.OpenImages;
 import dev.longboat.engine.internal.wire.Part;
 import dev.longboat.journal.ChainedSegment;
 import dev.longboat.journal.JournalStatistics;
@@ -128,11 +129,15 @@ public final class Replica implements AutoCloseable {
         return writer.errands();
     }
 
-    /// Returns an internal part, without making its type public. The only one is `ReplicaDamage`.
+    /// Returns an internal part, without making its type public. The parts are `ReplicaDamage`
+    /// and `OpenImages`.
     ///
     /// @throws ClassCastException when there is no such part
     public <T> T unwrap(Class<T> type) {
-        return type.cast(writer.repairWaits().damage());
+        return type.cast(
+                type == OpenImages.class
+                        ? writer.images()
+                        : writer.repairWaits().damage());
     }
 
     /// Asks for a step soon. Safe for concurrent use.

@@ -21,6 +21,7 @@ import dev.longboat.engine.internal.commit.Replicator;
 import dev.longboat.engine.internal.commit.Writer;
 import dev.longboat.engine.internal.lsm.AppliedState;
 import dev.longboat.engine.internal.lsm.EntryLog;
+import dev.longboat.engine.internal.repair.OpenImages;
 import dev.longboat.engine.internal.wire.TransactionCodec;
 import dev.longboat.journal.Position;
 import java.io.IOException;
@@ -55,6 +56,7 @@ final class ReplicaWriter implements Writer, Replicator, Leader {
     private final StorePorts ports;
     private final Replica.Host host;
     private final Errands errands;
+    private final OpenImages images = new OpenImages();
     private final RepairWaits repairWaits;
     private final CommitQueue changes;
     private final CommitQueue local;
@@ -182,6 +184,10 @@ final class ReplicaWriter implements Writer, Replicator, Leader {
     @Override
     public void beforeDamagedEndIsCut(String description) throws IOException {
         host.beforeDamagedEndIsCut(description);
+    }
+
+    OpenImages images() {
+        return images;
     }
 
     Errands errands() {

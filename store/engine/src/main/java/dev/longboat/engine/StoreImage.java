@@ -20,6 +20,7 @@ import dev.longboat.engine.internal.lsm.LiveTable;
 import dev.longboat.engine.internal.lsm.SegmentPins;
 import dev.longboat.engine.internal.lsm.TableSet;
 import dev.longboat.engine.internal.lsm.UncommittedTail;
+import dev.longboat.engine.internal.repair.OpenImages;
 import dev.longboat.journal.ChainedSegment;
 import dev.longboat.journal.JournalFiles;
 import dev.longboat.journal.JournalVerifier;
@@ -70,7 +71,8 @@ import org.jspecify.annotations.Nullable;
 /// If the tables of a replica have all that it has applied, a snapshot replays nothing of its
 /// journal, but only an [UncommittedTail]. So a flush always makes a snapshot possible.
 ///
-/// Confined to one thread at a time. Lifetime: keeps the store's files until it is closed.
+/// Confined to one thread at a time, except that [OpenImages] may close it from another. Lifetime:
+/// keeps the store's files until it is closed.
 final class StoreImage implements MarkedImage.Source {
     private static final String MANIFEST = ManifestFile.nameOf(1);
 
@@ -90,7 +92,7 @@ final class StoreImage implements MarkedImage.Source {
     private final Map<String, Integer> readStamps = new HashMap<>();
 
     private @Nullable DiskFile open;
-    private boolean closed;
+    private volatile boolean closed;
 
     /// Null in a snapshot for another node, which never becomes a backup.
     private @Nullable Ancestry ancestry;
@@ -302,6 +304,7 @@ final class StoreImage implements MarkedImage.Source {
                     segments.forEach(pinned::cover);
                     StoreImage image = new StoreImage(store, set, pinned, live, durable, plan);
                     taken = true;
+                    image.ofReplica().ifPresent(images -> images.add(image));
                     return image;
                 }
             } finally {
@@ -331,6 +334,10 @@ final class StoreImage implements MarkedImage.Source {
         files.add(new ImageFile(name, bytes.remaining(), ImageFile.Kind.MADE));
     }
 
+    private Optional<OpenImages> ofReplica() {
+        return store.replicator() instanceof ReplicaWriter replica ? Optional.of(replica.images()) : Optional.empty();
+    }
+
     private Disk disk() {
         return store.directory().disk();
     }
@@ -351,7 +358,8 @@ final class StoreImage implements MarkedImage.Source {
     }
 
     @Override
-    public Optional<ScrubFinding> read(ImageFile file, long offset, ByteBuffer target) {
+    public synchronized Optional<ScrubFinding> read(ImageFile file, long offset, ByteBuffer target) {
+        ofReplica().ifPresent(OpenImages::checkNotRevoked);
         if (offset < 0 || offset + target.remaining() > file.bytes()) {
             throw new IllegalArgumentException(file + " has no bytes at " + offset + " +" + target.remaining());
         }
@@ -427,7 +435,8 @@ final class StoreImage implements MarkedImage.Source {
     }
 
     @Override
-    public Optional<ScrubFinding> damageIn(ImageFile file, long from, long to) {
+    public synchronized Optional<ScrubFinding> damageIn(ImageFile file, long from, long to) {
+        ofReplica().ifPresent(OpenImages::checkNotRevoked);
         try {
             letGo();
             Integer stamp = readStamps.remove(file.name());
@@ -502,11 +511,12 @@ final class StoreImage implements MarkedImage.Source {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
         if (closed) {
             return;
         }
         closed = true;
+        ofReplica().ifPresent(images -> images.remove(this));
         try (pinned;
                 Closeable _ = this::letGo) {
             for (LiveTable table : tables) {
