@@ -161,9 +161,9 @@ final class QuotaReserveTest {
                     jobs(store).runNext(Duration.ZERO, job -> job.finish(() -> counts.merge("done", 1L, Long::sum)));
                     done++;
                 } catch (ResourceExhaustedException e) {
-                    // A fast disk takes so small a reserve within the second between two compactions.
+                    // A fast disk uses up so small a reserve between two compactions.
                     assertThat(quotaMebibytes).as(e.getMessage()).isOne();
-                    Thread.sleep(100);
+                    Thread.sleep(100); // The next compaction frees the reserve.
                 }
             }
             assertThat(counts).containsEntry("done", added);
