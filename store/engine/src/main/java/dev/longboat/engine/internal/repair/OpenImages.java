@@ -12,7 +12,7 @@ public final class OpenImages {
     private final Set<Image> images = ConcurrentHashMap.newKeySet();
     private volatile boolean isRevoked;
 
-    /// @param image must let any thread close it
+    /// Adds an image, which must let any thread close it.
     public void add(Image image) {
         images.add(image);
     }
