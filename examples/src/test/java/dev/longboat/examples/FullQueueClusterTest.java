@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.longboat.client.ClientOptions;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
 import dev.longboat.concurrent.ClaimedJob;
@@ -40,7 +41,7 @@ final class FullQueueClusterTest {
                 LongboatClient client = JobQueueClusterTest.Worker.connect(cluster.endpoints())) {
             Set<String> added = new HashSet<>();
             for (Node node : cluster.nodes()) {
-                try (LongboatClient here = JobQueueClusterTest.Worker.connect(node.endpoint())) {
+                try (LongboatClient here = connect(node)) {
                     assertThatThrownBy(() -> IntStream.range(0, 100)
                                     .forEach(_ -> added.add(jobs(here).add(JOB))))
                             .hasMessageContaining("has reached its quota");
@@ -50,8 +51,7 @@ final class FullQueueClusterTest {
             }
             Node leader = cluster.awaitWhole();
             leader.process().kill();
-            try (LongboatClient survivor = JobQueueClusterTest.Worker.connect(
-                    cluster.others(leader).getFirst().endpoint())) {
+            try (LongboatClient survivor = connect(cluster.others(leader).getFirst())) {
                 while (jobs(survivor).size() > 0) {
                     finishOne(survivor, new byte[10]);
                 }
@@ -64,6 +64,14 @@ final class FullQueueClusterTest {
                     .ignoreExceptionsInstanceOf(LongboatException.class)
                     .untilAsserted(() -> jobs(client).add(JOB));
         }
+    }
+
+    /// A full leader keeps a short backlog, so a slow follower fetches a snapshot and refuses calls
+    /// meanwhile. This client has no other node to turn to, and tries until its deadline.
+    private static LongboatClient connect(Node node) {
+        ClientOptions patient =
+                ClientOptions.DEFAULTS.deadline(Duration.ofMinutes(1)).retryAttemptsMax(100);
+        return LongboatClient.connect(node.endpoint(), patient).strict(true);
     }
 
     private static JobQueue<byte[]> jobs(LongboatClient client) {
