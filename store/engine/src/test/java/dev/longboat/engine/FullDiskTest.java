@@ -325,7 +325,8 @@ final class FullDiskTest {
         disk.capacityBytes(CAPACITY);
         StorePorts ports = new StorePorts(disk, dev.longboat.disk.Clock.system(), new SimRandomness(7), true);
         try (Store store = Store.open(ports, OPTIONS)) {
-            fill(store);
+            // A merge that runs meanwhile holds the values twice, so the disk may be full early.
+            fill(store, 1);
             for (int i = 0; i < KEYS; i++) {
                 assertThat(store.delete(key(i))).isTrue();
             }
@@ -361,14 +362,20 @@ final class FullDiskTest {
                 new StorePorts(disk, new SimClock(ModelledStore.EPOCH_MILLIS), new SimRandomness(7), false), options);
     }
 
-    /// Puts values until there is no more room, and returns the refusal.
     private static ResourceExhaustedException fill(Store store) {
+        return fill(store, 2);
+    }
+
+    /// Puts values until there is no more room, and returns the refusal.
+    ///
+    /// @param versionsMin how many versions of each key must fit
+    private static ResourceExhaustedException fill(Store store, int versionsMin) {
         for (int i = 0; i < 1000; i++) {
             int number = i % KEYS;
             ResourceExhaustedException refusal =
                     catchThrowableOfType(ResourceExhaustedException.class, () -> put(store, number));
             if (refusal != null) {
-                assertThat(i).isGreaterThan(2 * KEYS);
+                assertThat(i).isGreaterThan(versionsMin * KEYS);
                 return refusal;
             }
         }
