@@ -3,6 +3,7 @@ package dev.longboat.transport;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
+import io.netty.channel.ChannelConfig;
 import io.netty.util.UncheckedBooleanSupplier;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -17,6 +18,10 @@ final class ReadSizes extends AdaptiveRecvByteBufAllocator {
 
     /// How often a socket is read in a row. Netty has the same number for its own choice of sizes.
     private static final int READS_MAX = 16;
+
+    /// A socket that has given so many bytes is not read again before the others of its event loop.
+    /// The turns of the [ReadThrottle] do not see the time of reading, which is most of an upload.
+    static final int TURN_BYTES = 64 << 10;
 
     private final long keptBytesMax;
     private final AtomicLong keptBytes = new AtomicLong();
@@ -40,6 +45,9 @@ final class ReadSizes extends AdaptiveRecvByteBufAllocator {
     private final class OfConnection extends DelegatingHandle implements ExtendedHandle {
         private final ExtendedHandle usual;
 
+        /// How many bytes have been read in the present turn.
+        private int turnBytes;
+
         OfConnection(ExtendedHandle usual) {
             super(usual);
             this.usual = usual;
@@ -51,8 +59,25 @@ final class ReadSizes extends AdaptiveRecvByteBufAllocator {
         }
 
         @Override
+        public void reset(ChannelConfig config) {
+            turnBytes = 0;
+            usual.reset(config);
+        }
+
+        @Override
+        public void lastBytesRead(int bytes) {
+            turnBytes += Math.max(0, bytes);
+            usual.lastBytesRead(bytes);
+        }
+
+        @Override
+        public boolean continueReading() {
+            return turnBytes < TURN_BYTES && usual.continueReading();
+        }
+
+        @Override
         public boolean continueReading(UncheckedBooleanSupplier mayHaveMore) {
-            return usual.continueReading(mayHaveMore);
+            return turnBytes < TURN_BYTES && usual.continueReading(mayHaveMore);
         }
     }
 }
