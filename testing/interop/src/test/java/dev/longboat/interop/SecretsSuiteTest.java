@@ -36,6 +36,10 @@ final class SecretsSuiteTest {
     private static final int SECRET_BYTES = 1_000_000;
     private static final String PATH = "/api/v1/namespaces/default/secrets";
 
+    /// The default of Kubernetes. A compaction must not overtake the API server's first list, which
+    /// takes a minute on a busy machine: it would list again, and end its watches.
+    private static final String USUAL_COMPACTION = "--etcd-compaction-interval=5m";
+
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
 
@@ -57,7 +61,7 @@ final class SecretsSuiteTest {
             multiply(server);
 
             long begun = System.nanoTime();
-            KubernetesClient api = plane.startApiServer(storage);
+            KubernetesClient api = plane.startApiServer(storage, USUAL_COMPACTION);
             Duration start = Duration.ofNanos(System.nanoTime() - begun);
 
             JsonNode list = api.get(PATH + "?limit=1").path("metadata");
