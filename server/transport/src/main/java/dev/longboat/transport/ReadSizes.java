@@ -20,7 +20,7 @@ final class ReadSizes extends AdaptiveRecvByteBufAllocator {
     private static final int READS_MAX = 16;
 
     /// A socket that has given so many bytes is not read again before the others of its event loop.
-    /// The turns of the [ReadThrottle] do not see the time of reading, which is most of an upload.
+    /// The [ReadThrottle] alone is not enough, because it does not count the time of reading.
     static final int TURN_BYTES = 64 << 10;
 
     private final long keptBytesMax;
