@@ -53,7 +53,7 @@ final class JobSearch<P, T> {
         String shortcut = queue.hints().shortcut();
         Optional<LeasedJob<P, T>> job = scan(shortcut);
         if (job.isEmpty() && !shortcut.isEmpty()) {
-            queue.hints().moveShortcut("");
+            queue.hints().closeShortcut();
             paused.clear();
             job = scan("");
         }

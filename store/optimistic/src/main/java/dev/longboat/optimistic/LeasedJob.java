@@ -185,7 +185,7 @@ final class LeasedJob<P, T> implements ClaimedJob<T> {
     private void write(Attempt<P> attempt, Setback setback) {
         JobState state = setback.state();
         if (policy.isLoop()) {
-            queue.hints().moveShortcut(""); // It may lie behind this job.
+            queue.hints().closeShortcut();
         }
         if (policy.isSpent(state)) {
             layout.setAside(id(), state.tries(), state.explanation()).forEach(attempt::write);

@@ -196,6 +196,7 @@ record PrefixQueue<P, T>(
                     boolean isPaused = isPause(attempt, id).orElse(false);
                     if (isPaused) {
                         attempt.write(new Write.Delete(layout.claimKey(id)));
+                        attempt.afterCommit(hints::closeShortcut);
                     }
                     return isPaused;
                 });
@@ -239,6 +240,7 @@ record PrefixQueue<P, T>(
             if (exists) {
                 attempt.write(layout.delete(FAILED, id));
                 attempt.write(also);
+                attempt.afterCommit(hints::closeShortcut);
             }
             return exists;
         });

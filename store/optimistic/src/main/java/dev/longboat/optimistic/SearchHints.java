@@ -34,6 +34,11 @@ final class SearchHints {
         shortcut = id;
     }
 
+    /// Lets the next search begin at the oldest job, because one before the shortcut may be free.
+    synchronized void closeShortcut() {
+        shortcut = "";
+    }
+
     synchronized void refuse(String id, Duration time) {
         if (refused.size() >= sweepSize) {
             refused.values().removeIf(Countdown::isOver);
