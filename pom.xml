@@ -6,7 +6,7 @@
 
   <groupId>dev.longboat</groupId>
   <artifactId>longboat</artifactId>
-  <version>1.5.0</version>
+  <version>2.0.0</version>
   <packaging>pom</packaging>
   <name>Longboat</name>
   <description>A durable, multi-version key-value store: embedded library, server, cluster.</description>

@@ -24,12 +24,12 @@
     <dependency>
       <groupId>dev.longboat</groupId>
       <artifactId>longboat-engine</artifactId>
-      <version>1.5.0</version>
+      <version>2.0.0</version>
     </dependency>
     <dependency>
       <groupId>dev.longboat</groupId>
       <artifactId>longboat-s3</artifactId>
-      <version>1.5.0</version>
+      <version>2.0.0</version>
     </dependency>
   </dependencies>
 

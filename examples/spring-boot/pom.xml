@@ -24,7 +24,7 @@
     <dependency>
       <groupId>dev.longboat</groupId>
       <artifactId>longboat-client</artifactId>
-      <version>1.5.0</version>
+      <version>2.0.0</version>
     </dependency>
   </dependencies>
 

@@ -1,7 +1,7 @@
 # Longboat in a container, from the archive with its own Java runtime. docs/containers.md says how to run it.
 #
 #   make dist
-#   docker build --file packaging/container/Dockerfile --tag longboat:1.5.0 target
+#   docker build --file packaging/container/Dockerfile --tag longboat:2.0.0 target
 ARG BASE=debian:13-slim
 FROM ${BASE}
 
@@ -15,7 +15,7 @@ RUN apt-get update \
 
 # ADD keeps the times of the jars, on which the start caches depend. The last command fails if the archive is for
 # another processor.
-ARG VERSION=1.5.0
+ARG VERSION=2.0.0
 ADD longboat-${VERSION}-linux-*.tar.gz /opt/
 RUN ln -s "longboat-${VERSION}" /opt/longboat && /opt/longboat/bin/lbclient --version
 

@@ -6,7 +6,7 @@
 name: longboat
 
 x-container: &container
-  image: longboat:1.5.0
+  image: longboat:2.0.0
   pull_policy: never
   read_only: true
   cap_drop: [ALL]

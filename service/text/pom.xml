@@ -5,7 +5,7 @@
   <parent>
     <groupId>dev.longboat</groupId>
     <artifactId>longboat</artifactId>
-    <version>1.5.0</version>
+    <version>2.0.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>longboat-text</artifactId>
