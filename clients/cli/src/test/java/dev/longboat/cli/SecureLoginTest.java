@@ -169,7 +169,7 @@ final class SecureLoginTest {
                     .isEqualTo(ExitCode.USAGE);
             assertThat(said()).contains("another fingerprint").contains("nothing was sent");
             assertThat(run("login", url, "--password-file=-", "--ca-fingerprint=" + fingerprint))
-                    .isEqualTo(ExitCode.FAULT);
+                    .isEqualTo(ExitCode.REFUSED);
             assertThat(said()).contains("Method not found"); // The call came through: this server has none.
         } finally {
             server.shutdownNow();

@@ -5,6 +5,7 @@ import dev.longboat.calls.ByteBudget;
 import dev.longboat.calls.CallResources;
 import dev.longboat.calls.CallStatistics;
 import dev.longboat.calls.Draining;
+import dev.longboat.calls.Failure;
 import dev.longboat.calls.Limits;
 import dev.longboat.calls.ReaderPool;
 import dev.longboat.calls.Reply;
@@ -20,10 +21,10 @@ import dev.longboat.etcd.EtcdOptions;
 import dev.longboat.etcd.EtcdServices;
 import dev.longboat.etcd.LocalMember;
 import dev.longboat.etcdproto.KVGrpc;
-import dev.longboat.grpc.Failure;
 import dev.longboat.grpc.method.GrpcSetup;
 import dev.longboat.grpc.server.AccessService;
 import dev.longboat.grpc.server.AdminService;
+import dev.longboat.grpc.server.AdviceService;
 import dev.longboat.grpc.server.ClocksService;
 import dev.longboat.grpc.server.ClusterService;
 import dev.longboat.grpc.server.LongboatService;
@@ -107,6 +108,7 @@ final class ServedStore {
                 .addService(new ClusterService(resources))
                 .addService(new SitesService(resources))
                 .addService(new ClocksService(resources))
+                .addService(new AdviceService(resources, () -> store.space().ruleWaits()))
                 .addServices(new EtcdServices(
                                 resources,
                                 store::id,

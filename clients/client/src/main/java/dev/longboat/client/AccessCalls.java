@@ -178,7 +178,7 @@ public final class AccessCalls {
     }
 
     /// Returns the keys that each role may write without reading, by its name. Only the etcd API
-    /// gives and honours this permission. A server before 1.1.0 does not tell it.
+    /// gives and honours this permission.
     public Map<String, List<KeyRange>> writeOnly() {
         return calls.run(new UnaryCall<>(
                 AccessGrpc.getListRolesMethod(),

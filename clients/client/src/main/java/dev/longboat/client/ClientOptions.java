@@ -3,6 +3,7 @@ package dev.longboat.client;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 
 /// Timeouts, retries and sizes of a client, and who it is. Immutable.
 ///
@@ -230,7 +231,7 @@ public record ClientOptions(
     ///     connection
     /// @throws IOException if the file cannot be read
     public ClientOptions withTrust(Path authorities) throws IOException {
-        return with(new TlsSettings(FileDriver.read(authorities), tls.certificate(), tls.key()));
+        return with(tls.withTrust(PemDriver.read(authorities), Optional.of(authorities)));
     }
 
     /// Returns these options with TLS, for servers whose certificate one of these authorities has
@@ -238,7 +239,7 @@ public record ClientOptions(
     ///
     /// @param authorities certificates in the PEM form
     public ClientOptions withTrust(byte[] authorities) {
-        return with(new TlsSettings(FileDriver.text(authorities), tls.certificate(), tls.key()));
+        return with(tls.withTrust(PemDriver.text(authorities), Optional.empty()));
     }
 
     /// Returns these options with a certificate that tells the server who calls. It needs
@@ -251,7 +252,8 @@ public record ClientOptions(
     /// @param key         a file with its private key in the form PKCS #8, without a password
     /// @throws IOException if a file cannot be read
     public ClientOptions withCertificate(Path certificate, Path key) throws IOException {
-        return with(new TlsSettings(tls.authorities(), FileDriver.read(certificate), FileDriver.read(key)));
+        return with(tls.withCertificate(
+                PemDriver.read(certificate), PemDriver.read(key), Optional.of(certificate), Optional.of(key)));
     }
 
     private ClientOptions with(TlsSettings tls) {

@@ -1,7 +1,7 @@
 package dev.longboat.client;
 
-import dev.longboat.client.internal.AdviceCalls;
 import dev.longboat.client.internal.WriteBackCalls;
+import dev.longboat.proto.internal.AdviceGrpc;
 import dev.longboat.proto.v1.ClusterChange;
 import dev.longboat.proto.v1.ClusterGrpc;
 import dev.longboat.proto.v1.ClusterStatusRequest;
@@ -12,6 +12,7 @@ import dev.longboat.proto.v1.ListConditionsResponse;
 import dev.longboat.proto.v1.NodeHash;
 import dev.longboat.proto.v1.RotateCaRequest;
 import dev.longboat.proto.v1.VacuumRequest;
+import io.grpc.MethodDescriptor;
 import java.time.Instant;
 import java.util.List;
 import java.util.OptionalLong;
@@ -31,7 +32,6 @@ import java.util.OptionalLong;
 public final class ClusterCalls {
     static {
         WriteBackCalls.ACCESSOR.set(cluster -> new FollowedEtcdCalls(cluster.calls));
-        AdviceCalls.ACCESSOR.set(cluster -> new ServerAdviceCalls(cluster.calls, cluster));
     }
 
     private final CallDriver calls;
@@ -67,7 +67,7 @@ public final class ClusterCalls {
                     case DOWN -> ClusterStatus.Health.DOWN;
                     case HEALTH_UNSPECIFIED, UNRECOGNIZED -> throw WireDecoder.notUnderstood("the health of a cluster");
                 },
-                verdict(wire),
+                wire.getVerdict(),
                 wire.getFailuresTolerated(),
                 wire.getTakesWrites(),
                 wire.getLeader(),
@@ -77,28 +77,26 @@ public final class ClusterCalls {
     }
 
     /// Returns what needs a person at any node that answers, the critical conditions first; nothing
-    /// if all is well. It needs the right to read all keys and a server from 1.3.0, but no leader.
+    /// if all is well. It needs the right to read all keys, but no leader.
     public List<HealthCondition> health() {
-        return calls.run(new UnaryCall<>(
-                ClusterGrpc.getListConditionsMethod(),
-                Effect.READ,
-                ListConditionsRequest.getDefaultInstance(),
-                ClusterCalls::conditions));
+        return ask(ClusterGrpc.getListConditionsMethod());
     }
 
-    static List<HealthCondition> conditions(ListConditionsResponse wire) {
+    /// Like [#health], and also returns the warning `options_differ`, which is only advice.
+    public List<HealthCondition> conditions() {
+        return ask(AdviceGrpc.getConditionsMethod());
+    }
+
+    private List<HealthCondition> ask(MethodDescriptor<ListConditionsRequest, ListConditionsResponse> method) {
+        return calls.run(
+                new UnaryCall<>(method, Effect.READ, ListConditionsRequest.getDefaultInstance(), ClusterCalls::decode));
+    }
+
+    private static List<HealthCondition> decode(ListConditionsResponse wire) {
         return wire.getConditionsList().stream()
                 .map(it -> new HealthCondition(
                         it.getName(), it.getCritical(), it.getNode(), it.getMessage(), it.getNextStep()))
                 .toList();
-    }
-
-    /// A node of the second release has no features, and does not know that others wait for it.
-    private static String verdict(dev.longboat.proto.v1.ClusterStatus wire) {
-        boolean isUnaware = wire.getNodesList().stream()
-                        .anyMatch(node -> node.getName().equals(wire.getAnsweredBy()) && node.getFeatures() == 0)
-                && wire.getNodesList().stream().anyMatch(node -> node.getFeatures() != 0);
-        return wire.getVerdict() + (isUnaware ? " New features wait until all nodes are upgraded." : "");
     }
 
     /// Invites a new node, which [ClusterChanged#joinCommand] starts. It copies the data as a

@@ -65,6 +65,10 @@ final class Failures {
             if (code == Code.PERMISSION_DENIED || code == Code.UNAUTHENTICATED) {
                 code = Code.FAILED_PRECONDITION; // The address is wrong, not the user or the rights.
             }
+        } else if (!serverSpoke && code == Code.UNIMPLEMENTED) {
+            message = "the server does not have this call: upgrade it, or check that it is a Longboat server ("
+                    + message + ")";
+            code = Code.FAILED_PRECONDITION;
         }
         return of(code, serverSpoke ? message : server + ": " + message, rich, effect, sent, thrown);
     }

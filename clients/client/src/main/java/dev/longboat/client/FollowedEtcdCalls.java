@@ -3,8 +3,9 @@ package dev.longboat.client;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.BytesValue;
 import dev.longboat.client.internal.WriteBackCalls;
+import dev.longboat.proto.internal.LiveCopyGrpc;
 import dev.longboat.proto.internal.RecordingState;
-import dev.longboat.proto.internal.WriteBackMethods;
+import dev.longboat.proto.internal.WriteBackGrpc;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import java.time.Duration;
@@ -22,13 +23,13 @@ final class FollowedEtcdCalls implements WriteBackCalls {
 
     @Override
     public boolean isWritable() {
-        return askIfOffered(WriteBackMethods.PROBE).isPresent();
+        return askIfOffered(WriteBackGrpc.getProbeMethod()).isPresent();
     }
 
     @Override
     public RecordingState recording() {
         UnaryCall<BytesValue, BytesValue, RecordingState> call = new UnaryCall<>(
-                WriteBackMethods.RECORDING,
+                LiveCopyGrpc.getRecordingMethod(),
                 Effect.READ,
                 BytesValue.getDefaultInstance(),
                 response -> RecordingState.valueOf(response.getValue().toStringUtf8()));
@@ -39,13 +40,14 @@ final class FollowedEtcdCalls implements WriteBackCalls {
 
     @Override
     public Optional<Key> prefix() {
-        return askIfOffered(WriteBackMethods.PREFIX).map(Key::of);
+        return askIfOffered(WriteBackGrpc.getPrefixMethod()).map(Key::of);
     }
 
+    /// A server without `--follow-write` lacks the service.
     private Optional<byte[]> askIfOffered(MethodDescriptor<BytesValue, BytesValue> method) {
         try {
             return Optional.of(call(method, Effect.READ, new byte[0]));
-        } catch (LongboatException.ServerFault fault) {
+        } catch (LongboatException fault) {
             if (Status.fromThrowable(fault).getCode() != Status.Code.UNIMPLEMENTED) {
                 throw fault;
             }
@@ -55,12 +57,12 @@ final class FollowedEtcdCalls implements WriteBackCalls {
 
     @Override
     public void requireCurrent(Key prefix) {
-        call(WriteBackMethods.CHECK, Effect.READ, prefix.bytes());
+        call(WriteBackGrpc.getCheckMethod(), Effect.READ, prefix.bytes());
     }
 
     @Override
     public byte[] transact(byte[] request) {
-        return call(WriteBackMethods.TXN, Effect.WRITE, request);
+        return call(WriteBackGrpc.getTxnMethod(), Effect.WRITE, request);
     }
 
     private byte[] call(MethodDescriptor<BytesValue, BytesValue> method, Effect effect, byte[] request) {

@@ -313,9 +313,8 @@ public final class LongboatClient implements AtomicOperations, AutoCloseable {
     }
 
     /// Stores up to 10,000 different keys at one revision, or none of them. The request holds at
-    /// most 8 MiB. The limit is 128 keys, as for [#commit], if a put asks for the previous value or
-    /// the server is of an earlier release. It may take ten times as long as
-    /// [ClientOptions#deadline] says.
+    /// most 8 MiB. The limit is 128 keys, as for [#commit], if a put asks for the previous value.
+    /// It may take ten times as long as [ClientOptions#deadline] says.
     public Commit putAll(List<Operation.Put> puts) {
         return commitInBulk(Transaction.of(puts.toArray(Operation[]::new)));
     }

@@ -51,12 +51,14 @@ final class ReloadingSslContext extends SslContext {
 
     private synchronized Loaded reload() {
         TlsSettings last = loaded.settings();
-        FileDriver.readAgain(given.authorities())
-                .ifPresent(authorities -> offer(new TlsSettings(authorities, last.certificate(), last.key())));
-        String certificate = FileDriver.readAgain(given.certificate()).orElse(last.certificate());
-        String key = FileDriver.readAgain(given.key()).orElse(last.key());
+        given.authoritiesFile()
+                .flatMap(PemDriver::readAgain)
+                .ifPresent(authorities -> offer(last.withTrust(authorities, given.authoritiesFile())));
+        String certificate =
+                given.certificateFile().flatMap(PemDriver::readAgain).orElse(last.certificate());
+        String key = given.keyFile().flatMap(PemDriver::readAgain).orElse(last.key());
         if (!certificate.equals(last.certificate()) && isRenewal(certificate, key)) {
-            offer(new TlsSettings(loaded.settings().authorities(), certificate, key));
+            offer(loaded.settings().withCertificate(certificate, key, given.certificateFile(), given.keyFile()));
         }
         return loaded;
     }

@@ -1,7 +1,7 @@
 package dev.longboat.client;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.longboat.proto.internal.AdviceMethods;
+import dev.longboat.proto.internal.AdviceGrpc;
 import dev.longboat.proto.v1.ClusterGrpc;
 import dev.longboat.proto.v1.LongboatGrpc;
 import io.grpc.CallOptions;
@@ -87,7 +87,7 @@ final class RoutedCall<Q, R> extends ClientCall<Q, R> {
     boolean needsNoLeader() {
         return method.equals(ClusterGrpc.getStatusMethod())
                 || method.equals(ClusterGrpc.getListConditionsMethod())
-                || AdviceMethods.SERVICE.equals(method.getServiceName())
+                || AdviceGrpc.SERVICE_NAME.equals(method.getServiceName())
                 || method.equals(ClusterGrpc.getDescribeMethod())
                 || method.equals(LongboatGrpc.getStatMethod());
     }

@@ -99,32 +99,13 @@ final class ServerBackend implements Backend<KeyValue> {
         var call = new UnaryCall<>(
                 LongboatGrpc.getTransactMethod(), Effect.WRITE, request.build(), ServerBackend::outcome);
         Supplier<Optional<Long>> sending = () -> request.getBulk() ? calls.runLong(call) : calls.run(call);
-        try {
-            return isInterruptible ? sending.get() : WaitDriver.uninterruptibly(sending);
-        } catch (LongboatException.InvalidRequest e) {
-            throw explained(e);
-        }
+        return isInterruptible ? sending.get() : WaitDriver.uninterruptibly(sending);
     }
 
     private static Optional<Long> outcome(TransactResponse response) {
         boolean changed = response.getResultsList().stream()
                 .anyMatch(result -> result.hasSet() || result.getDelete().getDeleted());
         return response.getSucceeded() ? Optional.of(changed ? response.getRevision() : 0) : Optional.empty();
-    }
-
-    /// An older server takes a condition on a range for one on an empty key, and allows no
-    /// conditions in bulk.
-    private static LongboatException explained(LongboatException refusal) {
-        String advice = ": nothing was written; upgrade the server to 1.1.0 or later";
-        if (refusal.reason().equals(ErrorReason.KEY_EMPTY.name())) {
-            return invalid(
-                    ErrorReason.CONDITION_INVALID, "the server is too old to check that a range is unchanged" + advice);
-        }
-        return Integer.toString(PLAIN_STEPS_MAX).equals(refusal.details().get("count_max"))
-                ? invalid(
-                        ErrorReason.TRANSACTION_TOO_LARGE,
-                        "the server is too old for more than " + PLAIN_STEPS_MAX + " reads and writes at once" + advice)
-                : refusal;
     }
 
     static KeyRange.Between keys(Span span) {

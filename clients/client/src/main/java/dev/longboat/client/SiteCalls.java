@@ -10,10 +10,7 @@ import dev.longboat.proto.v1.SiteInvitation;
 import dev.longboat.proto.v1.SiteInviteRequest;
 import dev.longboat.proto.v1.SiteStatusRequest;
 import dev.longboat.proto.v1.SitesGrpc;
-import io.grpc.Status;
-import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 
 /// The calls that tell how a site is in step with others, introduce sites to each other, and show
 /// what several of them wrote at once. Safe for concurrent use.
@@ -71,14 +68,11 @@ public final class SiteCalls {
                 SitesGrpc.getStatusMethod(), Effect.READ, SiteStatusRequest.getDefaultInstance(), SiteWire::links));
     }
 
-    /// Tells whether a key is shared, and whether it has a lease at another site. A server of an
-    /// earlier release is taken to say no to both.
+    /// Tells whether a key is shared, and whether it has a lease at another site.
     public KeySharing describe(Key key) {
         DescribeKeyRequest request =
                 DescribeKeyRequest.newBuilder().setKey(key.wire()).build();
-        return unlessUnknown(
-                new UnaryCall<>(SitesGrpc.getDescribeMethod(), Effect.READ, request, SiteWire::sharing),
-                new KeySharing(false, Optional.empty(), Duration.ZERO));
+        return calls.run(new UnaryCall<>(SitesGrpc.getDescribeMethod(), Effect.READ, request, SiteWire::sharing));
     }
 
     /// Lets a restored hub fetch its lost writes from a site that it confines. The hub cannot check
@@ -117,21 +111,7 @@ public final class SiteCalls {
 
     private ConflictPage conflicts(ConflictsRequest.Builder keys) {
         ConflictsRequest request = keys.setLimit(CONFLICTS_MAX).build();
-        return unlessUnknown(
-                new UnaryCall<>(SitesGrpc.getConflictsMethod(), Effect.READ, request, SiteWire::page),
-                new ConflictPage(List.of(), false));
-    }
-
-    /// @param ofNoSite stands for the answer of a server that does not have the call
-    private <T> T unlessUnknown(UnaryCall<?, ?, T> call, T ofNoSite) {
-        try {
-            return calls.run(call);
-        } catch (LongboatException.ServerFault fault) {
-            if (Status.fromThrowable(fault).getCode() != Status.Code.UNIMPLEMENTED) {
-                throw fault;
-            }
-            return ofNoSite;
-        }
+        return calls.run(new UnaryCall<>(SitesGrpc.getConflictsMethod(), Effect.READ, request, SiteWire::page));
     }
 
     /// Returns the newest 1,000 conflicts of one key.

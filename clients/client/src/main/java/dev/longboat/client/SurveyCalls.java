@@ -1,11 +1,15 @@
 package dev.longboat.client;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.BytesValue;
+import dev.longboat.proto.internal.AdviceGrpc;
 import dev.longboat.proto.v1.LargeChangesRequest;
 import dev.longboat.proto.v1.ListHorizonsRequest;
 import dev.longboat.proto.v1.LongboatGrpc;
 import dev.longboat.proto.v1.TimelineRequest;
-import io.grpc.Status;
+import java.nio.ByteBuffer;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 
 /// The calls that look at many keys at once: what is in a folder, how much has changed, and when.
@@ -57,23 +61,37 @@ public final class SurveyCalls {
         return without(List.of()).folder(query);
     }
 
-    /// Returns the prefixes whose history is shorter than that of the store. A server of a release
-    /// before 1.4.0 has none.
+    /// Returns the prefixes whose history is shorter than that of the store.
     public List<PrefixHorizon> prefixHorizons() {
-        try {
-            return calls.run(new UnaryCall<>(
-                    LongboatGrpc.getListHorizonsMethod(),
-                    Effect.READ,
-                    ListHorizonsRequest.getDefaultInstance(),
-                    wire -> wire.getHorizonsList().stream()
-                            .map(PrefixHorizon::of)
-                            .toList()));
-        } catch (LongboatException.ServerFault e) {
-            if (Status.fromThrowable(e).getCode() != Status.Code.UNIMPLEMENTED) {
-                throw e;
-            }
-            return List.of();
+        return calls.run(new UnaryCall<>(
+                LongboatGrpc.getListHorizonsMethod(),
+                Effect.READ,
+                ListHorizonsRequest.getDefaultInstance(),
+                wire -> wire.getHorizonsList().stream().map(PrefixHorizon::of).toList()));
+    }
+
+    /// A rule for a prefix that waits for a Compact of etcd. Immutable.
+    ///
+    /// @param compactedRevision that of the last Compact; 0 if there has been none
+    /// @param until when the rule goes on without one
+    public record WaitingRule(Key prefix, long compactedRevision, Instant until) {}
+
+    /// Returns the rules for prefixes that wait for a Compact of etcd.
+    public List<WaitingRule> waitingRules() {
+        return calls.run(new UnaryCall<>(
+                AdviceGrpc.getWaitingRulesMethod(), Effect.READ, BytesValue.getDefaultInstance(), SurveyCalls::waits));
+    }
+
+    private static List<WaitingRule> waits(BytesValue wire) {
+        ByteBuffer bytes = wire.getValue().asReadOnlyByteBuffer();
+        List<WaitingRule> rules = new ArrayList<>();
+        while (bytes.hasRemaining()) {
+            long compactedRevision = bytes.getLong();
+            Instant until = Instant.ofEpochMilli(bytes.getLong());
+            Key prefix = Key.of(ByteString.copyFrom(bytes, bytes.getInt()).toByteArray());
+            rules.add(new WaitingRule(prefix, compactedRevision, until));
         }
+        return List.copyOf(rules);
     }
 
     /// Returns the prefixes because of which a read of some keys at a revision is refused.

@@ -147,7 +147,7 @@ public final class TransactionContext {
                 put.lifetime().ttlMs());
     }
 
-    /// Refuses an empty key here, because from a commit that refusal means an older server.
+    /// Refuses an empty key at once, and not only at the commit.
     private static byte[] written(Key key) {
         if (key.size() == 0) {
             throw ServerBackend.invalid(ErrorReason.KEY_EMPTY, "the key is empty");

@@ -19,6 +19,8 @@ import dev.longboat.proto.v1.KeyValue;
 import dev.longboat.proto.v1.LargeChangesRequest;
 import dev.longboat.proto.v1.LargeChangesResponse;
 import dev.longboat.proto.v1.LeaseStatus;
+import dev.longboat.proto.v1.ListHorizonsRequest;
+import dev.longboat.proto.v1.ListHorizonsResponse;
 import dev.longboat.proto.v1.ListLeasesRequest;
 import dev.longboat.proto.v1.ListLeasesResponse;
 import dev.longboat.proto.v1.LongboatGrpc;
@@ -330,6 +332,12 @@ final class MemoryDoor extends LongboatGrpc.LongboatImplBase {
         synchronized (store) {
             return told(answer.apply(new MemorySurvey(store)));
         }
+    }
+
+    @Override
+    public void listHorizons(ListHorizonsRequest request, StreamObserver<ListHorizonsResponse> answers) {
+        answers.onNext(ListHorizonsResponse.getDefaultInstance());
+        answers.onCompleted();
     }
 
     @Override

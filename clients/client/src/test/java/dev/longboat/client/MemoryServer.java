@@ -54,6 +54,7 @@ public final class MemoryServer implements AutoCloseable {
                     .addService(new MemoryMonitor())
                     .addService(node)
                     .addService(sites)
+                    .addService(new MemoryAdvice())
                     .intercept(access)
                     .intercept(faults)
                     .intercept(sessions)

@@ -5,6 +5,8 @@ import dev.longboat.proto.v1.BringBackRequest;
 import dev.longboat.proto.v1.BroughtBack;
 import dev.longboat.proto.v1.ConflictsRequest;
 import dev.longboat.proto.v1.ConflictsResponse;
+import dev.longboat.proto.v1.DescribeKeyRequest;
+import dev.longboat.proto.v1.KeyDescription;
 import dev.longboat.proto.v1.OtherSite;
 import dev.longboat.proto.v1.Rival;
 import dev.longboat.proto.v1.SiteChange;
@@ -15,33 +17,31 @@ import dev.longboat.proto.v1.SiteStatus;
 import dev.longboat.proto.v1.SiteStatusRequest;
 import dev.longboat.proto.v1.SitesGrpc;
 import dev.longboat.proto.v1.Stranger;
-import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 
 /// Says of the site bergen what a test has told it to say. Until then it answers as a server that
-/// knows nothing of sites. It has two conflicts of the key `price`. Safe for concurrent use.
+/// is no site. It has two conflicts of the key `price`. Safe for concurrent use.
 public final class MemorySites extends SitesGrpc.SitesImplBase {
     private static final ByteString KEY = ByteString.copyFromUtf8("price");
     private static final long NOON_MS = 1_797_422_400_000L;
 
-    private volatile Optional<SiteStatus.Health> health = Optional.empty();
+    private volatile SiteStatus.Health health = SiteStatus.Health.NO_SITE;
 
     /// Answers from now on with this health, such as `CUT_OFF`.
     public void be(String name) {
-        health = Optional.of(SiteStatus.Health.valueOf(name));
+        health = SiteStatus.Health.valueOf(name);
     }
 
     private <T> void answer(StreamObserver<T> answers, Function<SiteStatus.Health, T> answer) {
-        health.map(answer)
-                .ifPresentOrElse(
-                        message -> {
-                            answers.onNext(message);
-                            answers.onCompleted();
-                        },
-                        () -> answers.onError(Status.UNIMPLEMENTED.asRuntimeException()));
+        answers.onNext(answer.apply(health));
+        answers.onCompleted();
+    }
+
+    @Override
+    public void describe(DescribeKeyRequest request, StreamObserver<KeyDescription> answers) {
+        answer(answers, _ -> KeyDescription.getDefaultInstance());
     }
 
     @Override
@@ -110,7 +110,9 @@ public final class MemorySites extends SitesGrpc.SitesImplBase {
         }
         var oldestFirst = List.copyOf(found.getConflictsList());
         found.clearConflicts().addAllConflicts(request.hasKey() ? oldestFirst.reversed() : oldestFirst);
-        answer(answers, _ -> found.build());
+        answer(
+                answers,
+                now -> now == SiteStatus.Health.NO_SITE ? ConflictsResponse.getDefaultInstance() : found.build());
     }
 
     private static Rival.Builder rival(String site, String user, long second, String value) {

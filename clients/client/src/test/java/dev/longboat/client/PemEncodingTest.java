@@ -23,6 +23,7 @@ final class PemEncodingTest {
                         .withTrust(file)
                         .withCertificate(file, file)
                         .tls())
-                .isEqualTo(new TlsSettings(PEM, PEM, PEM));
+                .extracting(TlsSettings::authorities, TlsSettings::certificate, TlsSettings::key)
+                .containsExactly(PEM, PEM, PEM);
     }
 }

@@ -3,6 +3,7 @@ package dev.longboat.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.grpc.Status;
 import java.time.Duration;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.AfterEach;
@@ -59,10 +60,12 @@ final class SiteCallsTest {
     }
 
     @Test
-    void olderServer_hasNoConflicts_butOtherFaultsAreTold() {
-        assertThat(sites.conflictsOf(PRICE).conflicts()).isEmpty();
+    void callThatTheServerLacks_isRefused_andGetsNoEmptyAnswer() {
+        server.order(new Fault.Refuse(
+                Status.UNIMPLEMENTED.withDescription("Method not found").asRuntimeException()));
 
-        server.order(new Fault.Refuse(Faults.damaged()));
-        assertThatThrownBy(() -> sites.conflictsOf(PRICE)).isInstanceOf(LongboatException.ServerFault.class);
+        assertThatThrownBy(() -> sites.conflictsOf(PRICE))
+                .isInstanceOf(LongboatException.InvalidRequest.class)
+                .hasMessageContaining("the server does not have this call: upgrade it");
     }
 }

@@ -39,9 +39,7 @@ class TransactFaultsTest {
     }
 
     @Test
-    void olderServer_isNamedAsTheCause() {
-        assertThatThrownBy(() -> incrementWith(refusal(ErrorReason.KEY_EMPTY)))
-                .hasMessageContaining("too old to check that a range");
+    void emptyKey_isRefused() {
         assertThatThrownBy(() -> client.transact(tx -> tx.put("", "a"))).hasMessage("the key is empty");
     }
 

@@ -53,7 +53,7 @@ final class CaKeeper implements CaSource {
         this.nodeHealth = nodeHealth;
     }
 
-    /// @throws dev.longboat.grpc.RefusedException when the cluster has no TLS
+    /// @throws dev.longboat.calls.RefusedException when the cluster has no TLS
     ClusterCa ca() {
         return transport.ca().orElseThrow(() -> MembershipAdmin.refusal("this cluster has no TLS, and so no CA"));
     }

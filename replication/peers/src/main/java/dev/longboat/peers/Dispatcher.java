@@ -1,7 +1,7 @@
 package dev.longboat.peers;
 
 import dev.longboat.api.NotLeadingException;
-import dev.longboat.grpc.RefusedException;
+import dev.longboat.calls.RefusedException;
 import dev.longboat.proto.peers.Answer;
 import dev.longboat.proto.peers.Claim;
 import dev.longboat.proto.peers.Hello;

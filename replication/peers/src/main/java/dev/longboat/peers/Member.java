@@ -2,13 +2,13 @@ package dev.longboat.peers;
 
 import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.StoreClosedException;
+import dev.longboat.calls.Membership;
 import dev.longboat.calls.PeerTraffic;
+import dev.longboat.calls.RefusedException;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.LinuxDisk;
 import dev.longboat.disk.Randomness;
-import dev.longboat.grpc.Membership;
-import dev.longboat.grpc.RefusedException;
 import dev.longboat.peers.internal.CaSource;
 import dev.longboat.peers.internal.HealthExchange;
 import dev.longboat.proto.v1.ClusterChange;

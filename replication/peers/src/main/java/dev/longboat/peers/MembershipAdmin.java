@@ -1,8 +1,8 @@
 package dev.longboat.peers;
 
 import dev.longboat.api.NotLeadingException;
-import dev.longboat.grpc.Failure;
-import dev.longboat.grpc.RefusedException;
+import dev.longboat.calls.Failure;
+import dev.longboat.calls.RefusedException;
 import dev.longboat.proto.peers.Answer;
 import dev.longboat.proto.peers.Question;
 import dev.longboat.proto.v1.ClusterChange;

@@ -1,8 +1,8 @@
 package dev.longboat.classic;
 
 import dev.longboat.api.KeyValue;
+import dev.longboat.calls.Failure;
 import dev.longboat.calls.Reply;
-import dev.longboat.grpc.Failure;
 import dev.longboat.proto.kvs.Tupla;
 import dev.longboat.proto.kvs.Versao;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.longboat.classic;
 
+import dev.longboat.calls.Failure;
+import dev.longboat.calls.RefusedException;
 import dev.longboat.calls.Reply;
-import dev.longboat.grpc.Failure;
-import dev.longboat.grpc.RefusedException;
 import dev.longboat.grpc.method.FailureReply;
 import java.util.ArrayList;
 import java.util.Iterator;

@@ -4,7 +4,7 @@ import dev.longboat.access.GuardedSnapshot;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyValue;
 import dev.longboat.calls.ConnectionBudget;
-import dev.longboat.grpc.RefusedException;
+import dev.longboat.calls.RefusedException;
 import java.util.Map;
 import java.util.Optional;
 

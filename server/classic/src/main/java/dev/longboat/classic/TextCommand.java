@@ -1,6 +1,6 @@
 package dev.longboat.classic;
 
-import dev.longboat.grpc.Failure;
+import dev.longboat.calls.Failure;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,6 +1,6 @@
 package dev.longboat.classic;
 
-import dev.longboat.grpc.Failure;
+import dev.longboat.calls.Failure;
 
 /// A command as a [TextFraming] cuts it out of the bytes of a connection. Immutable.
 sealed interface TextFrame {

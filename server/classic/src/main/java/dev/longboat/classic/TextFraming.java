@@ -1,6 +1,6 @@
 package dev.longboat.classic;
 
-import dev.longboat.grpc.Failure;
+import dev.longboat.calls.Failure;
 import dev.longboat.proto.v1.ErrorReason;
 import io.netty.buffer.ByteBuf;
 import java.util.Arrays;

@@ -2,7 +2,7 @@ package dev.longboat.classic;
 
 import dev.longboat.calls.ActiveCall;
 import dev.longboat.calls.ConnectionBudget;
-import dev.longboat.grpc.Failure;
+import dev.longboat.calls.Failure;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.nio.AbstractNioChannel;

@@ -2,9 +2,9 @@ package dev.longboat.console;
 
 import dev.longboat.calls.CallStatistics;
 import dev.longboat.calls.CountedCall;
+import dev.longboat.calls.Failure;
 import dev.longboat.calls.Failures;
-import dev.longboat.grpc.Failure;
-import dev.longboat.grpc.RefusedException;
+import dev.longboat.calls.RefusedException;
 import dev.longboat.web.Answer;
 import io.grpc.Status;
 import java.util.Map;

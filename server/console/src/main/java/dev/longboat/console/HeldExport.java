@@ -6,8 +6,8 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.calls.ConnectionBudget;
 import dev.longboat.calls.Limits;
+import dev.longboat.calls.RefusedException;
 import dev.longboat.formats.PairWriter;
-import dev.longboat.grpc.RefusedException;
 import java.io.IOException;
 import java.util.List;
 

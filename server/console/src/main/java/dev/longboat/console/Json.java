@@ -1,8 +1,8 @@
 package dev.longboat.console;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.longboat.grpc.Failure;
-import dev.longboat.grpc.RefusedException;
+import dev.longboat.calls.Failure;
+import dev.longboat.calls.RefusedException;
 import dev.longboat.proto.v1.ErrorReason;
 import java.util.HashMap;
 import java.util.Locale;

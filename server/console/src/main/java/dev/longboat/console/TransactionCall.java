@@ -9,7 +9,7 @@ import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
 import dev.longboat.api.Transaction;
 import dev.longboat.calls.ConnectionBudget;
-import dev.longboat.grpc.RefusedException;
+import dev.longboat.calls.RefusedException;
 import dev.longboat.web.Turns;
 import dev.longboat.web.Visitor;
 import java.util.List;

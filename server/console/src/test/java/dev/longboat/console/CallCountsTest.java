@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.calls.CallStatistics;
 import dev.longboat.calls.Pulse;
+import dev.longboat.calls.RefusedException;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.grpc.RefusedException;
 import dev.longboat.testkit.SimClock;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.longboat.etcd;
 
-import dev.longboat.grpc.Failure;
+import dev.longboat.calls.Failure;
 import dev.longboat.proto.v1.ErrorReason;
 import io.grpc.ForwardingServerCall;
 import io.grpc.Metadata;

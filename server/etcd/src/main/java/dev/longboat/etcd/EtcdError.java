@@ -1,7 +1,7 @@
 package dev.longboat.etcd;
 
-import dev.longboat.grpc.Failure;
-import dev.longboat.grpc.RefusedException;
+import dev.longboat.calls.Failure;
+import dev.longboat.calls.RefusedException;
 import io.grpc.Status;
 import io.grpc.Status.Code;
 

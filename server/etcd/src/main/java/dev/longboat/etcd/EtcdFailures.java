@@ -3,7 +3,7 @@ package dev.longboat.etcd;
 import com.google.protobuf.Any;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.rpc.ErrorInfo;
-import dev.longboat.grpc.Failure;
+import dev.longboat.calls.Failure;
 import dev.longboat.proto.v1.ErrorReason;
 import io.grpc.Metadata;
 import io.grpc.Status;

@@ -1,11 +1,11 @@
 package dev.longboat.etcd;
 
 import dev.longboat.access.GuardedStore;
+import dev.longboat.calls.Failure;
 import dev.longboat.calls.Limits;
 import dev.longboat.calls.Reply;
 import dev.longboat.etcdproto.LeaseKeepAliveRequest;
 import dev.longboat.etcdproto.LeaseKeepAliveResponse;
-import dev.longboat.grpc.Failure;
 import dev.longboat.grpc.method.DuplexSource;
 import dev.longboat.grpc.method.Requests;
 import java.time.Duration;

@@ -11,7 +11,7 @@ public final class KeyRanges {
     /// Returns the key alone if there is no end, all keys from it on if the end is one zero byte,
     /// and otherwise the keys from it to just before the end.
     ///
-    /// @throws dev.longboat.grpc.RefusedException when the key is empty, or alone and too long
+    /// @throws dev.longboat.calls.RefusedException when the key is empty, or alone and too long
     public static KeyRange of(ByteString key, ByteString end) {
         if (key.isEmpty()) {
             throw EtcdError.KEY_NOT_PROVIDED.refusal();

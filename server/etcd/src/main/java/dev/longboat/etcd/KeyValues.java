@@ -5,8 +5,8 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.calls.AnswerSender;
+import dev.longboat.calls.RefusedException;
 import dev.longboat.calls.Reply;
-import dev.longboat.grpc.RefusedException;
 
 /// Translates versions of keys into etcd's `mvccpb.KeyValue`. Neither keys nor values are copied.
 /// Holds no state.

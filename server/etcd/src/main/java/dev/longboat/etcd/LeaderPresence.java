@@ -1,7 +1,7 @@
 package dev.longboat.etcd;
 
 import dev.longboat.calls.CallResources;
-import dev.longboat.grpc.Failure;
+import dev.longboat.calls.Failure;
 import dev.longboat.proto.v1.NodeState;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;

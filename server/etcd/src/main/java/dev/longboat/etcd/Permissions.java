@@ -14,7 +14,7 @@ final class Permissions {
 
     /// Returns what a message allows.
     ///
-    /// @throws dev.longboat.grpc.RefusedException when it has no keys, or an unknown type
+    /// @throws dev.longboat.calls.RefusedException when it has no keys, or an unknown type
     static Permission of(dev.longboat.etcdproto.Permission message) {
         Permission.Kind kind = switch (message.getPermType()) {
             case READ -> Permission.Kind.READ;

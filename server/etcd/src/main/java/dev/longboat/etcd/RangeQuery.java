@@ -20,7 +20,7 @@ record RangeQuery(RangeRequest request, KeyRange keys, PairField field) {
     /// Whatever the node has is fresh enough.
     static final Freshness SERIALIZABLE = new Freshness.AtLeast(0);
 
-    /// @throws dev.longboat.grpc.RefusedException when the request is not valid
+    /// @throws dev.longboat.calls.RefusedException when the request is not valid
     static RangeQuery of(RangeRequest request) {
         check(request);
         return new RangeQuery(

@@ -1,12 +1,12 @@
 package dev.longboat.etcd;
 
+import dev.longboat.calls.Failure;
 import dev.longboat.calls.Failures;
 import dev.longboat.calls.PacedSender;
 import dev.longboat.calls.ReaderPool;
+import dev.longboat.calls.RefusedException;
 import dev.longboat.calls.Reply;
 import dev.longboat.calls.Responder;
-import dev.longboat.grpc.Failure;
-import dev.longboat.grpc.RefusedException;
 import dev.longboat.proto.v1.ErrorReason;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;

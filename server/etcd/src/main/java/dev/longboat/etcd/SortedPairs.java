@@ -1,8 +1,8 @@
 package dev.longboat.etcd;
 
 import dev.longboat.api.KeyValue;
-import dev.longboat.grpc.Failure;
-import dev.longboat.grpc.RefusedException;
+import dev.longboat.calls.Failure;
+import dev.longboat.calls.RefusedException;
 import dev.longboat.proto.v1.ErrorReason;
 import java.util.Arrays;
 import java.util.Comparator;

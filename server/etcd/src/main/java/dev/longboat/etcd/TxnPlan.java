@@ -41,7 +41,7 @@ final class TxnPlan {
     private final boolean writes;
 
     /// @param response keeps the snapshots
-    /// @throws dev.longboat.grpc.RefusedException when an operation that is taken cannot be done
+    /// @throws dev.longboat.calls.RefusedException when an operation that is taken cannot be done
     TxnPlan(TxnRequest txn, GuardedStore store, PendingResponse response) {
         this.store = store;
         this.response = response;

@@ -15,7 +15,7 @@ import java.util.Set;
 
 /// The rules that a request must keep whatever is stored. They apply to both branches of a Txn,
 /// while the engine sees only the one that is taken. Each method throws a
-/// [dev.longboat.grpc.RefusedException] with the error that etcd would find first. Holds no state.
+/// [dev.longboat.calls.RefusedException] with the error that etcd would find first. Holds no state.
 final class TxnRules {
     private TxnRules() {}
 

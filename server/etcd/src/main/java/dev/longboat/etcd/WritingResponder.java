@@ -3,9 +3,9 @@ package dev.longboat.etcd;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.api.Freshness;
 import dev.longboat.calls.ConnectionBudget;
+import dev.longboat.calls.Failure;
 import dev.longboat.calls.Reply;
 import dev.longboat.calls.Responder;
-import dev.longboat.grpc.Failure;
 import java.util.function.BooleanSupplier;
 
 /// The responder of a write, whose store has etcd's rules: it counts the permissions that only

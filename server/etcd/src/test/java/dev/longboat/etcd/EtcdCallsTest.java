@@ -2,9 +2,9 @@ package dev.longboat.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longboat.calls.Failure;
 import dev.longboat.etcdproto.KVGrpc;
 import dev.longboat.etcdproto.WatchGrpc;
-import dev.longboat.grpc.Failure;
 import dev.longboat.proto.v1.ErrorReason;
 import io.etcd.jetcd.support.Errors;
 import io.grpc.Metadata;

@@ -2,7 +2,7 @@ package dev.longboat.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longboat.grpc.Failure;
+import dev.longboat.calls.Failure;
 import dev.longboat.proto.v1.NodeState;
 import io.grpc.Metadata;
 import java.util.Optional;

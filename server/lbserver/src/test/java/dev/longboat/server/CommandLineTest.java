@@ -16,9 +16,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine.Model.OptionSpec;
@@ -313,8 +313,7 @@ final class CommandLineTest {
     void help_namesEverySetting() {
         assertThat(run(Map.of(), "--help")).isEqualTo(ExitCode.STOPPED);
         assertThat(shown())
-                .contains(Setting.listed(Set.of()).map(Setting::option).toList())
-                .doesNotContain("--write-budget", "--answer-budget");
+                .contains(Stream.of(Setting.values()).map(Setting::option).toList());
         assertThat(run(Map.of(), "--version")).isEqualTo(ExitCode.STOPPED);
         assertThat(shown()).matches("lbserver \\d+\\.\\d+\\.\\d+.*\n");
     }
@@ -325,7 +324,7 @@ final class CommandLineTest {
                 .flatMap(ServerHelp.Group::options)
                 .map(OptionSpec::longestName)
                 .containsExactlyInAnyOrderElementsOf(
-                        Setting.listed(Set.of()).map(Setting::option).toList());
+                        Stream.of(Setting.values()).map(Setting::option).toList());
     }
 
     @Test
@@ -352,7 +351,7 @@ final class CommandLineTest {
     @Test
     void variables_areNamedAfterOptions_andTheManualHasEveryExitCode() throws IOException {
         String page = Files.readString(Path.of("../..", "docs", "reference", "lbserver.md"));
-        for (Setting setting : Setting.listed(Set.of()).toList()) {
+        for (Setting setting : Setting.values()) {
             assertThat(setting.variable().replace('_', '-'))
                     .isEqualToIgnoringCase("LB" + setting.option().substring(1));
         }

@@ -1,8 +1,8 @@
 package dev.longboat.web;
 
 import dev.longboat.calls.ConnectionBudget;
-import dev.longboat.grpc.Failure;
-import dev.longboat.grpc.RefusedException;
+import dev.longboat.calls.Failure;
+import dev.longboat.calls.RefusedException;
 import dev.longboat.proto.v1.ErrorReason;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;

@@ -1,7 +1,7 @@
 package dev.longboat.web;
 
 import dev.longboat.calls.ConnectionBudget;
-import dev.longboat.grpc.Failure;
+import dev.longboat.calls.Failure;
 import dev.longboat.proto.v1.ErrorReason;
 
 /// How long something may be that a connection holds in memory, at a server without other work. It

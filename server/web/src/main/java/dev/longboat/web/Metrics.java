@@ -12,7 +12,6 @@ import dev.longboat.disk.Clock;
 import io.grpc.Status;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
@@ -77,10 +76,7 @@ public final class Metrics implements AutoCloseable {
         compaction();
         caches();
         resources.statistics().backups().ifPresent(_ -> backups(resources.statistics()));
-        budget(resources.budget(), Tags.empty());
-        // Deprecated series. Writes and answers share one budget, so each of them shows all of it.
-        budget(resources.budget(), Tags.of("budget", "writes"));
-        budget(resources.budget(), Tags.of("budget", "answers"));
+        budget(resources.budget());
         gauge("longboat.disk.free", "bytes", "what the data directory's disk still takes", _ -> freeBytes.getAsLong());
         new JvmMemoryMetrics().bindTo(registry);
         new ProcessorMetrics().bindTo(registry);
@@ -258,16 +254,14 @@ public final class Metrics implements AutoCloseable {
                 .register(registry);
     }
 
-    private void budget(ByteBudget budget, Tags tags) {
+    private void budget(ByteBudget budget) {
         Gauge.builder("longboat.budget.held", budget, ByteBudget::bytesHeld)
                 .description("bytes of requests and answers in flight")
                 .baseUnit("bytes")
-                .tags(tags)
                 .register(registry);
         Gauge.builder("longboat.budget.limit", budget, ByteBudget::bytesMax)
                 .description("what all connections together may have in flight")
                 .baseUnit("bytes")
-                .tags(tags)
                 .register(registry);
     }
 

@@ -1,7 +1,7 @@
 package dev.longboat.web;
 
+import dev.longboat.calls.Failure;
 import dev.longboat.calls.Failures;
-import dev.longboat.grpc.Failure;
 import dev.longboat.proto.v1.ErrorReason;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;

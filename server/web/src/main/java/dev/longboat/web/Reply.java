@@ -1,7 +1,7 @@
 package dev.longboat.web;
 
 import dev.longboat.calls.ConnectionBudget;
-import dev.longboat.grpc.RefusedException;
+import dev.longboat.calls.RefusedException;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;

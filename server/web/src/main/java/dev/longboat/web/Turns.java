@@ -2,7 +2,7 @@ package dev.longboat.web;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.longboat.calls.ConnectionBudget;
-import dev.longboat.grpc.RefusedException;
+import dev.longboat.calls.RefusedException;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.ExecutionException;

@@ -3,7 +3,7 @@ package dev.longboat.web;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.longboat.grpc.RefusedException;
+import dev.longboat.calls.RefusedException;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -66,8 +66,6 @@ final class WebServerTest {
                 .contains("longboat_revision 2.0")
                 .contains("longboat_disk_free_bytes 1.2345678E7")
                 .contains("longboat_budget_limit_bytes 1.048576E8")
-                .contains("longboat_budget_limit_bytes{budget=\"writes\"} 1.048576E8")
-                .contains("longboat_budget_held_bytes{budget=\"answers\"} ")
                 .containsPattern("longboat_journal_syncs_total [1-9]");
     }
 

@@ -1,6 +1,5 @@
 package dev.longboat.calls;
 
-import dev.longboat.grpc.Failure;
 import java.util.Optional;
 
 /// Something that a caller has begun and may leave unfinished: a request that is arriving, or an

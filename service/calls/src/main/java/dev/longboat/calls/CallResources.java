@@ -1,7 +1,6 @@
 package dev.longboat.calls;
 
 import dev.longboat.access.Access;
-import dev.longboat.grpc.Membership;
 import dev.longboat.proto.v1.NodeState;
 import java.util.concurrent.ScheduledExecutorService;
 

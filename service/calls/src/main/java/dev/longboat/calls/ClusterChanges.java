@@ -3,8 +3,6 @@ package dev.longboat.calls;
 import dev.longboat.access.Access;
 import dev.longboat.access.CredentialReview;
 import dev.longboat.access.Principal;
-import dev.longboat.grpc.Failure;
-import dev.longboat.grpc.RefusedException;
 import dev.longboat.proto.v1.ChangedCredential;
 import dev.longboat.proto.v1.ClusterChange;
 import dev.longboat.proto.v1.ClusterChanged;

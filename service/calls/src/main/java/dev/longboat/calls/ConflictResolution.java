@@ -6,8 +6,6 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Rank;
-import dev.longboat.grpc.Failure;
-import dev.longboat.grpc.RefusedException;
 import dev.longboat.proto.v1.BringBackRequest;
 import dev.longboat.proto.v1.BroughtBack;
 import dev.longboat.proto.v1.ErrorReason;

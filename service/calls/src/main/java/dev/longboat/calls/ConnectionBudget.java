@@ -1,8 +1,6 @@
 package dev.longboat.calls;
 
 import dev.longboat.engine.Caller;
-import dev.longboat.grpc.Failure;
-import dev.longboat.grpc.RefusedException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 

@@ -1,7 +1,5 @@
 package dev.longboat.calls;
 
-import dev.longboat.grpc.Failure;
-import dev.longboat.grpc.Membership;
 import dev.longboat.proto.v1.NodeDamage;
 import io.grpc.Status;
 import java.io.IOException;

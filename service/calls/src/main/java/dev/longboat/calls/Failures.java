@@ -18,8 +18,6 @@ import dev.longboat.api.StoreFailedException;
 import dev.longboat.api.StoreFormatException;
 import dev.longboat.api.StoreLockedException;
 import dev.longboat.disk.DamagedFileException;
-import dev.longboat.grpc.Failure;
-import dev.longboat.grpc.RefusedException;
 import dev.longboat.proto.v1.ErrorReason;
 import java.util.Base64;
 import java.util.Map;

@@ -3,8 +3,6 @@ package dev.longboat.calls;
 import com.google.protobuf.ByteString;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
-import dev.longboat.grpc.Failure;
-import dev.longboat.grpc.RefusedException;
 import dev.longboat.proto.v1.ErrorReason;
 import java.util.List;
 

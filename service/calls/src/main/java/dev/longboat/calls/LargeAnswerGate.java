@@ -1,7 +1,6 @@
 package dev.longboat.calls;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.longboat.grpc.Failure;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -1,7 +1,5 @@
 package dev.longboat.calls;
 
-import dev.longboat.grpc.Failure;
-import dev.longboat.grpc.RefusedException;
 import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.proto.v1.SiteChange;
 import dev.longboat.proto.v1.SiteStatus;

@@ -1,7 +1,5 @@
 package dev.longboat.calls;
 
-import dev.longboat.grpc.Failure;
-import dev.longboat.grpc.RefusedException;
 import dev.longboat.proto.v1.ErrorReason;
 
 /// Checks the numbers that callers send, so that the code behind can rely on them. Immutable.

@@ -1,7 +1,5 @@
 package dev.longboat.calls;
 
-import dev.longboat.grpc.Failure;
-import dev.longboat.grpc.RefusedException;
 import dev.longboat.proto.v1.ErrorReason;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executor;

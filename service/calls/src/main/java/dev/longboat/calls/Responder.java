@@ -2,7 +2,6 @@ package dev.longboat.calls;
 
 import dev.longboat.access.GuardedStore;
 import dev.longboat.api.Freshness;
-import dev.longboat.grpc.Failure;
 import java.util.function.BooleanSupplier;
 
 /// Where the answer to one request goes, or the reason why it failed: once, from any thread. Until

@@ -1,9 +1,6 @@
 package dev.longboat.calls;
 
 import dev.longboat.api.ScrubFinding;
-import dev.longboat.grpc.Failure;
-import dev.longboat.grpc.Membership;
-import dev.longboat.grpc.RefusedException;
 import dev.longboat.proto.v1.ClusterChange;
 import dev.longboat.proto.v1.ClusterChanged;
 import dev.longboat.proto.v1.ClusterStatus;

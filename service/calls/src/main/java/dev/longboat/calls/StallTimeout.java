@@ -1,6 +1,5 @@
 package dev.longboat.calls;
 
-import dev.longboat.grpc.Failure;
 import dev.longboat.proto.v1.ErrorReason;
 import java.time.Duration;
 import java.util.HashMap;

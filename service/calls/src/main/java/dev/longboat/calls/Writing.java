@@ -3,7 +3,6 @@ package dev.longboat.calls;
 import dev.longboat.api.Commit;
 import dev.longboat.api.Transaction;
 import dev.longboat.engine.Caller;
-import dev.longboat.grpc.Failure;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;

@@ -9,8 +9,6 @@
 /// messages. [SlowCalls] remembers which calls took long, and the [Pulse] how much was done in each
 /// second. An [AnswerSender] lets very large answers take turns.
 ///
-/// Three released types of this module are in the package `dev.longboat.grpc`.
-///
 /// **Files.** None.
 ///
 /// **Threads.** Those of a [PacedSender]. The program that assembles a server provides those of the

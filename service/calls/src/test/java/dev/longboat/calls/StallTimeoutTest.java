@@ -2,7 +2,6 @@ package dev.longboat.calls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longboat.grpc.Failure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -43,9 +43,7 @@ public interface JobQueue<T> {
     /// set aside after 20 tries, which take about an hour, or after five crashes in a row.
     ///
     /// @throws IllegalStateException inside a transaction
-    default JobWorkers startWorkers(WorkerOptions options, JobHandler<T> handler) {
-        throw new UnsupportedOperationException(getClass().getName() + " cannot start workers");
-    }
+    JobWorkers startWorkers(WorkerOptions options, JobHandler<T> handler);
 
     /// Claims the oldest job that is free, and waits up to `timeout` for one, without polling. The
     /// caller must close it. A job that the codec refuses is left to other workers for 15 minutes,
@@ -74,25 +72,17 @@ public interface JobQueue<T> {
 
     /// Counts the jobs by their status. It reads the state of each, so [#size] is cheaper. A job
     /// that is set aside meanwhile may count twice.
-    default JobCounts counts() {
-        throw new UnsupportedOperationException(getClass().getName() + " cannot count by status");
-    }
+    JobCounts counts();
 
     /// Returns the jobs that wait, pause or run, oldest first. The stream needs no closing.
-    default Stream<PendingJob> pending() {
-        throw new UnsupportedOperationException(getClass().getName() + " cannot list its jobs");
-    }
+    Stream<PendingJob> pending();
 
     /// Deletes a job that waits or pauses; false if it runs, is set aside, or does not exist.
     /// Inside a transaction, this is a part of it.
-    default boolean cancel(String id) {
-        throw new UnsupportedOperationException(getClass().getName() + " cannot cancel jobs");
-    }
+    boolean cancel(String id);
 
     /// Ends the pause of a job, which keeps its count of tries; false if no such job pauses.
-    default boolean resume(String id) {
-        throw new UnsupportedOperationException(getClass().getName() + " cannot resume jobs");
-    }
+    boolean resume(String id);
 
     /// Returns the jobs that were set aside, oldest first. The stream needs no closing.
     Stream<FailedJob> failed();

@@ -61,9 +61,7 @@ public interface StoreMap<K, V> extends ConcurrentMap<K, V> {
 
     /// Returns a view of the keys whose bytes begin with those of this one. It refuses to store
     /// others.
-    default StoreMap<K, V> startingWith(K key) {
-        throw new UnsupportedOperationException(getClass().getName() + " has no such view");
-    }
+    StoreMap<K, V> startingWith(K key);
 
     /// Returns a view in the opposite order.
     StoreMap<K, V> reversed();

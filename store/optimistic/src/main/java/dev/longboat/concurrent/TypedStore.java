@@ -24,9 +24,7 @@ public interface TypedStore {
     /// Returns a work queue. This reads and writes nothing.
     ///
     /// @param name the prefix of its keys, such as `mail/`; a missing last `/` is added
-    default <T> JobQueue<T> queue(String name, Codec<T> jobs) {
-        throw new UnsupportedOperationException(getClass().getName() + " has no queues");
-    }
+    <T> JobQueue<T> queue(String name, Codec<T> jobs);
 
     /// Sets whether this object refuses two mistakes from now on, for all threads, and returns it.
     /// Otherwise it logs a warning, once for each place in the program.
@@ -35,9 +33,7 @@ public interface TypedStore {
     ///   `IllegalStateException` before it is sent, also from a method that returns a future.
     /// - A map, queue or lock whose keys overlap those of another one of this object throws an
     ///   `IllegalArgumentException`. The same map or queue may be asked for again.
-    default TypedStore strict(boolean refuses) {
-        throw new UnsupportedOperationException(getClass().getName() + " has no strict mode");
-    }
+    TypedStore strict(boolean refuses);
 
     /// Runs a function as one serializable transaction, and returns its result. It is `transact`
     /// for code that uses only maps: all that the calling thread does with the maps of this store

@@ -67,11 +67,6 @@ public final class Labs {
         return List.copyOf(new CommandLine(new Labs()).getSubcommands().values());
     }
 
-    @Command(name = "crash-lab", hidden = true, mixinStandardHelpOptions = true, description = "Deprecated: use crash.")
-    static int crashLab(@Mixin Plan plan) throws Exception {
-        return crash(plan);
-    }
-
     @Command(
             name = "crash",
             mixinStandardHelpOptions = true,

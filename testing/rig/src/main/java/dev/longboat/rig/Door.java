@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 
 /// A door of `lbserver`. Immutable.
 public enum Door {
@@ -25,15 +24,12 @@ public enum Door {
     /// The text protocol, on a port of its own.
     TEXT;
 
-    private static final Map<String, Door> DEPRECATED_NAMES =
-            Map.of("a", BASIC, "c", TIMESTAMP, "d", COUNTER, "e", TEXT);
-
     /// Returns the door with this name.
     ///
     /// @throws IllegalArgumentException when there is none; the message lists all doors
     public static Door named(String name) {
         return Arrays.stream(values())
-                .filter(door -> door.toString().equals(name) || door == DEPRECATED_NAMES.get(name))
+                .filter(door -> door.toString().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
                         "no API is named '" + name + "'; there are " + Arrays.toString(values())));

@@ -52,9 +52,6 @@ record Imports(List<String> order) {
         if (compiled.matches()) {
             return Repository.module(compiled.group(1));
         }
-        if (Repository.RELEASED_IN_CALLS.contains(element.getName())) {
-            return "calls";
-        }
         if (name.equals(OURS + "concurrent")) {
             return "optimistic";
         }

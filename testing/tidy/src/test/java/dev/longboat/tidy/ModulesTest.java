@@ -86,7 +86,8 @@ final class ModulesTest {
 
     @Test
     void class_belongsToTheModuleThatCompiledIt() {
-        assertThat(Imports.module(MAIN.get("dev.longboat.grpc.Membership"))).isEqualTo("calls");
+        assertThat(Imports.module(MAIN.get("dev.longboat.concurrent.TypedStore")))
+                .isEqualTo("optimistic");
         assertThat(Imports.module(MAIN.get("dev.longboat.grpc.method.UnaryMethod")))
                 .isEqualTo("grpc");
     }

@@ -40,9 +40,7 @@ record PackageDoc(Source source) {
 
     /// Whether it describes a whole module, and not a package inside one.
     boolean isOfModule() {
-        return !source.isReleasedInCalls()
-                && !source.isApiPackage()
-                && !source.text().matches("(?s).*\npackage dev\\.longboat\\.\\w+\\..*");
+        return !source.isApiPackage() && !source.text().matches("(?s).*\npackage dev\\.longboat\\.\\w+\\..*");
     }
 
     /// Returns the numbers of the module's invariants, such as J1 and J2.

@@ -25,11 +25,6 @@ record Repository(Path root, List<String> directories) {
     /// clocks and files.
     static final Set<String> COMPOSERS = Set.of("server", "cli", "labs", "bench", "examples");
 
-    /// The only main classes outside the package of their module, `calls`. They were released under
-    /// these names, and an embedded quorum needs them without the module `grpc`.
-    static final Set<String> RELEASED_IN_CALLS =
-            Set.of("dev.longboat.grpc.Membership", "dev.longboat.grpc.Failure", "dev.longboat.grpc.RefusedException");
-
     private static final Pattern MODULE = Pattern.compile("<module>([\\w/]+)</module>");
     /// Modules that only collect or compile the work of others, and have no source code of their
     /// own.

@@ -37,12 +37,6 @@ record Source(String path, String text) {
         return fileName().equals("package-info.java");
     }
 
-    /// Whether it is one of [Repository#RELEASED_IN_CALLS], or the doc of their package there.
-    boolean isReleasedInCalls() {
-        return path.equals("service/calls/src/main/java/dev/longboat/grpc/" + fileName())
-                && (isPackageDoc() || Repository.RELEASED_IN_CALLS.contains("dev.longboat.grpc." + className()));
-    }
-
     /// Whether it belongs to the API of a module whose own package is internal. That API has a name
     /// that means something to users.
     boolean isApiPackage() {

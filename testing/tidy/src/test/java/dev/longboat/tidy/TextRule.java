@@ -16,7 +16,6 @@ enum TextRule {
             return !source.isJava()
                             || source.isModuleInfo()
                             || GUESTS.contains(source.module())
-                            || source.isReleasedInCalls()
                             || source.isApiPackage()
                             || source.path().contains("/java/dev/longboat/" + source.module() + "/")
                     ? Stream.empty()

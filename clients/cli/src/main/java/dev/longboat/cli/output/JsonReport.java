@@ -6,9 +6,9 @@ import dev.longboat.client.KeyValue;
 import dev.longboat.client.KeyVersion;
 import dev.longboat.client.PrefixHorizon;
 import dev.longboat.client.ServerStat;
+import dev.longboat.client.SurveyCalls.WaitingRule;
 import dev.longboat.client.Value;
 import dev.longboat.client.WatchEvent;
-import dev.longboat.proto.internal.WaitingRule;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -103,8 +103,8 @@ public final class JsonReport implements Report {
         rules.forEach(it ->
                 rows.row(it.prefix(), it.age().<Object>map(Duration::toMillis).orElse(""), it.oldestRevision()));
         Records waiting = new Records("retention_waits", "prefix", "compacted_revision", "until");
-        waits.forEach(it -> waiting.row(
-                Key.of(it.prefix()), it.compactedRevision(), it.until().toString()));
+        waits.forEach(it ->
+                waiting.row(it.prefix(), it.compactedRevision(), it.until().toString()));
         document(json -> {
             fields(json, StatFields.of(stat, List.of(), List.of(), zone));
             if (!rules.isEmpty()) {

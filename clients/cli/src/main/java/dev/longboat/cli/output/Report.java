@@ -6,8 +6,8 @@ import dev.longboat.client.KeyValue;
 import dev.longboat.client.KeyVersion;
 import dev.longboat.client.PrefixHorizon;
 import dev.longboat.client.ServerStat;
+import dev.longboat.client.SurveyCalls.WaitingRule;
 import dev.longboat.client.WatchEvent;
-import dev.longboat.proto.internal.WaitingRule;
 import java.io.IOException;
 import java.util.List;
 

@@ -1,11 +1,10 @@
 package dev.longboat.cli.output;
 
 import dev.longboat.cli.language.Phrase;
-import dev.longboat.client.Key;
 import dev.longboat.client.NodeState;
 import dev.longboat.client.PrefixHorizon;
 import dev.longboat.client.ServerStat;
-import dev.longboat.proto.internal.WaitingRule;
+import dev.longboat.client.SurveyCalls.WaitingRule;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -45,7 +44,7 @@ public final class StatFields {
     }
 
     private static Field waiting(WaitingRule rule, ZoneId zone) {
-        String prefix = ShownText.of(Key.of(rule.prefix()));
+        String prefix = ShownText.of(rule.prefix());
         String until = LOCAL_SECONDS.format(rule.until().atZone(zone));
         Phrase shown = rule.compactedRevision() == 0
                 ? Phrase.of("%s waits for the first Compact of an etcd client, at most until %s", prefix, until)

@@ -2,11 +2,11 @@ package dev.longboat.cli.classic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longboat.calls.Failure;
 import dev.longboat.cli.LbClient;
 import dev.longboat.cli.language.Words;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.ProcessEnvironment;
-import dev.longboat.grpc.Failure;
 import dev.longboat.proto.v1.ErrorReason;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;

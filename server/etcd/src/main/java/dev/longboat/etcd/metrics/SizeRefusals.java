@@ -1,6 +1,6 @@
 package dev.longboat.etcd.metrics;
 
-import dev.longboat.grpc.Failure;
+import dev.longboat.calls.Failure;
 import dev.longboat.transport.SparseLog;
 import io.grpc.Status;
 import java.util.EnumMap;

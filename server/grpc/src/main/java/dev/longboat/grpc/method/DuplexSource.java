@@ -1,6 +1,6 @@
 package dev.longboat.grpc.method;
 
-import dev.longboat.grpc.Failure;
+import dev.longboat.calls.Failure;
 import java.util.Optional;
 
 /// The messages of a call in which both sides send a stream. It takes the caller's [Requests] while

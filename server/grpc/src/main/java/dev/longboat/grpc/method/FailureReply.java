@@ -1,7 +1,7 @@
 package dev.longboat.grpc.method;
 
+import dev.longboat.calls.Failure;
 import dev.longboat.calls.Reply;
-import dev.longboat.grpc.Failure;
 import java.util.Optional;
 
 /// Chooses the answer that an API gives instead of an error, for client programs that cannot handle

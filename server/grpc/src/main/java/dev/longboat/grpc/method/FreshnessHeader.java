@@ -2,8 +2,8 @@ package dev.longboat.grpc.method;
 
 import dev.longboat.access.GuardedStore;
 import dev.longboat.api.Freshness;
-import dev.longboat.grpc.Failure;
-import dev.longboat.grpc.RefusedException;
+import dev.longboat.calls.Failure;
+import dev.longboat.calls.RefusedException;
 import dev.longboat.proto.v1.ErrorReason;
 import io.grpc.Metadata;
 import java.time.Duration;

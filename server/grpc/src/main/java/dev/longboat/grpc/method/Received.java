@@ -1,6 +1,6 @@
 package dev.longboat.grpc.method;
 
-import dev.longboat.grpc.Failure;
+import dev.longboat.calls.Failure;
 
 /// The result of reading a message from a caller. A message that cannot be read is a value too, so
 /// that its call is answered with a reason (G6). Immutable.

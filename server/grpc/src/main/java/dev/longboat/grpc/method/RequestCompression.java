@@ -3,7 +3,7 @@ package dev.longboat.grpc.method;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.longboat.calls.ConnectionBudget;
-import dev.longboat.grpc.RefusedException;
+import dev.longboat.calls.RefusedException;
 import io.grpc.Codec;
 import io.grpc.Context;
 import io.grpc.Decompressor;

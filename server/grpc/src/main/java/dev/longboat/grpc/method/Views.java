@@ -2,7 +2,7 @@ package dev.longboat.grpc.method;
 
 import dev.longboat.api.View;
 import dev.longboat.calls.Numbers;
-import dev.longboat.grpc.RefusedException;
+import dev.longboat.calls.RefusedException;
 import dev.longboat.proto.v1.ReadView;
 
 /// Turns the views that callers send into those of the store. Holds no state.

@@ -2,11 +2,11 @@ package dev.longboat.grpc.server;
 
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.View;
+import dev.longboat.calls.Failure;
 import dev.longboat.calls.Keys;
 import dev.longboat.calls.Limits;
 import dev.longboat.calls.Numbers;
-import dev.longboat.grpc.Failure;
-import dev.longboat.grpc.RefusedException;
+import dev.longboat.calls.RefusedException;
 import dev.longboat.grpc.method.Views;
 import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.proto.v1.RangeRequest;

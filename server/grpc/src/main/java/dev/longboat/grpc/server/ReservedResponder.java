@@ -3,10 +3,10 @@ package dev.longboat.grpc.server;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.api.Freshness;
 import dev.longboat.calls.ConnectionBudget;
+import dev.longboat.calls.Failure;
+import dev.longboat.calls.RefusedException;
 import dev.longboat.calls.Reply;
 import dev.longboat.calls.Responder;
-import dev.longboat.grpc.Failure;
-import dev.longboat.grpc.RefusedException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 

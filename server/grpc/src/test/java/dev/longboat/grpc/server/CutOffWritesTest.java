@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.api.Key;
 import dev.longboat.calls.ActiveCall;
+import dev.longboat.calls.Failure;
+import dev.longboat.calls.RefusedException;
 import dev.longboat.calls.Reply;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.grpc.Failure;
-import dev.longboat.grpc.RefusedException;
 import dev.longboat.grpc.method.BatchPolicy;
 import dev.longboat.grpc.method.BatchedMethod;
 import dev.longboat.grpc.method.FailureReply;

@@ -5,10 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import dev.longboat.calls.ActiveCall;
 import dev.longboat.calls.ConnectionBudget;
+import dev.longboat.calls.Failure;
 import dev.longboat.calls.Reply;
 import dev.longboat.calls.Responder;
 import dev.longboat.calls.StreamControl;
-import dev.longboat.grpc.Failure;
 import dev.longboat.grpc.method.CallMeter;
 import dev.longboat.grpc.method.Received;
 import dev.longboat.grpc.method.ReplySource;

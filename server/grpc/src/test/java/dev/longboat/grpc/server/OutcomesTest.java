@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.longboat.calls.ActiveCall;
+import dev.longboat.calls.Failure;
 import dev.longboat.calls.Reply;
 import dev.longboat.calls.Responder;
-import dev.longboat.grpc.Failure;
 import dev.longboat.grpc.method.BatchPolicy;
 import dev.longboat.grpc.method.BatchedMethod;
 import dev.longboat.grpc.method.FailureReply;

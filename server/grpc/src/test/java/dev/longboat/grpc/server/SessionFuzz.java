@@ -1,7 +1,7 @@
 package dev.longboat.grpc.server;
 
 import com.google.protobuf.CodedInputStream;
-import dev.longboat.grpc.RefusedException;
+import dev.longboat.calls.RefusedException;
 import java.io.IOException;
 
 /// Decodes any bytes as if a session's client had sent them. A coverage-guided fuzzer starts here,

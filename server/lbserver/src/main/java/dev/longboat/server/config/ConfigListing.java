@@ -2,6 +2,7 @@ package dev.longboat.server.config;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// Lists every setting as a line of a configuration file, with a comment that says where its value
 /// comes from. Immutable.
@@ -9,7 +10,7 @@ public final class ConfigListing {
     private ConfigListing() {}
 
     public static List<String> lines(Map<Setting, Given> given) {
-        return Setting.listed(given.keySet())
+        return Stream.of(Setting.values())
                 .map(setting -> {
                     Given value = given.getOrDefault(setting, new Given(setting.fallback(), "default"));
                     String line = setting.key() + ": " + quotedIfNeeded(value.text());

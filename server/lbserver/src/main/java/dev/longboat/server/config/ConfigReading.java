@@ -124,7 +124,7 @@ public final class ConfigReading {
                 word(Setting.LOG_LEVEL, List.of("error", "warn", "info", "debug", "trace")),
                 (int) numberOrAuto(Setting.READERS, machine.readers(), 1, 256),
                 machine.readersThatFit(),
-                size(Setting.CALL_BUDGET, autoCallBudgetBytes(network, heap), 16 * MIB),
+                size(Setting.CALL_BUDGET, callBudgetBytes(network, heap), 16 * MIB),
                 (int) number(Setting.PATIENCE_SECONDS, 5, 86_400),
                 (int) numberOrAuto(Setting.CONNECTIONS_MAX, machine.connectionsMax(), 1, 1_000_000),
                 largeAnswerBytesMax,
@@ -142,17 +142,6 @@ public final class ConfigReading {
                 textPort(),
                 (int) number(Setting.TEXT_IDLE_SECONDS, 0, 86_400),
                 given);
-    }
-
-    /// Returns what `auto` means for the budget of calls: the sum of its two deprecated parts, if
-    /// one of them has a size.
-    private long autoCallBudgetBytes(long network, long heap) {
-        if (text(Setting.WRITE_BUDGET).equals(AUTO)
-                && text(Setting.ANSWER_BUDGET).equals(AUTO)) {
-            return callBudgetBytes(network, heap);
-        }
-        return size(Setting.WRITE_BUDGET, Math.clamp(heap / 4, 32 * MIB, 512 * MIB), 16 * MIB)
-                + size(Setting.ANSWER_BUDGET, Math.clamp(Math.min(network, heap) / 4, 16 * MIB, 512 * MIB), 16 * MIB);
     }
 
     /// Returns the budget of calls if no size is named. The collector gives a long array whole

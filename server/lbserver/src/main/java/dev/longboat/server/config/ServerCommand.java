@@ -114,7 +114,7 @@ public final class ServerCommand {
     }
 
     private static OptionSpec option(Setting setting) {
-        OptionSpec.Builder option = OptionSpec.builder(setting.option()).hidden(setting.isDeprecated());
+        OptionSpec.Builder option = OptionSpec.builder(setting.option());
         if (setting.parameter().isEmpty()) {
             return option.arity("0")
                     .type(boolean.class)

@@ -4,8 +4,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
 
 /// A setting of the server. It has the same name as an option, as a variable of the environment and
 /// as a line of the configuration file. Immutable.
@@ -172,8 +170,6 @@ public enum Setting {
             "SIZE",
             "auto",
             "bytes of requests and answers in flight; one connection may hold a fifth of them, or less if other connections are busy"),
-    WRITE_BUDGET("write-budget", "SIZE", "auto", "deprecated: a part of --call-budget"),
-    ANSWER_BUDGET("answer-budget", "SIZE", "auto", "deprecated: the other part of --call-budget"),
     PATIENCE_SECONDS(
             "patience-seconds",
             "N",
@@ -346,17 +342,6 @@ public enum Setting {
                 || this == CLUSTER
                 || this == SHARE
                 || this == RETENTION_FOR;
-    }
-
-    /// Returns whether the setting is only kept for those who used it with an earlier release. The
-    /// help leaves it out.
-    boolean isDeprecated() {
-        return this == WRITE_BUDGET || this == ANSWER_BUDGET;
-    }
-
-    /// Returns the settings that a listing shows: the deprecated ones only if they were given.
-    public static Stream<Setting> listed(Set<Setting> given) {
-        return Arrays.stream(values()).filter(setting -> !setting.isDeprecated() || given.contains(setting));
     }
 
     /// Returns what the help says about the setting.

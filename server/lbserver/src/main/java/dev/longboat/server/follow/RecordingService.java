@@ -22,12 +22,11 @@ import dev.longboat.etcdproto.internal.copy.Sides;
 import dev.longboat.grpc.method.ReceivedMarshaller;
 import dev.longboat.grpc.method.ServiceAssembly;
 import dev.longboat.grpc.method.UnaryMethod;
+import dev.longboat.proto.internal.LiveCopyGrpc;
 import dev.longboat.proto.internal.RecordingState;
-import dev.longboat.proto.internal.WriteBackMethods;
 import dev.longboat.server.config.FollowConfig;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
-import io.grpc.ServiceDescriptor;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -53,9 +52,9 @@ public final class RecordingService implements BindableService {
 
     @Override
     public ServerServiceDefinition bindService() {
-        return new ServiceAssembly(new ServiceDescriptor(WriteBackMethods.COPY_SERVICE))
+        return new ServiceAssembly(LiveCopyGrpc.getServiceDescriptor())
                 .method(
-                        WriteBackMethods.RECORDING,
+                        LiveCopyGrpc.getRecordingMethod(),
                         new ReceivedMarshaller<>(
                                 ReceivedMarshaller.Decoder.of(BytesValue.parser()), Limits.REQUEST_BYTES_MAX),
                         new UnaryMethod<>(resources, (_, responder) -> {

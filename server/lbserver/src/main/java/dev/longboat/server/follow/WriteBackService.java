@@ -6,24 +6,23 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.longboat.access.Origin;
 import dev.longboat.access.Principal;
 import dev.longboat.calls.CallResources;
+import dev.longboat.calls.Failure;
 import dev.longboat.calls.Limits;
 import dev.longboat.calls.OneByOne;
 import dev.longboat.calls.ReaderPool;
+import dev.longboat.calls.RefusedException;
 import dev.longboat.calls.Reply;
 import dev.longboat.etcdproto.TxnRequest;
 import dev.longboat.etcdproto.TxnResponse;
 import dev.longboat.etcdproto.internal.connection.EtcdException;
-import dev.longboat.grpc.Failure;
-import dev.longboat.grpc.RefusedException;
 import dev.longboat.grpc.method.ReceivedMarshaller;
 import dev.longboat.grpc.method.ServiceAssembly;
 import dev.longboat.grpc.method.UnaryMethod;
-import dev.longboat.proto.internal.WriteBackMethods;
+import dev.longboat.proto.internal.WriteBackGrpc;
 import dev.longboat.proto.v1.ErrorReason;
 import io.grpc.BindableService;
 import io.grpc.Grpc;
 import io.grpc.ServerServiceDefinition;
-import io.grpc.ServiceDescriptor;
 import java.util.function.BiFunction;
 
 /// Offers a [WriteBack] to `lbclient`. Its calls wait for etcd, and so take turns on one thread.
@@ -46,16 +45,19 @@ public final class WriteBackService implements BindableService {
     public ServerServiceDefinition bindService() {
         ReceivedMarshaller<BytesValue> requests =
                 new ReceivedMarshaller<>(ReceivedMarshaller.Decoder.of(BytesValue.parser()), Limits.REQUEST_BYTES_MAX);
-        return new ServiceAssembly(new ServiceDescriptor(WriteBackMethods.SERVICE))
+        return new ServiceAssembly(WriteBackGrpc.getServiceDescriptor())
                 .method(
-                        WriteBackMethods.PROBE,
+                        WriteBackGrpc.getProbeMethod(),
                         requests,
                         new UnaryMethod<>(
                                 resources,
                                 (_, responder) -> responder.answer(Reply.of(BytesValue.getDefaultInstance()))))
-                .method(WriteBackMethods.PREFIX, requests, inTurn((_, _) -> ByteString.copyFromUtf8(etcd.prefix())))
-                .method(WriteBackMethods.CHECK, requests, inTurn(this::check))
-                .method(WriteBackMethods.TXN, requests, (call, headers) -> {
+                .method(
+                        WriteBackGrpc.getPrefixMethod(),
+                        requests,
+                        inTurn((_, _) -> ByteString.copyFromUtf8(etcd.prefix())))
+                .method(WriteBackGrpc.getCheckMethod(), requests, inTurn(this::check))
+                .method(WriteBackGrpc.getTxnMethod(), requests, (call, headers) -> {
                     Origin from = Origin.of(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
                     return inTurn((by, request) -> transact(by, from, request)).startCall(call, headers);
                 })

@@ -12,6 +12,7 @@ import dev.longboat.server.config.TrimConfig;
 import dev.longboat.text.Sizes;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Describes the settings of a server for its console. Immutable; holds no state.
 final class ShownSettings {
@@ -23,7 +24,7 @@ final class ShownSettings {
     ///
     /// @param store what the store itself keeps, with the limit of leases that holds now
     static ServerSettings of(ServerConfig config, StoreSettings store, TrimSettings trim, List<RetentionRule> rules) {
-        return new ServerSettings(Setting.listed(config.given().keySet())
+        return new ServerSettings(Stream.of(Setting.values())
                 .map(setting -> {
                     Given given = config.given().getOrDefault(setting, FALLBACK);
                     String text = given.source().isEmpty() ? setting.fallback() : given.text();

@@ -13,6 +13,7 @@ import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.engine.StoreVerifier;
 import dev.longboat.grpc.method.DamageFailover;
+import dev.longboat.grpc.server.AdviceService;
 import dev.longboat.server.backup.EmptyStart;
 import dev.longboat.server.backup.RunningBackups;
 import dev.longboat.server.backup.StartRepair;
@@ -24,7 +25,6 @@ import dev.longboat.server.follow.RecordingService;
 import dev.longboat.server.follow.RunningCopy;
 import dev.longboat.server.follow.WriteBack;
 import dev.longboat.server.follow.WriteBackService;
-import dev.longboat.server.health.AdviceService;
 import dev.longboat.server.health.CertificateCheck;
 import dev.longboat.server.health.HealthMonitor;
 import dev.longboat.server.listen.Backing;
@@ -242,7 +242,8 @@ public final class RunningServer implements Running {
                     .ifPresent(text -> listeners.add(Port.TEXT, text));
             Optional<WriteBack> writeBack = copy.flatMap(RunningCopy::writeBack);
             writeBack.ifPresent(etcd -> prepared.builder().addService(new WriteBackService(resources, etcd)));
-            prepared.builder().addService(new AdviceService(resources, store));
+            prepared.builder()
+                    .addService(new AdviceService(resources, () -> store.space().ruleWaits()));
             prepared.builder().addService(new RecordingService(resources, store, config.follow()));
             listeners.add(Port.GRPC, prepared.start(config, resources, around, tls));
             new EtcdServer.Prepared(config, resources, backing, tls, metrics, around)

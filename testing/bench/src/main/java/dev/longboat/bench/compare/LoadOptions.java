@@ -16,9 +16,6 @@ public final class LoadOptions {
     @Option(names = "--seconds", paramLabel = "S", description = "Length of a slice (default ${DEFAULT-VALUE}).")
     private double seconds = 3;
 
-    @Option(names = "--millis", paramLabel = "MS", hidden = true, description = "Deprecated: use --seconds.")
-    private int millis;
-
     @Option(names = "--warm-up", paramLabel = "S", description = "Before them (default: as long as a slice).")
     private double warmUp = -1;
 
@@ -106,7 +103,7 @@ public final class LoadOptions {
     }
 
     public Duration slice() {
-        return millis > 0 ? Duration.ofMillis(millis) : duration(seconds);
+        return duration(seconds);
     }
 
     Duration warmUp() {

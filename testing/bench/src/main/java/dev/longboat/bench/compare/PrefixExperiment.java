@@ -17,14 +17,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
 /// Reads everything below a prefix in one call, and measures the speed and the memory that the
@@ -36,7 +32,6 @@ import picocli.CommandLine.Option;
         name = ExperimentNames.PREFIX,
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        modelTransformer = PrefixExperiment.HidingLoad.class,
         description = "All pairs of one prefix read at once, in rounds: speed, and memory of the server.")
 public final class PrefixExperiment implements Callable<Integer> {
     @Mixin
@@ -48,25 +43,9 @@ public final class PrefixExperiment implements Callable<Integer> {
             description = "How often each system is read (default ${DEFAULT-VALUE}).")
     private int rounds = 9;
 
-    /// Deprecated. This experiment makes no load, so only the thresholds count.
-    @Mixin
-    private LoadOptions load = new LoadOptions();
-
-    /// Keeps the options of a load out of the help.
-    static final class HidingLoad implements IModelTransformer {
-        @Override
-        public CommandSpec transform(CommandSpec command) {
-            for (OptionSpec option :
-                    Objects.requireNonNull(command.mixins().get("load")).options()) {
-                command.remove(option).addOption(option.toBuilder().hidden(true).build());
-            }
-            return command;
-        }
-    }
-
     @Override
     public Integer call() throws Exception {
-        Experiment experiment = new Experiment(ExperimentNames.PREFIX, stores, load, "longboat", "etcd");
+        Experiment experiment = new Experiment(ExperimentNames.PREFIX, stores, new LoadOptions(), "longboat", "etcd");
         for (Workload workload : stores.workloads("4k")) {
             Rows known = experiment.results().rows(Sheet.PREFIXES);
             List<Contestant> open = experiment.contestants().stream()

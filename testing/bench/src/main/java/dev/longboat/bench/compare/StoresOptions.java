@@ -39,11 +39,6 @@ public final class StoresOptions {
             description = "Without --pairs: the size of all values in a store (default ${DEFAULT-VALUE}).")
     private String dataBytes = "256m";
 
-    @Option(names = "--keys", paramLabel = "N", split = ",", hidden = true, description = "Deprecated: use --pairs.")
-    void keys(List<Long> counts) {
-        pairs = counts;
-    }
-
     @Option(names = "--key-bytes", paramLabel = "N", description = "Length of a key (default 128).")
     private Optional<Integer> keyBytes = Optional.empty();
 

@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
@@ -54,13 +53,6 @@ public final class MemoryExperiment implements Callable<Integer> {
 
     @Option(names = "--range", paramLabel = "MIB", description = "Length of the range (default ${DEFAULT-VALUE}).")
     private int rangeMib = 200;
-
-    @Option(
-            names = "--pace",
-            paramLabel = "MIB",
-            hidden = true,
-            description = "Read the range once more, slowly: so much in a second.")
-    private int paceMib;
 
     @Override
     public Integer call() throws Exception {
@@ -108,22 +100,13 @@ public final class MemoryExperiment implements Callable<Integer> {
                 server,
                 rangeMib,
                 () -> Fill.store(pairs, server.endpoint()));
-        read("read them as one range", server, pairs, 0);
-        if (paceMib > 0) {
-            read("the same, " + paceMib + " MiB a second", server, pairs, 1e9 * PAIR_BYTES / MIB / paceMib);
-        }
-    }
-
-    private void read(String what, ServerProcess server, Dataset pairs, double nanosPerPair) throws Exception {
         AtomicLong read = new AtomicLong();
         try (Connection connection = server.connect("", 1)) {
-            observe(what, server, rangeMib, () -> {
-                long started = System.nanoTime();
-                connection.scan(pairs.prefix(), (_, _) -> {
-                    long due = started + (long) (read.incrementAndGet() * nanosPerPair);
-                    LockSupport.parkNanos(due - System.nanoTime());
-                });
-            });
+            observe(
+                    "read them as one range",
+                    server,
+                    rangeMib,
+                    () -> connection.scan(pairs.prefix(), (_, _) -> read.incrementAndGet()));
         }
         if (read.get() != pairs.pairs()) {
             throw new IllegalStateException("the range gave " + read + " of " + pairs.pairs() + " pairs");

@@ -3,7 +3,6 @@ package dev.longboat.cli.verbs.admin;
 import dev.longboat.api.BackupException;
 import dev.longboat.backup.BackupCatalogue;
 import dev.longboat.backup.BackupDirectory;
-import dev.longboat.backup.BackupPart;
 import dev.longboat.backup.BackupRepository;
 import dev.longboat.backup.HeldFile;
 import dev.longboat.backup.ObjectStore;
@@ -17,9 +16,7 @@ import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.options.BucketOptions;
-import dev.longboat.client.Key;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.View;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.FileErrors;
 import dev.longboat.s3.BackupLocation;
@@ -27,7 +24,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -77,8 +73,7 @@ public final class BackupVerb implements Verb {
     private ExitCode toDirectory(Call call, Path path) throws IOException {
         try (BackupDirectory directory = BackupDirectory.open(path)) {
             directory.catalogue().ifPresent(this::requireIncremental);
-            BackupReceiver receiver = receive(
-                    call, BackupMark.heldBy(directory), notBehind(call, directory.catalogue(), directory::accept));
+            BackupReceiver receiver = receive(call, BackupMark.heldBy(directory), directory::accept);
             return report(call, directory.received().orElseThrow(), receiver);
         }
     }
@@ -89,7 +84,7 @@ public final class BackupVerb implements Verb {
             upload.catalogue().ifPresent(this::requireIncremental);
             List<HeldFile> held = BackupMark.addedTo(
                     upload.held(), BackupListing.of(objects).lines().supersededByManual());
-            BackupReceiver receiver = receive(call, held, notBehind(call, upload.catalogue(), upload::accept));
+            BackupReceiver receiver = receive(call, held, upload::accept);
             RepositoryUpload.Published published = upload.publish(() -> {});
             try {
                 published.prune(1);
@@ -116,37 +111,6 @@ public final class BackupVerb implements Verb {
                     to + " holds a backup, but the store lacks its changes, or cannot prove that it has them,"
                             + " as after a rollback or a restore: name another place",
                     e);
-        }
-    }
-
-    /// Compares revisions, for the servers of earlier releases, which ignore marks.
-    private BackupReceiver.Destination notBehind(
-            Call call, Optional<BackupCatalogue> present, BackupReceiver.Destination destination) {
-        return part -> {
-            if (part instanceof BackupPart.Begin begin
-                    && present.isPresent()
-                    && present.get().store().equals(begin.store())
-                    && (present.get().revision() > begin.revision()
-                            || hasSkipped(call, present.get().revision()))) {
-                throw new BackupException(
-                        to + " holds a backup of revision " + present.get().revision() + ", but the store is at "
-                                + begin.revision() + " and lacks its changes: name another place");
-            }
-            destination.accept(part);
-        };
-    }
-
-    /// Whether the store was restored from a backup that ends before a revision.
-    private static boolean hasSkipped(Call call, long revision) {
-        if (revision == 0) {
-            return false;
-        }
-        try {
-            var _ = call.client().version(Key.of("any"), View.at(revision));
-            return false;
-        } catch (LongboatException e) {
-            // A trimmed past or a damaged table must not stop a backup.
-            return e.reason().equals("REVISION_LOST");
         }
     }
 

@@ -10,8 +10,6 @@ import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.client.HealthCondition;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.internal.AdviceCalls;
-import dev.longboat.proto.internal.AdviceMethods;
 import java.io.IOException;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -28,9 +26,8 @@ import picocli.CommandLine.Command;
 public final class HealthVerb implements Verb {
     @Override
     public ExitCode run(Call call) throws IOException {
-        List<HealthCondition> conditions =
-                AdviceCalls.of(call.client().cluster()).conditions();
-        boolean isHealthy = conditions.stream().allMatch(it -> it.name().equals(AdviceMethods.OPTIONS_DIFFER));
+        List<HealthCondition> conditions = call.client().cluster().conditions();
+        boolean isHealthy = conditions.stream().allMatch(it -> it.name().equals("options_differ"));
         if (call.format() == OutputFormat.table) {
             show(call, conditions);
         } else {
@@ -61,7 +58,7 @@ public final class HealthVerb implements Verb {
     /// Names the conditions after a verdict that does not cover them all.
     static void mention(Call call) {
         try {
-            List<String> names = AdviceCalls.of(call.client().cluster()).conditions().stream()
+            List<String> names = call.client().cluster().conditions().stream()
                     .map(HealthCondition::name)
                     .distinct()
                     .toList();
@@ -69,7 +66,7 @@ public final class HealthVerb implements Verb {
                 call.say("this needs attention: %s; see lbclient health", ShownText.of(String.join(", ", names)));
             }
         } catch (LongboatException _) {
-            // A server of an earlier release has no such list.
+            // The verdict stands without this.
         }
     }
 }

@@ -10,8 +10,6 @@ import dev.longboat.cli.verbs.options.PastTime;
 import dev.longboat.client.CaRotation;
 import dev.longboat.client.CaRotation.CaStage;
 import dev.longboat.client.ClusterCalls;
-import dev.longboat.client.LongboatException;
-import io.grpc.Status;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,28 +66,19 @@ final class RotationSteps {
             throw new UsageException("%s takes no %s", step, "--since");
         }
         checkOutput();
-        try {
-            if (step.equals("issue") && !force && wouldLockOut(call)) {
-                call.say(
-                        "this client does not trust the new CA, so others may not either: give them the file from lbclient cluster rotate-ca --ca-out FILE, and repeat this");
-                return ExitCode.REFUSED;
-            }
-            CaRotation rotation =
-                    wanted.isPresent() ? call.client().cluster().rotateCa(wanted.get(), force) : status(call);
-            updateLogins(call, rotation);
-            if (caOut != null) {
-                Path file = Files.exists(caOut) ? caOut.toRealPath() : caOut;
-                TlsFile.replace(file, updated(call.target().authority(), rotation), false);
-            }
-            new RotationPage(rotation, isOfCluster(call.target().authority(), rotation)).show(call, wanted.isPresent());
-            return rotation.done() ? ExitCode.OK : ExitCode.DEGRADED;
-        } catch (LongboatException.ServerFault e) {
-            if (Status.fromThrowable(e).getCode() != Status.Code.UNIMPLEMENTED) {
-                throw e;
-            }
-            call.say("the server has an earlier release: upgrade all nodes before you replace the CA");
+        if (step.equals("issue") && !force && wouldLockOut(call)) {
+            call.say(
+                    "this client does not trust the new CA, so others may not either: give them the file from lbclient cluster rotate-ca --ca-out FILE, and repeat this");
             return ExitCode.REFUSED;
         }
+        CaRotation rotation = wanted.isPresent() ? call.client().cluster().rotateCa(wanted.get(), force) : status(call);
+        updateLogins(call, rotation);
+        if (caOut != null) {
+            Path file = Files.exists(caOut) ? caOut.toRealPath() : caOut;
+            TlsFile.replace(file, updated(call.target().authority(), rotation), false);
+        }
+        new RotationPage(rotation, isOfCluster(call.target().authority(), rotation)).show(call, wanted.isPresent());
+        return rotation.done() ? ExitCode.OK : ExitCode.DEGRADED;
     }
 
     /// Refuses a file that cannot be replaced, before a step is taken.

@@ -4,7 +4,6 @@ import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.internal.AdviceCalls;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 
@@ -21,12 +20,11 @@ public final class StatVerb implements Verb {
                 .stat(
                         call.client().stat(),
                         call.client().survey().prefixHorizons(),
-                        AdviceCalls.of(call.client().cluster()).waitingRules());
+                        call.client().survey().waitingRules());
         try {
             var _ = ClockVerb.warnIfAhead(call, call.client().clock().read());
         } catch (LongboatException _) {
-            // The statistics stand without this, which a server of an earlier release does not
-            // tell.
+            // The statistics stand without this.
         }
         return ExitCode.OK;
     }

@@ -57,8 +57,7 @@ record EtcdDialog(Call call, int limit, boolean dryRun, boolean isConfirmed) {
     static Optional<Key> followed(Call call) {
         Optional<Key> prefix = server(call).prefix();
         if (prefix.isEmpty()) {
-            call.say(
-                    "refused: --in-etcd needs a server of release 1.4.0 or later that follows an etcd with --follow-write");
+            call.say("refused: --in-etcd needs a server that follows an etcd with --follow-write");
         }
         return prefix;
     }

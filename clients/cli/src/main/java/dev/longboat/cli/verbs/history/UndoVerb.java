@@ -17,9 +17,7 @@ import dev.longboat.client.Undo;
 import dev.longboat.client.UndoBatch;
 import dev.longboat.client.UndoPreview;
 import dev.longboat.client.Undone;
-import io.grpc.Status;
 import java.io.IOException;
-import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -43,7 +41,6 @@ import picocli.CommandLine.Parameters;
         })
 public final class UndoVerb implements Verb {
     private static final int LISTED = 100;
-    private static final Undone NOTHING = new Undone(0, 0, 0, 0, List.of());
 
     @Parameters(
             index = "0",
@@ -99,14 +96,7 @@ public final class UndoVerb implements Verb {
             }
             boolean isOneWhole =
                     asked.count() == 1 && prefix.isEmpty() && call.skipped().isEmpty();
-            return report(call, undo, isOneWhole ? oneByOne(call, asked) : inBatches(call, undo));
-        } catch (LongboatException.ServerFault e) {
-            if (Status.fromThrowable(e).getCode() != Status.Code.UNIMPLEMENTED) {
-                throw e;
-            }
-            call.say(
-                    "the server has an earlier release: it undoes whole revisions, one by one, and no key goes back more than one step");
-            return dryRun || !prefix.isEmpty() ? ExitCode.REFUSED : report(call, undo, oneByOne(call, asked));
+            return report(call, undo, isOneWhole ? call.client().undo(asked.fromNewest(0)) : inBatches(call, undo));
         } catch (LongboatException e) {
             if (SkipOption.avoids(e)) {
                 call.say(
@@ -134,23 +124,6 @@ public final class UndoVerb implements Verb {
             }
             batch = call.skippingCalls().undoBatch(undo.from(batch.next().get()));
             sum = sum.plus(batch.undone());
-        }
-        return sum;
-    }
-
-    /// Uses the call that servers of every release have.
-    private static Undone oneByOne(Call call, RevisionRanges asked) {
-        Undone sum = NOTHING;
-        for (long count = 0; count < asked.count(); count++) {
-            long revision = asked.fromNewest(count);
-            try {
-                sum = sum.plus(call.client().undo(revision));
-            } catch (LongboatException e) {
-                if (count > 0) {
-                    call.say("the revisions after %d were undone; what follows is about that revision", revision);
-                }
-                throw e;
-            }
         }
         return sum;
     }

@@ -74,9 +74,7 @@ final class BatchWriter implements PairSink {
                 if (!Batches.isTooLarge(puts.size(), e)) {
                     throw e;
                 }
-                // A server of an earlier release names its limit. Another is smaller.
-                String limit = e.details().get("count_max");
-                keysMax = limit == null ? puts.size() / 2 : Math.min(Integer.parseInt(limit), puts.size() - 1);
+                keysMax = puts.size() / 2;
             }
         }
         batchBytes = 0;

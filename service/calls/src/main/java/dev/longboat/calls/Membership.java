@@ -1,6 +1,5 @@
-package dev.longboat.grpc;
+package dev.longboat.calls;
 
-import dev.longboat.calls.PeerTraffic;
 import dev.longboat.proto.v1.ClusterChange;
 import dev.longboat.proto.v1.ClusterChanged;
 import dev.longboat.proto.v1.ClusterStatus;

@@ -1,4 +1,4 @@
-package dev.longboat.grpc;
+package dev.longboat.calls;
 
 /// Carries a [Failure] from where a request is read to where its call is answered. It has no stack
 /// trace, because the mistake is the caller's and not ours. Immutable.

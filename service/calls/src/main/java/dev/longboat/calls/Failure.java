@@ -1,4 +1,4 @@
-package dev.longboat.grpc;
+package dev.longboat.calls;
 
 import com.google.protobuf.Any;
 import com.google.rpc.ErrorInfo;

@@ -1,0 +1,61 @@
+package dev.longboat.grpc.server;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.BytesValue;
+import dev.longboat.calls.CallResources;
+import dev.longboat.calls.Reading;
+import dev.longboat.calls.Reply;
+import dev.longboat.calls.Responder;
+import dev.longboat.engine.RuleWait;
+import dev.longboat.grpc.method.ServiceAssembly;
+import dev.longboat.grpc.method.UnaryMethod;
+import dev.longboat.proto.internal.AdviceGrpc;
+import dev.longboat.proto.v1.ListConditionsRequest;
+import dev.longboat.proto.v1.ListConditionsResponse;
+import io.grpc.BindableService;
+import io.grpc.ServerServiceDefinition;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.function.Supplier;
+
+/// Tells `lbclient` what is worth knowing although the server is healthy. Safe for concurrent use.
+public record AdviceService(CallResources resources, Supplier<List<RuleWait>> waits) implements BindableService {
+    @Override
+    public ServerServiceDefinition bindService() {
+        return new ServiceAssembly(AdviceGrpc.getServiceDescriptor())
+                .method(
+                        AdviceGrpc.getConditionsMethod(),
+                        SitesService.received(ListConditionsRequest.parser()),
+                        UnaryMethod.forObservers(resources, (_, responder) -> conditions(responder)))
+                .method(
+                        AdviceGrpc.getWaitingRulesMethod(),
+                        SitesService.received(BytesValue.parser()),
+                        UnaryMethod.forObservers(resources, (_, responder) -> waitingRules(responder)))
+                .build();
+    }
+
+    private void conditions(Responder responder) {
+        responder.store().requireReadingAll();
+        Reading.when(
+                resources.statistics().conditions(),
+                responder,
+                report -> responder.answer(Reply.of(ListConditionsResponse.newBuilder()
+                        .addAllConditions(report.conditions())
+                        .build())));
+    }
+
+    private void waitingRules(Responder responder) {
+        responder.store().requireAnyRight();
+        ByteString rules = ByteString.EMPTY;
+        for (RuleWait it : waits.get()) {
+            byte[] prefix = it.rule().prefix().bytes();
+            rules = rules.concat(ByteString.copyFrom(ByteBuffer.allocate(2 * Long.BYTES + Integer.BYTES + prefix.length)
+                    .putLong(it.compactedRevision())
+                    .putLong(it.until().toEpochMilli())
+                    .putInt(prefix.length)
+                    .put(prefix)
+                    .array()));
+        }
+        responder.answer(Reply.of(BytesValue.of(rules)));
+    }
+}
