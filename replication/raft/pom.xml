@@ -15,6 +15,8 @@
   <properties>
     <forkCount>${longboat.test.forks}</forkCount>
     <longboat.test.jit>4</longboat.test.jit>
+    <!-- An option of the JVM that scripts/sim sets for a long search. -->
+    <longboat.test.search/>
   </properties>
 
   <dependencies>
@@ -27,4 +29,13 @@
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration><argLine>${longboat.test.args} ${longboat.test.search}</argLine></configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

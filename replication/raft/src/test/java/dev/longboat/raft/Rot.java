@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 
 /// Damages and removes the files of one machine at a time, until that has healed. It checks against
 /// the disk that a node calls itself sound only when the damage that it knew of is gone (RA18).
@@ -160,10 +159,16 @@ final class Rot {
     /// Flips a bit that is no padding.
     private void flipContent(AtRest disk, String file, int from) {
         byte[] bytes = disk.bytes(file);
-        int[] places =
-                IntStream.range(from, bytes.length).filter(at -> bytes[at] != 0).toArray();
-        if (places.length > 0) {
-            disk.flipBit(file, (long) Byte.SIZE * places[samples.below(places.length)] + samples.below(Byte.SIZE));
+        int count = 0;
+        for (int at = from; at < bytes.length; at++) {
+            count += bytes[at] == 0 ? 0 : 1;
+        }
+        if (count > 0) {
+            int at = from - 1;
+            for (int left = samples.below(count); left >= 0; left -= bytes[at] == 0 ? 0 : 1) {
+                at++;
+            }
+            disk.flipBit(file, (long) Byte.SIZE * at + samples.below(Byte.SIZE));
         }
     }
 

@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 
 /// Runs a property with many seeds, and names the one with which it fails.
 ///
@@ -53,26 +54,40 @@ public final class Seeds {
         seeds.forEach(seed -> run(seed, property));
     }
 
-    /// Does the same as [#run(int, Property)], on as many threads as `-Dlongboat.threads` says, or
-    /// else on one. The property must not depend on the thread in which it runs.
+    /// Searches with the same seeds as [#run(int, Property)], on as many threads as
+    /// `-Dlongboat.threads` says, or else on one. It goes on after a failure. The property must not
+    /// depend on the thread in which it runs.
+    ///
+    /// @throws AssertionError with all seeds for which the property does not hold, in groups
     public void runOnThreads(int count, Property property) {
+        runOnThreads(seeds(share(count)), property);
+    }
+
+    void runOnThreads(List<Long> seeds, Property property) {
         long begunNanos = System.nanoTime();
         long nanosMax = TimeUnit.MINUTES.toNanos(Long.getLong("longboat.minutes", Long.MAX_VALUE));
+        Findings findings = new Findings();
+        LongAdder tried = new LongAdder();
         try (ExecutorService threads = Executors.newFixedThreadPool(Integer.getInteger("longboat.threads", 1))) {
             List<Future<?>> runs = new ArrayList<>();
-            seeds(share(count))
-                    .forEach(seed -> runs.add(threads.submit(() -> {
-                        if (System.nanoTime() - begunNanos < nanosMax) {
-                            run(seed, property);
-                        }
-                    })));
+            seeds.forEach(seed -> runs.add(threads.submit(() -> {
+                if (System.nanoTime() - begunNanos < nanosMax) {
+                    tried.increment();
+                    try {
+                        run(seed, property);
+                    } catch (AssertionError failure) {
+                        findings.add(seed, failure);
+                    }
+                }
+            })));
             try {
                 for (Future<?> run : runs) {
                     run.get();
                 }
             } finally {
-                runs.forEach(run -> run.cancel(false)); // A failure is told without waiting for the rest.
+                runs.forEach(run -> run.cancel(false)); // The JVM is in trouble, or the test is over.
             }
+            findings.requireNone(tried.sum());
         } catch (ExecutionException e) {
             throw new AssertionError(e.getMessage(), e);
         } catch (InterruptedException e) {

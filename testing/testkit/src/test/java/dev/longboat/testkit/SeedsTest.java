@@ -42,6 +42,23 @@ final class SeedsTest {
     }
 
     @Test
+    void search_goesOnAfterAFailure_andGroupsWhatItFinds() {
+        Property property = seed -> {
+            if (seed == 1) {
+                throw new IOException("a value is lost");
+            }
+            if (seed % 2 == 0) {
+                throw new AssertionError("at " + 100 * seed + " ms: node 3f" + seed + "a misses " + List.of(seed, "x"));
+            }
+        };
+
+        assertThatThrownBy(() -> Seeds.of(SeedsTest.class).runOnThreads(List.of(1L, 2L, 3L, 4L, 5L, 6L), property))
+                .hasMessageStartingWith("4 of 6 seeds fail:\n3 alike, [2, 4, 6]\n    seed 2 (again: -Dtest=SeedsTest")
+                .hasMessageContaining("1 alike, [1]\n    seed 1 (again: ")
+                .hasMessageEndingWith("a value is lost");
+    }
+
+    @Test
     void shrink_leavesNothingThatCouldBeLeftOut() {
         List<Integer> operations = IntStream.range(0, 1000).boxed().toList();
         List<Integer> shortest = Shrink.list(
