@@ -1,5 +1,6 @@
 package dev.longboat.raft;
 
+import dev.longboat.engine.internal.repair.CommittedVersion;
 import dev.longboat.engine.internal.repair.PieceCopy;
 import dev.longboat.engine.internal.repair.PieceQuery;
 import dev.longboat.engine.internal.repair.ReplicaDamage;
@@ -19,13 +20,17 @@ final class FormerStores implements Closeable {
     private static final System.Logger LOGGER = System.getLogger("dev.longboat.raft");
 
     private final NodeDirectory directory;
+    private final ReplicaDamage present;
+    private final RaftLog log;
     private final boolean includesOwn;
 
     /// Those that have been searched, by the names of their directories.
     private final Map<String, ValueSalvage> open = new TreeMap<>();
 
-    FormerStores(NodeDirectory directory, boolean includesOwn) {
+    FormerStores(NodeDirectory directory, ReplicaDamage present, RaftLog log, boolean includesOwn) {
         this.directory = directory;
+        this.present = present;
+        this.log = log;
         this.includesOwn = includesOwn;
     }
 
@@ -34,8 +39,12 @@ final class FormerStores implements Closeable {
         return Stream.concat(
                         directory.formerStores().stream(),
                         Stream.of(directory.storeName()).filter(_ -> includesOwn))
-                .flatMap(name -> salvage(name).flatMap(store -> store.find(query)).stream())
+                .flatMap(name -> salvage(name).flatMap(store -> store.find(query, versionOf(query))).stream())
                 .findFirst();
+    }
+
+    private Optional<CommittedVersion> versionOf(PieceQuery query) {
+        return present.exchange().versionOf(query, log.applied().term());
     }
 
     private Optional<ValueSalvage> salvage(String name) {
@@ -50,7 +59,7 @@ final class FormerStores implements Closeable {
     }
 
     /// Deletes those that have nothing which the present store lacks.
-    void deleteUseless(ReplicaDamage present) {
+    void deleteUseless() {
         if (directory.formerStores().isEmpty() || includesOwn || present.hasSuspects()) {
             return;
         }

@@ -76,7 +76,7 @@ final class Repairs implements Closeable {
         this.context = context;
         this.facts = facts;
         this.upkeep = new DamageUpkeep(sender, replica, directory, context);
-        this.formerStores = new FormerStores(directory, isStandIn());
+        this.formerStores = new FormerStores(directory, damage, log, isStandIn());
         this.pieceFetches = List.of(
                 new PieceFetch(sender, replica, formerStores, options.messageBytes(), true),
                 new PieceFetch(sender, replica, formerStores, options.messageBytes(), false));
@@ -202,7 +202,7 @@ final class Repairs implements Closeable {
     void keepBooks() throws IOException {
         upkeep.countRepairs();
         damage.allowRepairs(may(Action.REPAIR));
-        formerStores.deleteUseless(damage);
+        formerStores.deleteUseless();
     }
 
     private void replaceDamagedTables(boolean isFetching) throws IOException {

@@ -7,6 +7,8 @@ import dev.longboat.raft.internal.DamageReport;
 import dev.longboat.testkit.AtRest;
 import dev.longboat.testkit.SimDisk;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -83,6 +85,25 @@ record Damage(Trio trio) implements AutoCloseable {
             }
         }
         return files.getLast();
+    }
+
+    /// Flips a bit in the map of a value with several pieces, which says where they lie.
+    void ofMap(NodeId node, int number) {
+        AtRest disk = trio.disk(node).atRest();
+        ByteBuffer length = ByteBuffer.allocate(2 * Long.BYTES).order(ByteOrder.LITTLE_ENDIAN);
+        String head = new String(length.putLong(0, value(number).length()).array(), StandardCharsets.ISO_8859_1);
+        boolean hasSeenValue = false;
+        for (String name : files(node, ".seg")) {
+            String bytes = new String(disk.bytes(name), StandardCharsets.ISO_8859_1);
+            int from = hasSeenValue ? 0 : bytes.indexOf(mark(number));
+            hasSeenValue = from >= 0;
+            int at = hasSeenValue ? bytes.indexOf(head, from) : -1;
+            if (at >= 0) {
+                disk.flipBit(name, (long) Byte.SIZE * (at + head.length()));
+                return;
+            }
+        }
+        throw new AssertionError("no segment has the map");
     }
 
     /// Flips a bit in the block with [#IN_A_TABLE].

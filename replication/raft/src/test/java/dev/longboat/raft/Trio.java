@@ -245,6 +245,11 @@ final class Trio implements NodeRunner, AutoCloseable {
         clock.advance(time);
     }
 
+    /// Sets the wall clocks of all nodes ahead or back.
+    void stepWall(Duration time) {
+        clock.stepWall(time);
+    }
+
     long millis() {
         return TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos());
     }

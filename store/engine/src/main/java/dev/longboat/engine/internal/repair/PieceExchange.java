@@ -11,6 +11,7 @@ import dev.longboat.engine.internal.lsm.SegmentPins;
 import dev.longboat.engine.internal.lsm.TableSet;
 import dev.longboat.engine.internal.lsm.ValueReader;
 import dev.longboat.journal.Pointer;
+import dev.longboat.rows.Change;
 import dev.longboat.rows.ExtentMap;
 import dev.longboat.rows.KeyList;
 import dev.longboat.rows.Piece;
@@ -48,6 +49,22 @@ public final class PieceExchange {
             return values.whereNow(query.storedKey(), query.revision()).flatMap(value -> read(query, value));
         } catch (StoreException _) {
             return Optional.empty(); // A damaged table has reported itself.
+        }
+    }
+
+    /// Returns the row of the version that is asked for; empty if this node cannot read one.
+    public Optional<CommittedVersion> versionOf(PieceQuery query, long appliedTerm) {
+        TableSet set = store.state().hold();
+        try {
+            return set.find(query.storedKey(), query.revision())
+                    .filter(change -> change.at().revision() == query.revision())
+                    .flatMap(change -> change instanceof Change.Put put
+                            ? Optional.of(new CommittedVersion(put, appliedTerm))
+                            : Optional.empty());
+        } catch (IOException | StoreException _) {
+            return Optional.empty();
+        } finally {
+            store.state().release(set);
         }
     }
 

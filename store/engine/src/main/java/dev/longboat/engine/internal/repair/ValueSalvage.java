@@ -2,8 +2,6 @@ package dev.longboat.engine.internal.repair;
 
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.Disk;
-import dev.longboat.engine.internal.check.FoundPlaces;
-import dev.longboat.engine.internal.lsm.DraftSheets;
 import dev.longboat.engine.internal.lsm.TableFiles;
 import dev.longboat.engine.internal.lsm.ValueReader;
 import dev.longboat.journal.FrameHead;
@@ -12,13 +10,10 @@ import dev.longboat.journal.JournalReader;
 import dev.longboat.journal.Pointer;
 import dev.longboat.manifest.ManifestState;
 import dev.longboat.rows.Change;
-import dev.longboat.rows.Effect;
-import dev.longboat.rows.EntryCodec;
 import dev.longboat.rows.ExtentMap;
 import dev.longboat.rows.Piece;
 import dev.longboat.rows.RowCodec;
 import dev.longboat.rows.Stored;
-import dev.longboat.rows.UploadMaps;
 import dev.longboat.table.BlockCache;
 import dev.longboat.table.Table;
 import java.io.Closeable;
@@ -26,9 +21,7 @@ import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Matcher;
@@ -46,12 +39,7 @@ public final class ValueSalvage implements Closeable {
     private final JournalReader journal;
     private final BlockCache cache = new BlockCache(0);
     private final List<Table> tables = new ArrayList<>();
-
-    /// The values in the newest entries, by their stored keys.
-    private final Map<ByteBuffer, List<Stored>> recent = new HashMap<>();
-
-    private final DraftSheets sheets = new DraftSheets();
-    private final UploadMaps maps = new UploadMaps();
+    private final RecentValues recent;
     private boolean hasSeenAllRows = true;
 
     private interface Reading {
@@ -63,6 +51,7 @@ public final class ValueSalvage implements Closeable {
         UUID id = store.id();
         this.disk = store.disk();
         this.journal = new JournalReader(disk, id);
+        this.recent = new RecentValues(commitTimeOf(store));
         readRows(() -> openTables(store, id));
         readRows(() -> newestSegments(store)
                 .forEach(segment -> readRows(() -> {
@@ -70,6 +59,14 @@ public final class ValueSalvage implements Closeable {
                             disk, segment, (head, written, payload) -> readRows(() -> take(head, written, payload)));
                     hasSeenAllRows &= isComplete;
                 })));
+    }
+
+    private static long commitTimeOf(StoppedStore store) {
+        try {
+            return store.manifest().applied().totals().commitTime();
+        } catch (IOException _) {
+            return Long.MAX_VALUE;
+        }
     }
 
     private void readRows(Reading reading) {
@@ -105,23 +102,7 @@ public final class ValueSalvage implements Closeable {
     /// A damaged entry is read too, because the damage may lie in another of its values.
     private void take(FrameHead head, Pointer written, ByteBuffer payload) {
         hasSeenAllRows &= written.matches(payload);
-        switch (head.type()) {
-            case MAP -> maps.add(written.position(), written.generation(), payload);
-            case SHEET -> sheets.add(payload);
-            case ENTRY ->
-                EntryCodec.decode(
-                        payload,
-                        new FoundPlaces(written.position(), written.generation(), maps, sheets.draft(), true),
-                        this::take);
-            case EXTENT, MARK, TRUNCATION -> {}
-        }
-    }
-
-    private void take(Effect effect) {
-        if (effect.change() instanceof Change.Put put) {
-            recent.computeIfAbsent(ByteBuffer.wrap(effect.storedKey()), _ -> new ArrayList<>())
-                    .add(put.value());
-        }
+        recent.take(head, written, payload);
     }
 
     /// Whether a piece that was not found is certainly not there.
@@ -130,7 +111,9 @@ public final class ValueSalvage implements Closeable {
     }
 
     /// Returns a good copy of a piece; empty if none is found.
-    public Optional<PieceCopy> find(PieceQuery query) {
+    ///
+    /// @param version what identifies the value if the query has no checksum
+    public Optional<PieceCopy> find(PieceQuery query, Optional<CommittedVersion> version) {
         List<Stored> candidates = new ArrayList<>();
         for (Table table : tables) {
             readRows(() -> table.find(query.storedKey(), query.revision())
@@ -142,12 +125,11 @@ public final class ValueSalvage implements Closeable {
                         }
                     }));
         }
-        // An entry may never have been committed, so only a checksum shows that it is the right
-        // one.
-        List<Stored> unproven = recent.getOrDefault(ByteBuffer.wrap(query.storedKey()), List.of());
+        List<Stored> unproven = recent.of(query.storedKey());
         if (query.length() > 0) {
             candidates.addAll(unproven);
         } else {
+            version.ifPresent(it -> candidates.addAll(recent.of(query.storedKey(), it)));
             hasSeenAllRows &= unproven.isEmpty();
         }
         return candidates.stream()
