@@ -190,8 +190,11 @@ final class FollowerTracker {
 
     /// Whether all voters have answered in this term, or have had the time for it.
     boolean areKnown() {
-        return sender.millis() - begunMillis >= MessageSender.SILENCE_MILLIS
-                || log.lastMembership().members().voters().stream().allMatch(this::answers);
+        return sender.millis() - begunMillis >= MessageSender.SILENCE_MILLIS || doAllVotersAnswer();
+    }
+
+    boolean doAllVotersAnswer() {
+        return log.lastMembership().members().voters().stream().allMatch(this::answers);
     }
 
     /// Whether another voter could be elected, and could then commit. Either the voters that lack

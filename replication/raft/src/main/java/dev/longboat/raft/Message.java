@@ -88,7 +88,8 @@ sealed interface Message {
     /// Concerns damage.
     record Repair(RepairMessage content) implements Message {}
 
-    /// Tells a voter that the process of this term's leader has ended, as the sender sees it.
+    /// Tells a voter that the process of this term's leader has ended, as the sender sees it. A
+    /// leader says it of itself while it refuses puts and misses a voter; see [StallElection].
     ///
     /// @param last the last entry of the sender
     record LeaderGone(int term, EntryId last) implements Message {}

@@ -45,6 +45,7 @@ final class RaftReplica implements Closeable {
     private final ForwardServer forwardServer;
     private final GracefulShutdown shutdown;
     private final EarlyElection earlyElection;
+    private final StallElection stallElection;
     private final SyncTimes syncTimes;
     private final SlowDiskCheck slowDiskCheck;
     private final Interval unreadableWarning;
@@ -85,6 +86,7 @@ final class RaftReplica implements Closeable {
         this.forwarding = new Forwarding(sender, replica, log, options.windowBytes());
         this.delay = delay;
         this.followerRole = new FollowerRole(sender, replica, log, raft, directory, delay, forwarding, repairs);
+        this.stallElection = new StallElection(sender, replica, log, raft, followerRole, repairs);
         this.rollbackDetector = new RollbackDetector(sender, log);
         this.forwardServer = new ForwardServer(sender, replica, leaderRole, options.windowBytes());
         this.shutdown = new GracefulShutdown(sender, raft, leaderRole, forwardServer);
@@ -184,6 +186,7 @@ final class RaftReplica implements Closeable {
         ask();
         raft.dispatch();
         followerRole.step();
+        stallElection.step(leaderRole.stall().isPresent());
         snapshotSources.step();
         if (log.hasUnreadable()) {
             repairs.suspectLog();
@@ -245,6 +248,7 @@ final class RaftReplica implements Closeable {
                 followerRole.take(from, append);
                 rollbackDetector.note(from, append);
                 earlyElection.noteLeaderAlive();
+                stallElection.note(from, append);
             }
             case Message.AppendReply answer -> {
                 if (raft.leadsIn(answer.term())) {
@@ -255,14 +259,27 @@ final class RaftReplica implements Closeable {
             }
             case Message.RollbackProbe confirmed -> followerRole.check(from, confirmed);
             case Message.RolledBack loss -> rollbackDetector.report(from, loss);
-            case Message.RequestVote voteRequest -> followerRole.take(from, voteRequest);
-            case Message.VoteReply vote -> raft.count(from, vote);
+            case Message.RequestVote voteRequest -> {
+                if (!stallElection.tryAnswer(from, voteRequest)) {
+                    followerRole.take(from, voteRequest);
+                }
+            }
+            case Message.VoteReply vote -> {
+                raft.count(from, vote);
+                stallElection.count(from, vote);
+            }
             case Message.RaftRpc other -> raft.handle(from, other);
-            case Message.LeaderGone gone -> earlyElection.take(from, gone);
+            case Message.LeaderGone gone -> {
+                earlyElection.take(from, gone);
+                stallElection.note(from, gone);
+            }
             case Message.SyncTimeRequest _ -> slowDiskCheck.answer(from);
             case Message.SyncTimeReply reply -> slowDiskCheck.take(from, reply);
             case Message.PartRequest wanted -> sendPart(from, wanted);
-            case Message.PartReply part -> followerRole.take(from, part);
+            case Message.PartReply part -> {
+                followerRole.take(from, part);
+                stallElection.note(part);
+            }
             case Message.ReadIndexRequest wanted -> leaderRole.confirm(wanted, index -> sender.send(from, index));
             case Message.ReadIndexReply index -> readIndexQueue.take(index);
             case Message.SnapshotRequest wanted -> lend(from, wanted);

@@ -280,6 +280,11 @@ final class Repairs implements Closeable {
                 .orElse(false);
     }
 
+    /// Whether another node has lately said that it has a damaged table, or differs.
+    boolean isUnsound(NodeId node) {
+        return unsound.contains(node);
+    }
+
     /// Whether a node has said that its damaged table is the best there is.
     boolean isLastResort(NodeId source) {
         return unsound.contains(source) && !wouldSpreadDamage(source);

@@ -16,7 +16,7 @@
 /// - *Membership and leadership transfer.* A [Reform] must pass the [MembershipChecks], for which a
 ///   [WritePause] lets followers catch up. A [MembershipEntry] begins each term and records each
 ///   change. [GracefulShutdown] steps down before a planned stop. The [EarlyElection] replaces a
-///   leader whose process has ended, and the [SlowDiskCheck] one whose [SyncTimes] are long.
+///   dead leader, the [StallElection] a stuck one, and the [SlowDiskCheck] a slow one.
 /// - *Copied directories.* The [RollbackDetector] notices a member that has lost entries, the
 ///   [DivergenceCheck] such a leader, and the [DuplicateIdResolver] two processes with one id.
 /// - *Damage.* [Repairs] gets good copies from other nodes, and a [SnapshotCheck] finds bad ones.

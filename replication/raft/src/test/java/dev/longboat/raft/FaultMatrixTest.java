@@ -13,8 +13,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -154,6 +156,25 @@ final class FaultMatrixTest {
         }
         assertThat(Files.readString(Path.of("../../docs/limits.md")))
                 .contains(faults.limit().orElseThrow().words);
+    }
+
+    static Stream<Case> hidden() {
+        return Stream.of(FollowerState.CURRENT, FollowerState.BEHIND)
+                .flatMap(state -> Stream.of(LeaderDamage.values()).map(kind -> new Case(kind, state, true)))
+                .filter(each -> each.limit().isPresent());
+    }
+
+    @ParameterizedTest
+    @MethodSource("hidden")
+    void twoSoundNodes_serve_althoughTheLeaderHoldsOneAndCannotReachTheOther(Case faults) throws IOException {
+        StuckWriteTest.assertFailed(writeDuring(faults), true);
+        trio.cutOnly();
+        trio.lose(envelope -> Set.of(leader, third).equals(Set.of(envelope.from(), envelope.to())));
+
+        trio.pass(ANSWER_TIME_MAX);
+
+        trio.store(follower).put("next", "value");
+        assertThat(trio.text(third, "next")).contains("value");
     }
 
     /// Returns a write at the leader when its time for an answer is over.

@@ -8,7 +8,6 @@ import dev.longboat.api.Transaction;
 import dev.longboat.engine.Features;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
@@ -105,7 +104,7 @@ record Liveness(Simulation simulation, World world, Nemesis nemesis) {
                 .noneMatch(each -> isServedInTime(put(each, 8), core) && isServedInTime(read(each), core))) {
             if (world.millis() > end) {
                 world.require(
-                        !simulation.operator().canSpareOne() || isExcused(core) || isHiddenFromLeader(core),
+                        !simulation.operator().canSpareOne() || isExcused(core),
                         () -> "the majority " + core + " does not serve");
                 world.note("majorities with faults of their own", core);
                 return;
@@ -132,18 +131,6 @@ record Liveness(Simulation simulation, World world, Nemesis nemesis) {
     private static boolean isDamagedBesideOldNodes(Node node) {
         return !node.announcedByAll().containsAll(Features.CHECKED_SNAPSHOTS)
                 && !node.damage().files().isEmpty();
-    }
-
-    /// Whether a leader says that it refuses writes, and cannot see that the core could take over.
-    private boolean isHiddenFromLeader(List<Machine> core) {
-        return simulation
-                .members()
-                .filter(member ->
-                        core.stream().anyMatch(each -> simulation.network().isCutEitherWay(member, each)))
-                .flatMap(member -> member.node().stream())
-                .filter(node -> node.status().leader().equals(Optional.of(node.id())))
-                .anyMatch(
-                        node -> node.writeRefusal().isPresent() || node.status().room() != NodeStatus.Room.ENOUGH);
     }
 
     /// Does what the owner of a node does.
