@@ -7,14 +7,14 @@ import java.util.List;
 /// @param refused the first keys whose updates this site has refused under them, for people
 /// @param holdsLostWrites whether any refused update claims to be from this site itself
 record Agreement(LinkTerms ours, LinkTerms theirs, List<String> refused, boolean holdsLostWrites) {
-    static final Agreement EARLIER = new Agreement(LinkTerms.EARLIER, LinkTerms.EARLIER, List.of(), false);
+    static final Agreement NONE = new Agreement(LinkTerms.NONE, LinkTerms.NONE, List.of(), false);
 
     /// One more than a status names, so that it can say whether there are others.
     static final int REFUSED_MAX = 4;
 
     /// Whether the sites exchange the notes of `UpdateTags`.
-    boolean hasNotes() {
-        return ours.level() == LinkTerms.Level.TRACKING && theirs.level() == LinkTerms.Level.TRACKING;
+    private boolean hasNotes() {
+        return ours.hasNotes() && theirs.hasNotes();
     }
 
     /// Whether either site confines the other. A watermark then stands for only some of the
@@ -30,11 +30,8 @@ record Agreement(LinkTerms ours, LinkTerms theirs, List<String> refused, boolean
                 && theirs.grants().equals(other.theirs.grants());
     }
 
-    /// An earlier release takes a site for gone after some seconds of silence.
     long heartbeatMillis() {
-        return theirs.level() == LinkTerms.Level.EARLIER
-                ? UpdatePublisher.HEARTBEAT_MILLIS
-                : Math.max(ours.heartbeatMillis(), theirs.heartbeatMillis());
+        return Math.max(ours.heartbeatMillis(), theirs.heartbeatMillis());
     }
 
     Agreement refusing(List<String> keys, boolean areLost) {

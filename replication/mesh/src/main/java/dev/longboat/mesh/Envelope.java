@@ -17,18 +17,6 @@ record Envelope(
         Share share,
         LinkReport link,
         Message message) {
-    /// Makes the envelope of a release that says nothing about its links.
-    Envelope(
-            String from,
-            Optional<String> to,
-            Watermark at,
-            long number,
-            long wallMillis,
-            Share share,
-            Message message) {
-        this(from, to, at, number, wallMillis, share, LinkReport.EARLIER, message);
-    }
-
     /// Whether it only says that a direct site exists.
     boolean isHello() {
         return to.isEmpty() && link.terms().isDirect();

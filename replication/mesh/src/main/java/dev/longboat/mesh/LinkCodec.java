@@ -13,6 +13,9 @@ import tools.jackson.databind.json.JsonMapper;
 /// Writes the terms of links as JSON, and reads them. A field with its usual value is left out,
 /// because every heartbeat has them. Immutable; holds no state.
 final class LinkCodec {
+    /// The level of terms with notes.
+    private static final int LEVEL = 2;
+
     private LinkCodec() {}
 
     static void write(JsonGenerator out, LinkReport report) {
@@ -66,11 +69,11 @@ final class LinkCodec {
     }
 
     private static void write(JsonGenerator out, String name, LinkTerms terms) {
-        if (terms.equals(LinkTerms.EARLIER)) {
+        if (terms.equals(LinkTerms.NONE)) {
             return;
         }
         out.writeObjectPropertyStart(name);
-        out.writeNumberProperty("level", List.of(LinkTerms.Level.values()).indexOf(terms.level()));
+        out.writeNumberProperty("level", terms.hasNotes() ? LEVEL : LEVEL - 1);
         if (terms.isDirect()) {
             out.writeBooleanProperty("direct", true).writeNumberProperty("heartbeat", terms.heartbeatMillis());
         }
@@ -79,9 +82,8 @@ final class LinkCodec {
     }
 
     private static LinkTerms terms(JsonNode in) {
-        LinkTerms.Level[] levels = LinkTerms.Level.values();
         return new LinkTerms(
-                levels[Math.clamp(in.path("level").longValue(0), 0, levels.length - 1)],
+                in.path("level").longValue(0) >= LEVEL,
                 in.has("direct"),
                 Math.clamp(
                         in.path("heartbeat").longValue(0),

@@ -9,5 +9,5 @@ import java.util.List;
 /// @param asks whether the sender wants a heartbeat soon
 /// @param isQuarantined whether the sender sends no updates; see [SiteQuarantine]
 record LinkReport(LinkTerms terms, List<String> refused, long storeAheadMillis, boolean asks, boolean isQuarantined) {
-    static final LinkReport EARLIER = new LinkReport(LinkTerms.EARLIER, List.of(), 0, false, false);
+    static final LinkReport NONE = new LinkReport(LinkTerms.NONE, List.of(), 0, false, false);
 }

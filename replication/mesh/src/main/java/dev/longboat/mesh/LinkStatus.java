@@ -7,7 +7,6 @@ import java.util.Optional;
 /// On which terms this site and another one exchange updates. Immutable.
 ///
 /// @param heartbeat how long the link is silent when it is idle
-/// @param awaitsUpgrade whether the other site has an earlier release
 /// @param granted what this site allows the other; empty for everything
 /// @param grantedHere what the other allows this one
 /// @param refused the first keys whose updates this site has refused
@@ -16,7 +15,6 @@ import java.util.Optional;
 /// @param holdsLostWrites whether the other site has writes of this one that this one has lost
 public record LinkStatus(
         Duration heartbeat,
-        boolean awaitsUpgrade,
         Optional<SiteGrants> granted,
         Optional<SiteGrants> grantedHere,
         List<String> refused,
@@ -27,7 +25,6 @@ public record LinkStatus(
         Agreement agreement = peer.agreement();
         return new LinkStatus(
                 Duration.ofMillis(agreement.heartbeatMillis()),
-                peer.heardMillis().isPresent() && agreement.theirs().level() != LinkTerms.Level.TRACKING,
                 agreement.ours().grants(),
                 agreement.theirs().grants(),
                 agreement.refused(),
@@ -38,14 +35,7 @@ public record LinkStatus(
 
     static LinkStatus unheard(Optional<SiteGrants> granted) {
         return new LinkStatus(
-                SiteOptions.HEARTBEAT_USUAL,
-                false,
-                granted,
-                Optional.empty(),
-                List.of(),
-                List.of(),
-                Duration.ZERO,
-                false);
+                SiteOptions.HEARTBEAT_USUAL, granted, Optional.empty(), List.of(), List.of(), Duration.ZERO, false);
     }
 
     /// Returns what a verdict says about the link to a site, with a space before each sentence.

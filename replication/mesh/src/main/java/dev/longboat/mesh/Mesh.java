@@ -352,10 +352,6 @@ final class Mesh implements AutoCloseable {
             if (context.site().hasEnded()) { // These links do not vouch for what has come since.
                 throw EpochEndedException.superseded();
             }
-            if (!context.site().tracks() && SiteStore.mayTrack(context.site().store())) {
-                throw new EpochEndedException(
-                        "all nodes have been upgraded, so the site keeps unseen writes from now on");
-            }
             peerStates.all().stream()
                     .filter(peerState -> peerState.needsMending(now) && !isPulling(peerState))
                     .forEach(PeerState::doubt);

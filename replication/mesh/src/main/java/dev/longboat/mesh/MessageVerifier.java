@@ -90,6 +90,9 @@ final class MessageVerifier {
         Envelope envelope = MessageCodec.decode(signed);
         if (!envelope.from().equals(signer.site())) {
             throw new IllegalArgumentException("it writes in the name of another site");
+        } else if (!envelope.link().terms().hasNotes()) {
+            throw new IllegalArgumentException(
+                    "it runs a release that is too old to work with this one: upgrade it to 1.5.0 first, and start all its nodes");
         }
         if (isGuest && guests.add(signer.site())) {
             LOGGER.log(

@@ -6,44 +6,39 @@ import dev.longboat.engine.Held;
 import dev.longboat.engine.SiteStore;
 import dev.longboat.engine.UpdateScan;
 import dev.longboat.rows.RangeSet;
-import dev.longboat.rows.UpdateTags;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 
 /// Says which updates go to another site, in pushes, pages and digests alike (ME6). Immutable.
-///
-/// @param hasNotes whether the receiver understands the notes of `UpdateTags`
-record Outflow(RangeSet keys, boolean hasNotes) {
+record Outflow(RangeSet keys) {
     static Outflow toAll(Share share) {
-        return new Outflow(new RangeSet(share.ranges()), true);
+        return new Outflow(new RangeSet(share.ranges()));
     }
 
     static Outflow under(Agreement agreement, Share share) {
         RangeSet readable = agreement.ours().grants().map(SiteGrants::read).orElse(RangeSet.ALL);
-        return new Outflow(readable.intersection(new RangeSet(share.ranges())), agreement.hasNotes());
+        return new Outflow(readable.intersection(new RangeSet(share.ranges())));
     }
 
     boolean sends(Update update) {
-        return keys.contains(update.key()) && (hasNotes || !UpdateTags.isNote(update));
+        return keys.contains(update.key());
     }
 
     /// Opens a scan of the updates of a range that both sites should hold.
     Scan scan(SiteStore site, KeyRange range) {
-        return new Scan(site, keys.intersection(RangeSet.of(range)), hasNotes);
+        return new Scan(site, keys.intersection(RangeSet.of(range)));
     }
 
     /// An [UpdateScan] of several ranges. Confined to one thread. Lifetime: must be closed.
     static final class Scan implements AutoCloseable {
         private final SiteStore site;
         private final Deque<KeyRange> ranges;
-        private final boolean hasNotes;
         private Optional<UpdateScan> open = Optional.empty();
 
-        private Scan(SiteStore site, RangeSet keys, boolean hasNotes) {
+        private Scan(SiteStore site, RangeSet keys) {
             this.site = site;
             this.ranges = new ArrayDeque<>(keys.ranges());
-            this.hasNotes = hasNotes;
         }
 
         Optional<Held> next() {
@@ -52,7 +47,7 @@ record Outflow(RangeSet keys, boolean hasNotes) {
                 Optional<Held> next = open.flatMap(UpdateScan::next);
                 if (next.isEmpty()) {
                     close();
-                } else if (hasNotes || !UpdateTags.isNote(next.get().update())) {
+                } else {
                     return next;
                 }
             }

@@ -22,14 +22,7 @@ record PeerCheckpoint(
         Agreement agreement) {
     static PeerCheckpoint first(Share share, long revision) {
         return new PeerCheckpoint(
-                share,
-                Optional.empty(),
-                Optional.empty(),
-                revision,
-                0,
-                false,
-                RollbackCounter.FIRST,
-                Agreement.EARLIER);
+                share, Optional.empty(), Optional.empty(), revision, 0, false, RollbackCounter.FIRST, Agreement.NONE);
     }
 
     PeerCheckpoint having(Optional<Watermark> watermark) {

@@ -60,7 +60,7 @@ final class PeerState {
     private Optional<Long> ack = Optional.empty();
 
     /// The newest report of the other site, and the epoch and number of its message.
-    private LinkReport report = LinkReport.EARLIER;
+    private LinkReport report = LinkReport.NONE;
 
     private long reportEpoch = -1;
     private long reportNumber;

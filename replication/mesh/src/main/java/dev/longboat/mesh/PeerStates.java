@@ -137,18 +137,12 @@ final class PeerStates {
 
     /// Whether a site that this one accepts may send it nothing but broadcasts.
     boolean needsBroadcasts() {
-        return !isQuietOrConfined()
-                || trust.acceptsAnybody()
-                || all().stream().anyMatch(it -> it.agreement().theirs().level() == LinkTerms.Level.EARLIER);
+        return !isQuietOrConfined() || trust.acceptsAnybody();
     }
 
     /// @param to empty for all sites
     LinkTerms termsFor(Optional<String> to) {
-        return new LinkTerms(
-                site.tracks() ? LinkTerms.Level.TRACKING : LinkTerms.Level.UPGRADING,
-                isDirect(),
-                heartbeatMillis,
-                to.map(trust.confined()::get));
+        return new LinkTerms(true, isDirect(), heartbeatMillis, to.map(trust.confined()::get));
     }
 
     /// A site that has never been heard is sent no updates. It compares first.

@@ -117,7 +117,7 @@ final class PullCursor implements AutoCloseable {
         }
     }
 
-    /// An earlier release does not learn that its grants have changed, and would not compare.
+    /// A requester that has not learnt that its grants have changed would not compare.
     private boolean predatesGrants() {
         return request.query() instanceof Message.Follow(long after)
                 && context.peerStates()

@@ -216,12 +216,7 @@ public final class SiteDriver implements AutoCloseable {
     /// Trusts another site, and confines it to some grants, which replace any earlier ones.
     ///
     /// @param grants empty to leave them as they are
-    /// @throws IllegalArgumentException also when a node of the cluster would ignore the grants
     public boolean add(Introduction other, Optional<SiteGrants> grants) {
-        if (grants.isPresent() && !SiteStore.hasTracked(keyring.store())) {
-            throw new IllegalArgumentException(
-                    "a site can be confined once all nodes of this cluster are upgraded and have been started");
-        }
         if (other.site().equals(options.name())) {
             throw new IllegalArgumentException(other.site() + " is this site itself; introduce it to the others");
         }

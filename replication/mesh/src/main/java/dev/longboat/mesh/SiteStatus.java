@@ -122,19 +122,7 @@ public record SiteStatus(
         return damage.map(what -> " The file " + what + ".").orElse("")
                 + peers.stream().map(SiteStatus::remark).collect(Collectors.joining())
                 + peers.stream().map(peer -> peer.link().remarks(peer.name())).collect(Collectors.joining())
-                + upgrades()
                 + (strangers.isEmpty() ? "" : " A stranger on the topic is ignored.");
-    }
-
-    private String upgrades() {
-        List<String> names = peers.stream()
-                .filter(peer -> peer.link().awaitsUpgrade())
-                .map(PeerStatus::name)
-                .toList();
-        return names.isEmpty()
-                ? ""
-                : " These guarantees wait for the upgrade of " + String.join(", ", names)
-                        + ": that unseen writes outlive a shorter history, that removals of unshared keys stay local, and that its link is quiet and private.";
     }
 
     private static String remark(PeerStatus peer) {

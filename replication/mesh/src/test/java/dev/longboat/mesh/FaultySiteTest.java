@@ -101,6 +101,6 @@ final class FaultySiteTest {
 
     private static byte[] push(Share share) {
         Message push = new Message.Push(0, Message.UpdateBatch.EMPTY, Map.of(), List.of(), Map.of(), Map.of());
-        return MessageCodec.encode(new Envelope("ship", Optional.empty(), new Watermark(1, 1), 1, 0, share, push));
+        return MessageCodec.encode(Envelopes.of("ship", Optional.empty(), new Watermark(1, 1), 1, 0, share, push));
     }
 }

@@ -53,7 +53,7 @@ final class FullSiteTest implements MessageSender {
         try (Store store = Store.open(ports, full);
                 Mesh mesh = new Mesh(SiteStore.begin(store, "ship"), Share.ALL, this, clock, MessageLimits.USUAL)) {
             Message push = new Message.Push(0, Message.UpdateBatch.EMPTY, Map.of(), List.of(), Map.of(), Map.of());
-            mesh.take(new Envelope("bergen", Optional.empty(), new Watermark(1, 1), 1, 0, Share.ALL, push));
+            mesh.take(Envelopes.of("bergen", Optional.empty(), new Watermark(1, 1), 1, 0, Share.ALL, push));
             store.commit(Transaction.of(new Operation.Purge(KeyRange.only(A))));
             assertThat(keepsAnyLoser(store)).isTrue();
 
@@ -73,7 +73,7 @@ final class FullSiteTest implements MessageSender {
                 Mesh mesh = new Mesh(SiteStore.begin(store, "ship"), Share.ALL, this, clock, MessageLimits.USUAL)) {
             Message push = new Message.Push(
                     0, Message.UpdateBatch.EMPTY, Map.of(), List.of("ship"), Map.of("ship", 9L), Map.of());
-            Envelope envelope = new Envelope("bergen", Optional.empty(), new Watermark(1, 1), 1, 0, Share.ALL, push);
+            Envelope envelope = Envelopes.of("bergen", Optional.empty(), new Watermark(1, 1), 1, 0, Share.ALL, push);
 
             assertThatThrownBy(() -> mesh.take(envelope)).isInstanceOf(EpochEndedException.class);
         }

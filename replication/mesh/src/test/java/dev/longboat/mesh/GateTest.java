@@ -24,6 +24,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Shows ME5, and that messages are the JSON which `docs/mesh.md` describes.
 final class GateTest {
@@ -54,7 +56,7 @@ final class GateTest {
                 Map.of("oslo", 6L),
                 Map.of("oslo", 9L));
         return MessageCodec.encode(
-                new Envelope(from, Optional.empty(), new Watermark(7, 12), 3, 1767225600050L, Share.ALL, push));
+                Envelopes.of(from, Optional.empty(), new Watermark(7, 12), 3, 1767225600050L, Share.ALL, push));
     }
 
     private static byte[] push(String from) {
@@ -71,6 +73,7 @@ final class GateTest {
                 .matches("\\{\"signer\":\"bergen:.{43}\",.*,\"signature\":\".{86}\"}")
                 .contains("""
                         "from":"bergen","format":1,"at":{"epoch":7,"revision":12},"number":3,"time":1767225600050,"share":[""],\
+                        "terms":{"level":2},\
                         "type":"news","after":11,"has":{"oslo":{"epoch":5,"revision":40}},"hears":["oslo"],\
                         "rallies":{"oslo":6},"acks":{"oslo":9},"through":12,"omitted":{},\
                         "updates":[{"op":"put","key":"greeting","value":"hello","ordinal":2,"stamp":1767225600000,\
@@ -100,6 +103,29 @@ final class GateTest {
         Envelope envelope = MessageCodec.decode(push(put, new byte[0]));
 
         assertThat(PeerState.batch(envelope).parts().getFirst().update()).isEqualTo(put);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "\"terms\":{\"level\":1},"})
+    void siteWithoutNotes_isRefused_withTheUpgradeStep(String terms) {
+        verifier.trust(List.of(BERGEN.own()), false);
+        String old = new String(push("bergen"), StandardCharsets.UTF_8).replace("\"terms\":{\"level\":2},", terms);
+
+        assertThat(verifier.admit(BERGEN.sign(old.getBytes(StandardCharsets.UTF_8)), 0))
+                .isEmpty();
+        assertThat(reason()).contains("upgrade it to 1.5.0 first");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{}", "{\"ours\":{\"level\":2},\"theirs\":{\"level\":1}}"})
+    void storedTermsWithoutNotes_stillCallForAComparison_afterTheyAreSavedAgain(String stored) {
+        Agreement old = LinkCodec.agreement(JsonMapper.shared().readTree(stored));
+        Agreement present =
+                LinkCodec.agreement(JsonMapper.shared().readTree("{\"ours\":{\"level\":2},\"theirs\":{\"level\":2}}"));
+        byte[] saved = MessageCodec.object(out -> LinkCodec.write(out, old));
+
+        assertThat(LinkCodec.agreement(JsonMapper.shared().readTree(saved))).isEqualTo(old);
+        assertThat(old.carriesTheSame(present)).isFalse();
     }
 
     @Test

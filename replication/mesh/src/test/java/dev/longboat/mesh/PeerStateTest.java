@@ -101,7 +101,7 @@ final class PeerStateTest {
         List<UpdatePart> parts = List.of(new UpdatePart(put, after + 1, value, 0, value.length));
         Message.UpdateBatch batch = new Message.UpdateBatch(parts, after + 1, Map.of(), false);
         Message push = new Message.Push(after, batch, Map.of(), List.of(), Map.of(), Map.of());
-        return new Envelope(from, Optional.empty(), new Watermark(1, after + 1), after, 0, Share.ALL, push);
+        return Envelopes.of(from, Optional.empty(), new Watermark(1, after + 1), after, 0, Share.ALL, push);
     }
 
     /// Returns how many bytes of pushes a peer state has held.

@@ -42,7 +42,7 @@ final class PullCursorTest implements Clock, MessageSender {
         try (Store store = Store.open(ports, StoreOptions.tiny());
                 Mesh mesh = new Mesh(SiteStore.begin(store, "bergen"), Share.ALL, this, this, MessageLimits.USUAL)) {
             IntStream.range(0, 200).forEach(i -> store.put("k" + i, ""));
-            mesh.take(new Envelope("oslo", Optional.of("bergen"), new Watermark(1, 1), 1, 0, Share.ALL, request));
+            mesh.take(Envelopes.of("oslo", Optional.of("bergen"), new Watermark(1, 1), 1, 0, Share.ALL, request));
 
             millis += PullCursor.IDLE_MILLIS_MAX - millisLeft;
             var _ = mesh.step();
@@ -64,7 +64,7 @@ final class PullCursorTest implements Clock, MessageSender {
                 Mesh mesh = new Mesh(SiteStore.begin(store, "bergen"), Share.ALL, this, this, MessageLimits.USUAL)) {
             IntStream.range(0, 20).forEach(i -> store.put(Key.of("k" + i), new byte[50_000]));
             Message request = new Message.PullRequest(1, 0, 1, Map.of(), Optional.empty(), all);
-            mesh.take(new Envelope("oslo", Optional.of("bergen"), new Watermark(1, 1), 1, 0, Share.ALL, request));
+            mesh.take(Envelopes.of("oslo", Optional.of("bergen"), new Watermark(1, 1), 1, 0, Share.ALL, request));
             IntStream.range(0, 20).forEach(i -> store.delete("k" + i));
             IntStream.range(0, 100).forEach(i -> takes(store, "filler" + i));
             assertThat(takes(store, "other")).isFalse();
@@ -95,7 +95,7 @@ final class PullCursorTest implements Clock, MessageSender {
         try (Store store = Store.open(ports, StoreOptions.tiny());
                 Mesh mesh = new Mesh(SiteStore.begin(store, "bergen"), share, this, this, MessageLimits.USUAL)) {
             store.put(key, "");
-            mesh.take(new Envelope("oslo", Optional.of("bergen"), new Watermark(1, 1), 1, 0, Share.ALL, request));
+            mesh.take(Envelopes.of("oslo", Optional.of("bergen"), new Watermark(1, 1), 1, 0, Share.ALL, request));
         }
         return sent.getLast();
     }
@@ -117,7 +117,7 @@ final class PullCursorTest implements Clock, MessageSender {
 
     private Message.Outcome ask(Mesh mesh, String from, long epoch, int page) {
         Message request = new Message.PullRequest(1, page, 1, Map.of(), Optional.empty(), new Message.Follow(0));
-        mesh.take(new Envelope(from, Optional.of("bergen"), new Watermark(epoch, 1), 1, 0, Share.ALL, request));
+        mesh.take(Envelopes.of(from, Optional.of("bergen"), new Watermark(epoch, 1), 1, 0, Share.ALL, request));
         return ((Message.PullPage) sent.getLast()).outcome();
     }
 

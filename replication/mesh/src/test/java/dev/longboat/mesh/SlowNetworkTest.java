@@ -291,7 +291,7 @@ final class SlowNetworkTest {
             return true;
         });
 
-        oslo.take(new Envelope("bergen", Optional.of("oslo"), at, 1, 0, Share.ALL, late));
+        oslo.take(Envelopes.of("bergen", Optional.of("oslo"), at, 1, 0, Share.ALL, late));
         world.pass(1000);
 
         assertThat(stations).allMatch(SlowNetworkTest::hasAll);

@@ -153,7 +153,7 @@ final class WaitingSiteTest implements MessageSender {
     }
 
     private void take(String from, long revision, Message message) {
-        mesh.take(new Envelope(from, Optional.empty(), new Watermark(1, revision), 1, 0, Share.ALL, message));
+        mesh.take(Envelopes.of(from, Optional.empty(), new Watermark(1, revision), 1, 0, Share.ALL, message));
     }
 
     private void pass(int seconds) {

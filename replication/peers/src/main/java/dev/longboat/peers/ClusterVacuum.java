@@ -55,7 +55,7 @@ record ClusterVacuum(AddressBook book, NodeHealth nodeHealth, ConnectedPeers con
                     ? answer.getVacuum()
                     : NodeVacuum.newBuilder()
                             .setState(NodeVacuum.State.FAILED)
-                            .setDetail("it may need an upgrade: " + answer.getRefusal())
+                            .setDetail(answer.getRefusal())
                             .build();
         } catch (IOException _) {
             return silent();

@@ -23,9 +23,6 @@ record Dispatcher(
         CaKeeper caKeeper,
         PeerTransport transport)
         implements InboundConnection.Handler {
-    /// The refusal by which every release answers a question of a later one.
-    static final String UNKNOWN_QUESTION = "this node does not know the question";
-
     @Override
     public void take(NodeId from, byte[] message) {
         connectedPeers.traffic(from).receivedBytes().add(message.length);
@@ -62,7 +59,7 @@ record Dispatcher(
                             ? answer.setRotation(caKeeper.answer(
                                     question.getRotation(), from.connection().isSecretProved()))
                             : answer.setRefusal("only a member may replace the CA");
-                case KIND_NOT_SET -> answer.setRefusal(UNKNOWN_QUESTION);
+                case KIND_NOT_SET -> answer.setRefusal("this node does not know the question: upgrade it");
             };
         } catch (NotLeadingException e) {
             return answer.setPerhapsChanged(e.perhapsDone());
@@ -81,7 +78,7 @@ record Dispatcher(
     private Welcome.Builder welcome(Claim claim, InboundConnection from) throws IOException {
         if (from.connection().isSecretProved()) {
             Hello.Builder hello = handshaker.hello();
-            return ticketIssuer.welcome(claim).setHello(hello);
+            return ticketIssuer.welcome().setHello(hello);
         }
         return ticketIssuer.honour(claim).setHello(handshaker.hello());
     }

@@ -212,7 +212,7 @@ final class Handshaker {
     }
 
     /// Makes sure that this node has moved, and is not a copy of one that still runs. The others
-    /// check that too, but there may be none, or they may be of a build that does not.
+    /// check that too, but there may be none.
     void checkFormerAddress(PeerTransport transport) {
         book.formerAddress().ifPresent(former -> {
             try (OutboundConnection outbound = transport.dial(former)) {
@@ -248,10 +248,15 @@ final class Handshaker {
         }
     }
 
-    /// @throws IOException when a part of the hello cannot be read
+    /// @throws IOException when a part of the hello cannot be read, or its sender is too old
     static PeerHello read(Hello hello) throws IOException {
         try {
-            return PeerHello.of(hello);
+            PeerHello other = PeerHello.of(hello);
+            if (!new Features(hello.getFeatures()).containsAll(Features.REQUIRED)) {
+                throw new IOException(other.name()
+                        + " runs a release that is too old to work with this one: upgrade it to 1.5.0 first");
+            }
+            return other;
         } catch (IllegalArgumentException e) {
             throw new IOException("a hello cannot be read: " + e.getMessage(), e);
         }

@@ -205,7 +205,7 @@ final class NodeHealth implements HealthExchange {
                 .setLeader(status.leader().map(knownPeers::name).orElse(""))
                 .setLeaderId(status.leader().map(NodeId::toString).orElse(""))
                 .setAppliedIndex(status.appliedIndex())
-                .setTakesWriteIds(open.get().announcedByAll().containsAll(Features.WRITE_IDS))
+                .setTakesWriteIds(true)
                 .setRevision(open.get().store().revision())
                 .build();
     }

@@ -237,13 +237,7 @@ final class ReplicaCheck {
     }
 
     private static NodeHash hashIn(Answer answer) {
-        if (answer.hasHash()) {
-            return answer.getHash();
-        }
-        return ReplicaHasher.notCompared(
-                answer.getRefusal().equals(Dispatcher.UNKNOWN_QUESTION)
-                        ? "that needs release 1.2.0 or later"
-                        : answer.getRefusal());
+        return answer.hasHash() ? answer.getHash() : ReplicaHasher.notCompared(answer.getRefusal());
     }
 
     /// A node that differs is told until it has recorded that, or is no member any more.

@@ -150,8 +150,7 @@ final class RotationRound {
         if (answer.hasRotation() && answer.getRotation().getStage() != RotationStage.UNRECOGNIZED) {
             reports.put(member, answer.getRotation());
         } else {
-            boolean isOlder = answer.getRefusal().equals(Dispatcher.UNKNOWN_QUESTION);
-            failures.put(member, isOlder ? "it runs an earlier release: upgrade it" : answer.getRefusal());
+            failures.put(member, answer.getRefusal());
         }
     }
 

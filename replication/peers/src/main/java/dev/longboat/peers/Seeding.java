@@ -6,7 +6,6 @@ import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.FileErrors;
 import dev.longboat.disk.LockedException;
-import dev.longboat.engine.Features;
 import dev.longboat.engine.Recovered;
 import dev.longboat.engine.StorePorts;
 import dev.longboat.raft.ClusterSeed;
@@ -114,15 +113,6 @@ final class Seeding {
             throw refusal(
                     "with TLS, the other nodes of the list can answer that they are empty only if all have the"
                             + " same --cluster-secret-file. Or list this node alone, and add the others with lbclient cluster add");
-        }
-        List<String> older = answering.stream()
-                .filter(other -> !new Features(other.state().getFeatures()).containsAll(Features.SEEDED))
-                .map(PeerHello::name)
-                .sorted()
-                .toList();
-        if (!older.isEmpty()) {
-            return founder.name() + " does not bootstrap a cluster from " + from + " until "
-                    + Phrases.listed(older, "is", "are") + " upgraded.";
         }
         try {
             Recovered seed = copy(founder.name() + " copies " + from + " to bootstrap the cluster");

@@ -109,13 +109,8 @@ final class TicketIssuer {
     }
 
     /// Returns what a node needs that has proved the secret, but for the hello.
-    Welcome.Builder welcome(Claim claim) throws IOException {
-        Optional<ClusterCa> ca = transport.ca();
-
-        if (!claim.getKnowsRotation() && ca.filter(ClusterCa::isRotating).isPresent()) {
-            throw new IOException("the CA is being replaced, so no node of an earlier release can join");
-        }
-        return welcome(ca);
+    Welcome.Builder welcome() throws IOException {
+        return welcome(transport.ca());
     }
 
     private static Welcome.Builder welcome(Optional<ClusterCa> ca) {

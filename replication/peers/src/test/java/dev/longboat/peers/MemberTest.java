@@ -7,7 +7,6 @@ import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
 import dev.longboat.disk.ForeignFormatException;
 import dev.longboat.disk.LockedException;
-import dev.longboat.engine.Features;
 import dev.longboat.engine.Store;
 import dev.longboat.proto.v1.ClusterStatus;
 import dev.longboat.proto.v1.NodeState;
@@ -148,16 +147,6 @@ final class MemberTest extends MemberFixture {
         change(n1, asking().setRemove("n3"));
         await(() -> store.statistics().leasesMax() > 2);
         store.commit(third);
-    }
-
-    @Test
-    @Tag("ci")
-    void members_announceTheirFeatures_soThatTheLeaderUsesThem() throws IOException {
-        Node node = three().getFirst().node().join();
-        await(() -> {
-            node.store().revoke(node.store().grant(Duration.ofHours(1)).id());
-            return node.featuresInUse().containsAll(Features.LEASE_UPKEEP);
-        });
     }
 
     @Test

@@ -340,8 +340,7 @@ final class FollowerRole implements Closeable {
     }
 
     /// A damaged table is taken only as the last resort. If its sender does not find it damaged,
-    /// this node's disk may be at fault, or the sender is of an earlier release. Neither changes
-    /// soon.
+    /// this node's disk may be at fault, which does not change soon.
     private boolean isUnwanted(SnapshotFetch fetch) {
         NodeId source = fetch.source();
         if (!fetch.hasDamagedTable() || repairs.wouldSpreadDamage(source)) {

@@ -20,16 +20,12 @@ final class MemberFeatures {
         announced.keySet().retainAll(members.all());
     }
 
-    /// Whether a member has announced features.
-    boolean has(NodeId member, Features wanted) {
-        return announced.getOrDefault(member, Features.NONE).containsAll(wanted);
-    }
-
-    /// Returns the features that all members have. One that has not been heard has none.
+    /// Returns the features that all members have. One that has not been heard has those that
+    /// are required.
     Features byAll(Members members) {
         return members.all().stream()
                 .filter(member -> !member.equals(self))
-                .map(member -> announced.getOrDefault(member, Features.NONE))
+                .map(member -> announced.getOrDefault(member, Features.REQUIRED))
                 .reduce(Features.SUPPORTED, Features::intersection);
     }
 }

@@ -88,7 +88,7 @@ public final class Node implements AutoCloseable {
         this.snapshotBackoff = new SnapshotBackoff(sender);
         this.outlivesItsStore = outlivesItsStore;
         this.opener = new ReplicaOpener(sender, options, directory, snapshotBackoff, new Hosting(), runner);
-        this.memberFeatures = opener.repairContext().features();
+        this.memberFeatures = new MemberFeatures(sender.self());
         this.raftReplica = opener.openOwnStore(outlivesItsStore);
         this.status = raftReplica.status();
         this.isSetBack = directory.isSetBack();
@@ -278,8 +278,8 @@ public final class Node implements AutoCloseable {
     }
 
     /// Says which features another node has announced. While this node leads, it begins to use a
-    /// feature only if this was said of every other member. To be called again now and then,
-    /// because what is said of a node that is no member yet is forgotten.
+    /// feature that is not required only if this was said of every other member. To be called again
+    /// now and then, because what is said of a node that is no member yet is forgotten.
     public void noteFeatures(NodeId other, Features features) {
         memberFeatures.note(other, features, status.members());
         raftReplica.repairs().hear(other);

@@ -78,8 +78,7 @@ final class RaftReplica implements Closeable {
         this.leaderRole = new LeaderRole(sender, replica, log, raft, stallDetector, facts);
         this.repairs = new Repairs(
                 sender, new Repairs.Parts(replica, log, raft, leaderRole, directory), context, options, facts);
-        this.snapshotSources =
-                new SnapshotSources(sender, replica, log, options.messageBytes(), context.features(), stallDetector);
+        this.snapshotSources = new SnapshotSources(sender, replica, log, options.messageBytes(), stallDetector);
         this.readIndexQueue = new ReadIndexQueue(sender);
         this.earlyElection = new EarlyElection(sender, log, raft);
         this.slowDiskCheck = new SlowDiskCheck(sender, log, syncTimes, leaderRole);

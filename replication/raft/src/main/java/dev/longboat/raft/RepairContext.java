@@ -12,9 +12,4 @@ import java.util.function.Function;
 /// @param differs whether a comparison has shown that the data differs from the majority's
 /// @param apart runs long reads of files on another thread
 /// @param opening opens the store in the root of a disk
-record RepairContext(
-        RepairHistory history,
-        MemberFeatures features,
-        AtomicBoolean differs,
-        Executor apart,
-        Function<Disk, Replica> opening) {}
+record RepairContext(RepairHistory history, AtomicBoolean differs, Executor apart, Function<Disk, Replica> opening) {}

@@ -7,8 +7,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 
-/// What nodes tell each other about damage. A cluster stays correct without any of these, so nodes
-/// of earlier releases may drop them. Immutable, and so are its buffers.
+/// What nodes tell each other about damage. A cluster stays correct without any of these, so they
+/// may be dropped. Immutable, and so are its buffers.
 sealed interface RepairMessage {
     /// Asks for good copies of pieces of values.
     ///

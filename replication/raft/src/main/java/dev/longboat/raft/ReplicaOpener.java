@@ -39,7 +39,6 @@ final class ReplicaOpener {
         this.runner = runner;
         this.repairContext = new RepairContext(
                 new RepairHistory(sender.ports().disk(), sender.ports().clock()),
-                new MemberFeatures(sender.self()),
                 new AtomicBoolean(),
                 runner::runApart,
                 disk -> openReplica(disk, withoutBallast()));

@@ -3,9 +3,7 @@ package dev.longboat.raft;
 import dev.longboat.api.CorruptionException;
 import dev.longboat.backup.Image;
 import dev.longboat.backup.ImageFile;
-import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.DataDirectory;
-import dev.longboat.engine.Features;
 import dev.longboat.engine.Replica;
 import dev.longboat.engine.internal.repair.ReplicaDamage;
 import java.io.IOException;
@@ -24,7 +22,6 @@ final class SnapshotSources implements AutoCloseable {
     private final Replica replica;
     private final RaftLog log;
     private final int rangeBytes;
-    private final MemberFeatures features;
     private final StallDetector stallDetector;
     private final Map<NodeId, PinnedSnapshot> snapshots = new TreeMap<>();
 
@@ -34,15 +31,8 @@ final class SnapshotSources implements AutoCloseable {
     /// @param isBegun whether the borrower has had the first range
     private record PinnedSnapshot(long number, Image image, List<ImageFile> files, boolean isBegun, long askedMillis) {}
 
-    SnapshotSources(
-            MessageSender sender,
-            Replica replica,
-            RaftLog log,
-            int rangeBytes,
-            MemberFeatures features,
-            StallDetector stallDetector) {
+    SnapshotSources(MessageSender sender, Replica replica, RaftLog log, int rangeBytes, StallDetector stallDetector) {
         this.stallDetector = stallDetector;
-        this.features = features;
         this.sender = sender;
         this.replica = replica;
         this.log = log;
@@ -63,7 +53,7 @@ final class SnapshotSources implements AutoCloseable {
         }
     }
 
-    /// A snapshot with a broken entry would be fetched in vain, and nodes before 1.3.0 take it.
+    /// A snapshot with a broken entry would be fetched in vain.
     private PinnedSnapshot lend(NodeId borrower) throws IOException {
         if (!replica.unwrap(ReplicaDamage.class).files().isEmpty() && !log.isWhole()) {
             String problem = "a value that is not committed is damaged";
@@ -85,10 +75,7 @@ final class SnapshotSources implements AutoCloseable {
     private void send(NodeId borrower, PinnedSnapshot snapshot, int place, long offset) {
         ImageFile file = snapshot.files().get(place);
         ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(rangeBytes, file.bytes() - offset));
-        if (!tryRead(snapshot.image(), file, offset, bytes) && !features.has(borrower, Features.CHECKED_SNAPSHOTS)) {
-            throw new CorruptionException(
-                    "no snapshot can be made", new DamagedFileException(file.name(), offset, "it cannot be read"));
-        }
+        read(snapshot.image(), file, offset, bytes);
         Message.SnapshotRequest wanted = new Message.SnapshotRequest(snapshot.number(), place, offset);
         long bytesBefore = snapshot.files().stream()
                 .limit(place)
@@ -112,17 +99,16 @@ final class SnapshotSources implements AutoCloseable {
         };
     }
 
-    /// Fills the target, with zeros for what cannot be read, and returns whether all could be.
-    private boolean tryRead(Image image, ImageFile file, long offset, ByteBuffer target) {
+    /// Fills the target, with zeros for what cannot be read.
+    private void read(Image image, ImageFile file, long offset, ByteBuffer target) {
         try {
-            return image.read(file, offset, target).isEmpty();
+            var _ = image.read(file, offset, target);
         } catch (CorruptionException e) {
             replica.unwrap(ReplicaDamage.class).suspect(file.name());
             if (file.kind() == ImageFile.Kind.TABLE) {
                 throw e; // No store opens without the footer.
             }
             target.position(target.limit());
-            return false;
         }
     }
 

@@ -3,7 +3,6 @@ package dev.longboat.raft;
 import dev.longboat.api.StoreException;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.ExhaustedException;
-import dev.longboat.engine.Features;
 import dev.longboat.engine.Replica;
 import dev.longboat.engine.ReplicaEntry;
 import dev.longboat.engine.StoreSeed;
@@ -127,13 +126,10 @@ final class StoreRepair implements Closeable {
         }
     }
 
-    /// A sender that has this damage too says so soon, and the attempt is then given up. One of an
-    /// earlier release does not.
+    /// A sender that has this damage too says so soon, and the attempt is then given up.
     private void judgeDamage(SnapshotFetch fetch) throws IOException {
         if (fetch.isDamageOld()) {
-            if (context.features().has(fetch.source(), Features.CHECKED_SNAPSHOTS)) {
-                context.history().addSpoiltSnapshot();
-            }
+            context.history().addSpoiltSnapshot();
             fail("it has a damaged table too");
         }
     }

@@ -1,10 +1,7 @@
 package dev.longboat.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.longboat.api.InvalidRequestException;
-import dev.longboat.engine.Features;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import java.io.IOException;
@@ -14,8 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// Shows that the revision moves ahead on all nodes, and only once every member has announced that
-/// it can follow (RA8).
+/// Shows that the revision moves ahead on all nodes.
 final class AdvanceFeatureTest {
     private static final long FAR = 1_800_000_000_000_000L;
 
@@ -25,25 +21,11 @@ final class AdvanceFeatureTest {
 
     AdvanceFeatureTest() throws IOException {
         all.add(trio.leader());
-        all.forEach(speaker -> announce(speaker, Features.SUPPORTED));
     }
 
     @AfterEach
     void close() {
         trio.close();
-    }
-
-    private void announce(NodeId speaker, Features features) {
-        all.forEach(hearer -> trio.node(hearer).noteFeatures(speaker, features));
-    }
-
-    @Test
-    void memberWithoutTheFeature_keepsItOutOfTheCluster() {
-        announce(trio.followers().getLast(), Features.NONE);
-
-        assertThatThrownBy(() -> follower.advanceRevision(FAR)).isInstanceOf(InvalidRequestException.class);
-        assertThatThrownBy(follower::useEtcdSetup).hasMessageContaining("upgrade");
-        assertThat(all).allMatch(id -> trio.node(id).featuresInUse().equals(Features.NONE));
     }
 
     @Test

@@ -18,7 +18,6 @@ import dev.longboat.api.StoreFailedException;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
 import dev.longboat.engine.Caller;
-import dev.longboat.engine.Features;
 import dev.longboat.engine.Store;
 import dev.longboat.testkit.History;
 import dev.longboat.testkit.KeyAnswer;
@@ -137,7 +136,7 @@ final class Clients {
         int number = calls;
         Writer writer = writers.computeIfAbsent(node.store(), _ -> new Writer(new Caller(), new TreeMap<>()));
         boolean isForwarded = node.status().role() != NodeStatus.Role.LEADING;
-        boolean isRemote = hasRemoteWrites && node.announcedByAll().containsAll(Features.WRITE_IDS) && samples.oneIn(4);
+        boolean isRemote = hasRemoteWrites && samples.oneIn(4);
         await(
                 isRemote
                         ? new RemoteWrite(world, machines, number, transaction).sendTo(node)

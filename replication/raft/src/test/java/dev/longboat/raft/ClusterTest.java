@@ -41,7 +41,6 @@ final class ClusterTest {
                             "leases renewed",
                             "long leases renewed",
                             "keys refreshed",
-                            "seeds that use features",
                             "events watched",
                             "stores exchanged",
                             "disks wiped",

@@ -17,8 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/// Shows that a follower has the leader delete a range by a draft, and asks for that only when
-/// every member would understand it (RA8).
+/// Shows that a follower has the leader delete a range by a draft.
 final class DeleteAllTest {
     @AutoClose
     private final Trio trio = new Trio(NodeOptions.of(StoreOptions.tiny()));
@@ -28,13 +27,8 @@ final class DeleteAllTest {
 
     DeleteAllTest() throws IOException {
         all.add(trio.leader());
-        all.forEach(speaker -> announce(speaker, Features.SUPPORTED));
         List.of("a/1", "a/2", "a/3", "b").forEach(key -> follower.put(key, "value"));
         follower.delete("a/2");
-    }
-
-    private void announce(NodeId speaker, Features features) {
-        all.forEach(hearer -> trio.node(hearer).noteFeatures(speaker, features));
     }
 
     @Test
@@ -50,11 +44,18 @@ final class DeleteAllTest {
     }
 
     @Test
-    void leaderOfAnEarlierRelease_isNotAsked() {
-        announce(trio.leader(), Features.NONE);
+    void commitLarge_atANodeThatRestartedWhileAnotherIsDown_succeeds() throws IOException {
+        NodeId restarted = trio.followers().getFirst();
+        NodeId down = trio.followers().getLast();
+        trio.lose(envelope -> envelope.from().equals(down) || envelope.to().equals(down));
+        trio.restart(restarted);
+        trio.pass(Duration.ofSeconds(1));
+        Store store = trio.store(restarted);
 
-        assertThatThrownBy(() -> follower.deleteAll(KeyRange.all(), "")).hasMessageContaining("upgraded");
-        assertThat(follower.get("b")).isPresent();
+        long revision = store.commitLarge(List.of(Operation.put("c", "v")), List.of(), store.revision(), "ada");
+
+        assertThat(store.get("c").orElseThrow().version().revision()).isEqualTo(revision);
+        assertThat(trio.node(restarted).announcedByAll()).isEqualTo(Features.REQUIRED);
     }
 
     @Test
@@ -76,8 +77,5 @@ final class DeleteAllTest {
             assertThat(trio.store(id).statistics().keys()).isEqualTo(1);
             assertThat(trio.store(id).get("c").orElseThrow().value().bytes()).hasSize(5000);
         }
-        announce(trio.leader(), Features.NONE);
-        assertThatThrownBy(() -> follower.commitLarge(writes, read, seen + 2, ""))
-                .hasMessageContaining("upgraded");
     }
 }

@@ -9,7 +9,6 @@ import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
 import dev.longboat.engine.Caller;
-import dev.longboat.engine.Features;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.engine.WriteId;
 import java.io.IOException;
@@ -34,18 +33,12 @@ final class ExactlyOnceTest {
     private final long term = trio.node(leader).status().term();
 
     ExactlyOnceTest() throws IOException {
-        announce();
         trio.store(first).put("key", "first");
     }
 
     @AfterEach
     void close() {
         trio.close();
-    }
-
-    private void announce() {
-        List<NodeId> all = List.of(leader, first, second);
-        all.forEach(hearer -> all.forEach(speaker -> trio.node(hearer).noteFeatures(speaker, Features.SUPPORTED)));
     }
 
     private WriteId id() {
@@ -146,19 +139,8 @@ final class ExactlyOnceTest {
         for (NodeId node : List.of(leader, first, second)) {
             trio.restart(node);
         }
-        announce();
 
         assertUnknown(() -> resolve(first, id));
         assertUnknown(() -> commit(first, id));
-    }
-
-    @Test
-    void besideAnEarlierRelease_aMissingSlipProvesNothing() {
-        WriteId id = id();
-        trio.node(first).noteFeatures(leader, Features.NONE);
-        assertThat(commit(first, id)).as("it is not forwarded").isEmpty();
-        replaceLeader();
-
-        assertUnknown(() -> resolve(first, id));
     }
 }

@@ -5,7 +5,6 @@ import dev.longboat.api.NewValue;
 import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
-import dev.longboat.engine.Features;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -121,16 +120,8 @@ record Liveness(Simulation simulation, World world, Nemesis nemesis) {
         boolean hasLeader = core.stream().anyMatch(Machine::leads);
         return core.stream()
                 .flatMap(machine -> machine.node().stream())
-                .anyMatch(node -> node.repairState().isUnsound()
-                        || !node.hasWholeLog()
-                        || isDamagedBesideOldNodes(node)
-                        || (node.isSetBack() && !hasLeader));
-    }
-
-    /// A node that checks no snapshots is sent none with a file that cannot be read.
-    private static boolean isDamagedBesideOldNodes(Node node) {
-        return !node.announcedByAll().containsAll(Features.CHECKED_SNAPSHOTS)
-                && !node.damage().files().isEmpty();
+                .anyMatch(node ->
+                        node.repairState().isUnsound() || !node.hasWholeLog() || (node.isSetBack() && !hasLeader));
     }
 
     /// Does what the owner of a node does.

@@ -9,7 +9,6 @@ import dev.longboat.api.Sweep;
 import dev.longboat.api.TrimSettings;
 import dev.longboat.api.VacuumStatus;
 import dev.longboat.engine.Caller;
-import dev.longboat.engine.Features;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.testkit.SimDisk;
@@ -126,9 +125,6 @@ final class ReclaimTest {
                 .quotaBytes(quotaBytes)
                 .build();
         Trio trio = new Trio(new NodeOptions(options, 64 << 20, 1 << 20));
-        for (NodeId speaker : all(trio)) {
-            all(trio).forEach(hearer -> trio.node(hearer).noteFeatures(speaker, Features.SUPPORTED));
-        }
         trio.store(trio.leader()).configureTrimming(new TrimSettings(Optional.of(Duration.ofDays(1)), true));
         return trio;
     }

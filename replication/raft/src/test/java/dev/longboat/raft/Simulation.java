@@ -29,9 +29,6 @@ final class Simulation {
     /// cloned.
     private static final int COPIED_EVERY = 5;
 
-    /// In one seed of so many, no features are announced, as while a member runs an older release.
-    private static final int FEATURELESS_EVERY = 7;
-
     /// In one seed of so many, files are damaged and removed.
     private static final int DAMAGED_EVERY = 3;
 
@@ -72,7 +69,6 @@ final class Simulation {
     private final boolean outvotesNodes;
     private final boolean restoresMember;
     private final boolean clonesMember;
-    private final boolean announcesFeatures;
 
     private boolean hasReforms = true;
     private long ledTerm;
@@ -105,7 +101,6 @@ final class Simulation {
         outvotesNodes = seed % OUTVOTED_EVERY == 6 || seed % OUTVOTED_EVERY == 11;
         restoresMember = seed % COPIED_EVERY == 1;
         clonesMember = seed % COPIED_EVERY == 3;
-        announcesFeatures = seed % FEATURELESS_EVERY != 2;
         reformOdds = samples.oneOf(6, 15, 100);
         damagesFiles = Math.floorMod(seed, DAMAGED_EVERY) == 0;
         rot = new Rot(this, world);
@@ -199,9 +194,7 @@ final class Simulation {
     private void live() {
         machines.forEach(network::connect);
         machines.forEach(machine -> world.after(samples.below(200), machine::start));
-        if (announcesFeatures) {
-            announceFeatures();
-        }
+        announceFeatures();
         world.pass(500);
         for (int i = 0; i < EPISODES; i++) {
             if (outvotesNodes && samples.oneIn(2)) {
@@ -409,11 +402,6 @@ final class Simulation {
         });
         world.pass(0);
         clients.checkHistories();
-        if (members()
-                .flatMap(member -> member.node().stream())
-                .anyMatch(node -> !node.featuresInUse().equals(Features.NONE))) {
-            world.note("seeds that use features", cluster);
-        }
         machines.forEach(Machine::shutDown);
     }
 

@@ -10,7 +10,6 @@ import dev.longboat.api.Rank;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.Update;
 import dev.longboat.engine.Conflicts;
-import dev.longboat.engine.Features;
 import dev.longboat.engine.SiteStore;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreClock;
@@ -23,8 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// Shows that a cluster keeps unseen writes only once every member can (RA8), and that a corrected
-/// clock reaches all nodes.
+/// Shows that a cluster keeps unseen writes , and that a corrected clock reaches all nodes.
 final class SiteFeaturesTest {
     private final Trio trio = new Trio(NodeOptions.of(StoreOptions.tiny()));
     private final List<NodeId> all =
@@ -37,19 +35,10 @@ final class SiteFeaturesTest {
         trio.close();
     }
 
-    private void announce(Features features) {
-        all.forEach(hearer -> all.forEach(speaker -> trio.node(hearer).noteFeatures(speaker, features)));
-    }
-
     @Test
-    void site_keepsUnseenWrites_onceAllMembersHaveAnnouncedIt() {
+    void site_keepsUnseenWrites_atAllNodes() {
         Store leader = trio.store(trio.leader());
-        announce(Features.NONE);
-        assertThat(SiteStore.begin(leader, "hub").tracks()).isFalse();
-        assertThat(SiteStore.hasTracked(leader)).isFalse();
-
-        announce(Features.SUPPORTED);
-        assertThat(SiteStore.begin(leader, "hub").tracks()).isTrue();
+        var _ = SiteStore.begin(leader, "hub");
         String unseen = "long".repeat(9000);
         leader.put("k", unseen);
         Update better = new Update(Key.of("k"), Update.Kind.PUT, new Rank(5, 1, "shop", 0), "(shop)");
@@ -58,7 +47,6 @@ final class SiteFeaturesTest {
         trio.pass(Duration.ofSeconds(1));
 
         for (NodeId id : all) {
-            assertThat(SiteStore.hasTracked(trio.store(id))).isTrue();
             assertThat(Conflicts.choose(
                             trio.store(id), better.key(), rank -> rank.site().equals("hub")))
                     .map(it -> it.value().text())
@@ -68,7 +56,6 @@ final class SiteFeaturesTest {
 
     @Test
     void correctionAtAFollower_reachesAllNodes() {
-        announce(Features.SUPPORTED);
         Store follower = trio.store(all.getFirst());
         spoil(follower);
 

@@ -319,19 +319,6 @@ final class StoreRepairTest {
         assertThat(trio.store(other).get("refused")).isEmpty();
     }
 
-    @Test
-    void damage_thatALeaderOfAnEarlierReleaseSends_isNotBlamedOnTheDisk() {
-        trio.lose(envelope -> envelope.message() instanceof Message.Repair);
-        damage.ofTable(leader);
-        damage.ofTable(one);
-        trio.store(one).scrub().start();
-
-        trio.pass(Duration.ofSeconds(50));
-
-        assertThat(damage.report(one).state()).isEqualTo(DamageReport.State.NEEDS_STORE);
-        assertThat(damage.files(one, RepairHistory.NAME)).isEmpty();
-    }
-
     /// The leader keeps its office, because both answer it. But it cannot confirm itself to them
     /// until one of them has taken its first entry.
     @ParameterizedTest

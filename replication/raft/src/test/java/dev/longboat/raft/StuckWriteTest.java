@@ -11,7 +11,6 @@ import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
 import dev.longboat.engine.Caller;
-import dev.longboat.engine.Features;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.WriteId;
 import dev.longboat.raft.internal.DamageReport;
@@ -166,7 +165,6 @@ final class StuckWriteTest {
     /// Its client would repeat a write that is called void (RA19).
     @Test
     void writeWithAnId_isNotCalledVoid_whileItMayStillCommit() {
-        trio.followers().forEach(node -> trio.node(leader).noteFeatures(node, Features.SUPPORTED));
         Store store = trio.store(leader);
         WriteId id = new WriteId(
                 1, 1, trio.node(leader).status().term(), store.put("known", "").revision());

@@ -3,7 +3,6 @@ package dev.longboat.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Operation;
@@ -25,8 +24,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// Shows that the compacted revision and the trim settings are the same on all nodes, and are used
-/// only once every member has announced them (RA8).
+/// Shows that the compacted revision and the trim settings are the same on all nodes.
 final class TrimStateFeatureTest {
     private static final TrimSettings DROPPING = new TrimSettings(Optional.of(Duration.ofSeconds(2)), true);
 
@@ -43,47 +41,10 @@ final class TrimStateFeatureTest {
         trio.close();
     }
 
-    private void announce(NodeId speaker, Features features) {
-        all.forEach(hearer -> trio.node(hearer).noteFeatures(speaker, features));
-    }
-
     @Test
-    void memberWithoutTheFeature_keepsItOutOfTheCluster() {
-        all.forEach(speaker -> announce(speaker, Features.SUPPORTED));
-        announce(trio.followers().getLast(), Features.NONE);
-        follower.put("a", "1");
-
-        assertThatThrownBy(() -> follower.configureTrimming(DROPPING))
-                .isInstanceOf(InvalidRequestException.class)
-                .hasMessageContaining("upgrade");
-        var compacted = follower.compactAsync(2, new Caller());
-        trio.runUntil(compacted::isDone);
-        assertThat(compacted.exceptionNow()).isInstanceOf(InvalidRequestException.class);
-        assertThat(all).allMatch(id -> trio.node(id).featuresInUse().equals(Features.NONE));
-    }
-
-    @Test
-    void follower_sendsNoNewRequest_toALeaderWithoutTheFeature() {
-        all.forEach(speaker -> announce(speaker, Features.SUPPORTED));
-        announce(trio.leader(), Features.NONE);
-
-        assertThatThrownBy(() -> follower.configureTrimming(DROPPING)).hasMessageContaining("upgrade");
-        assertThatThrownBy(() -> follower.advanceRevision(1000)).hasMessageContaining("upgrade");
-    }
-
-    @Test
-    void rulesForPrefixes_waitForEveryMember_andThenHoldAtAllNodes() throws IOException {
+    void rulesForPrefixes_holdAtAllNodes() throws IOException {
         List<RetentionRule> rules = List.of(RetentionRule.of("tmp/", Duration.ofMinutes(1)));
         Key prefix = rules.getFirst().prefix();
-        all.forEach(speaker -> announce(speaker, Features.SUPPORTED));
-        announce(trio.followers().getLast(), new Features(Features.SUPPORTED.bits() & ~0x40000));
-        for (Store store : List.of(follower, trio.store(trio.leader()))) {
-            assertThatThrownBy(() -> store.configureRetentionRules(rules)).hasMessageContaining("upgrade");
-            assertThatThrownBy(() -> store.revert(Revert.to(KeyRange.all(), 1), List.of(prefix), ""))
-                    .hasMessageContaining("upgrade");
-        }
-
-        all.forEach(speaker -> announce(speaker, Features.SUPPORTED));
         follower.configureRetentionRules(rules);
         for (String value : List.of("2", "3", "4")) {
             follower.putAll(List.of(Operation.put("config", value), Operation.put("tmp/a", value)));
@@ -114,7 +75,6 @@ final class TrimStateFeatureTest {
 
     @Test
     void changesAtAFollower_reachAllNodes_andOutliveTheirRestart() throws IOException {
-        all.forEach(speaker -> announce(speaker, Features.SUPPORTED));
         follower.put("a", "1");
         follower.put("a", "2");
         follower.configureTrimming(DROPPING);

@@ -68,7 +68,6 @@ final class BackupScheduleTest {
     private String name = "n1";
     private boolean isLeading = true;
     private boolean reachesOthers = true;
-    private boolean allKnowLines = true;
     private KeepPolicy keep = new KeepPolicy(2, Duration.ZERO);
     private final Random random = new Random(1);
     private final List<String> reads = new ArrayList<>();
@@ -103,11 +102,6 @@ final class BackupScheduleTest {
         @Override
         public boolean reaches(String node) {
             return reachesOthers;
-        }
-
-        @Override
-        public boolean allKnowLines() {
-            return allKnowLines;
         }
     }
 
@@ -297,25 +291,6 @@ final class BackupScheduleTest {
         assertThat(BackupListing.of(objects).headers())
                 .extracting(IndexHeader::writer)
                 .containsExactly("n1", "n2");
-    }
-
-    @Test
-    @Tag("ci")
-    void clusterWithAnOlderNode_writesFormat1_whosePiecesAreKeptAfterwards() throws IOException {
-        write("old/", 1000);
-        allKnowLines = false;
-        schedule.step();
-        allKnowLines = true;
-        schedule = start();
-        long whole = sentBytes;
-
-        stepAfter(EVERY);
-
-        assertThat(BackupListing.of(objects).headers())
-                .extracting(header -> header.provenance().isPresent())
-                .containsExactly(false, true);
-        assertThat(sentBytes - whole).isLessThan(whole / 10);
-        verifyAll();
     }
 
     @Test

@@ -62,7 +62,7 @@ public final class InvalidRequestException extends StoreException {
         KEY_TWICE,
         /// A key has changed after the revision that [Revert#unchangedSince] names, what a
         /// transaction's function reads keeps changing, or the store cannot do this as it is: it
-        /// is a site, or a node runs an earlier release.
+        /// is a site.
         CONFLICT,
         /// A transaction or a revert looks at too much, or changes too much.
         TRANSACTION_TOO_LARGE,

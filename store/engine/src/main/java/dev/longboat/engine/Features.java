@@ -7,12 +7,12 @@ import dev.longboat.manifest.ManifestState;
 ///
 /// An entry names the features that it needs, and a store records them in its manifest before it
 /// writes the entry, so that a release which lacks one refuses the store. A single store uses a
-/// feature as soon as it needs it. The leader of a cluster does so once every member has announced
-/// it, and from then on for good.
+/// feature as soon as it needs it. The leader of a cluster uses one that is not [#REQUIRED] once
+/// every member has announced it, and from then on for good.
 ///
 /// @param bits one for each feature, the same as in the manifest
 public record Features(long bits) {
-    /// What a member has that has announced nothing.
+    /// No feature.
     public static final Features NONE = new Features(0);
 
     /// Leases that end with their last key, and the stored deadlines of long leases.
@@ -34,37 +34,19 @@ public record Features(long bits) {
     /// Entries whose commit time is before that of the last one, and records of wrong stamps.
     public static final Features CLOCK_CORRECTIONS = new Features(ManifestState.CLOCK_CORRECTIONS);
 
-    /// Scheduled backups with indexes of format 2. It is only announced, and is in no manifest.
-    public static final Features BACKUP_LINES = new Features(0x100);
-
-    /// The request of `Store.commitLarge`. It is only announced, and is in no manifest.
-    public static final Features LARGE_COMMITS = new Features(0x800);
-
-    /// A node checks each snapshot that it fetches. It is only announced, and is in no manifest.
-    public static final Features CHECKED_SNAPSHOTS = new Features(0x1000);
-
-    /// Requests with a [WriteId], and their slips. It is only announced, and is in no manifest.
-    public static final Features WRITE_IDS = new Features(0x10000);
-
     /// Users or a site in quarantine after a salvage. No entry names it.
     static final Features QUARANTINE = new Features(ManifestState.QUARANTINE);
 
     /// Rules of retention for prefixes, and reverts that leave prefixes out.
     public static final Features PREFIX_RETENTION = new Features(ManifestState.PREFIX_RETENTION);
 
+    /// What release 1.5.0 announces, and waits to hear from the others. A node that lacks any of it
+    /// is refused, so these need no check. The bits 0x100, 0x800, 0x1000 and 0x10000 are in no
+    /// manifest.
+    public static final Features REQUIRED = new Features(0x7d974);
+
     /// What this release announces.
-    public static final Features SUPPORTED = LEASE_UPKEEP
-            .union(TRIM_STATE)
-            .union(ETCD_SETUP)
-            .union(SEEDED)
-            .union(LAST_WRITES)
-            .union(CLOCK_CORRECTIONS)
-            .union(WRITE_IDS)
-            .union(QUARANTINE)
-            .union(PREFIX_RETENTION)
-            .union(BACKUP_LINES)
-            .union(CHECKED_SNAPSHOTS)
-            .union(LARGE_COMMITS);
+    public static final Features SUPPORTED = REQUIRED;
 
     /// Whether this set has every feature of another one.
     public boolean containsAll(Features other) {

@@ -68,7 +68,7 @@ public final class Replica implements AutoCloseable {
 
         /// The features that every replica has announced. A leader begins to use no others.
         default Features announcedByAll() {
-            return Features.NONE;
+            return Features.REQUIRED;
         }
 
         /// Is told that the opening is about to cut off a damaged end of the log, with an entry

@@ -199,9 +199,8 @@ final class ReplicaWriter implements Writer, Replicator, Leader {
         switch (proposal) {
             case Proposal.Transact it -> ask(it, Optional.empty());
             case Proposal.Trim it -> ask(new Request.Trim(it.revision()), it, it.done());
-            case Proposal.Advance it -> ask(Features.ETCD_SETUP, new Request.Advance(it.revision()), it, it.done());
-            case Proposal.ChangeTrim it ->
-                ask(it.change().feature(), new Request.ChangeTrim(it.change()), it, it.done());
+            case Proposal.Advance it -> ask(new Request.Advance(it.revision()), it, it.done());
+            case Proposal.ChangeTrim it -> ask(new Request.ChangeTrim(it.change()), it, it.done());
             case Proposal.Ahead _,
                     Proposal.Adopt _,
                     Proposal.Configure _,
@@ -219,16 +218,6 @@ final class ReplicaWriter implements Writer, Replicator, Leader {
             proposal.fail(refusal.get());
         } else {
             ask(new Request.Transact(proposal.transaction(), id), proposal, proposal.done());
-        }
-    }
-
-    /// A follower sends no request that the leader's release may not know.
-    private <T> void ask(Features needed, Request<T> request, Proposal proposal, CompletableFuture<T> done) {
-        if (term.isEmpty() && !mayUse(needed, errands.store().log())) {
-            wired().writeBudget().release(proposal.bytes());
-            proposal.fail(Committer.notAnnounced());
-        } else {
-            ask(request, proposal, done);
         }
     }
 

@@ -2,7 +2,6 @@ package dev.longboat.engine;
 
 import dev.longboat.api.Commit;
 import dev.longboat.api.Deleted;
-import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.LeaseRights;
@@ -382,8 +381,7 @@ sealed interface Request<T> {
     }
 
     /// Takes back a set of revisions, for as many keys as fit. It begins like an [Undo] of revision
-    /// 0, which earlier releases refuse. So it needs no announcement, and works while a member is
-    /// down.
+    /// 0.
     record UndoSet(dev.longboat.api.Undo undo, List<Key> leftOut, String author) implements Work<UndoBatch> {
         @Override
         public UndoBatch run(Store store) {
@@ -424,14 +422,7 @@ sealed interface Request<T> {
 
     /// Deletes the keys of a range by a draft.
     record DeleteAll(KeyRange keys, String author) implements Work<Deleted> {
-        /// Has the leader do it, if every member would understand the request.
         static Deleted perform(Store here, KeyRange keys, String author) {
-            // The request is as old as this feature.
-            if (!here.parts.replicator().mayUse(Features.TRIM_STATE, here.parts.log())) {
-                throw new InvalidRequestException(
-                        InvalidRequestException.Reason.TRANSACTION_TOO_LARGE,
-                        "so many keys can be deleted at once only when all nodes are upgraded and have been started");
-            }
             Deleted done = here.parts.leader().perform(new DeleteAll(keys, here.afterOwn(author)), here);
             return here.port.noted(keys, done, Deleted::revision);
         }
@@ -459,14 +450,6 @@ sealed interface Request<T> {
 
     /// Commits deletes and puts by a draft. The result is their revision.
     record CommitLarge(LargeCommit commit, String author) implements Work<Long> {
-        /// Has the leader do it, if every member would understand the request.
-        long perform(Store here) {
-            if (!here.parts.replicator().mayUse(Features.LARGE_COMMITS, here.parts.log())) {
-                throw LargeCommit.refusal("all nodes must be upgraded and have been started");
-            }
-            return here.parts.leader().perform(this, here);
-        }
-
         @Override
         public Long run(Store store) {
             return store.reverts.commit(commit, author);

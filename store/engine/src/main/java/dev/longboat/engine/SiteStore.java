@@ -71,9 +71,8 @@ public final class SiteStore {
                     "the store is that of the site " + former + ", and a site keeps its name");
         }
         long drawn = store.ports.randomness().nextLong();
-        long number = mayTrack(store)
-                ? UpdateTags.TRACKING_EPOCH_MIN + Math.floorMod(drawn, Rank.NUMBER_MAX - UpdateTags.TRACKING_EPOCH_MIN)
-                : 1 + Math.floorMod(drawn, UpdateTags.TRACKING_EPOCH_MIN - 2);
+        long number =
+                UpdateTags.TRACKING_EPOCH_MIN + Math.floorMod(drawn, Rank.NUMBER_MAX - UpdateTags.TRACKING_EPOCH_MIN);
         NewValue text = NewValue.of((name + " " + number).getBytes(StandardCharsets.UTF_8));
         long before = store.isReplica() ? store.revision() : store.openedRevision;
         while (true) { // The key of an epoch must be in order, so no other may begin in between.
@@ -86,22 +85,6 @@ public final class SiteStore {
             var _ = nameOf(store); // A replica catches up before it reads.
             before = store.revision();
         }
-    }
-
-    /// Whether the next epoch of a store keeps unseen writes and knows what it shares. In a
-    /// cluster, all nodes must have been upgraded for that.
-    public static boolean mayTrack(Store store) {
-        return store.parts.replicator().mayUse(Features.LAST_WRITES, store.parts.log());
-    }
-
-    /// Whether a store has begun such an epoch, so that no earlier release can serve it.
-    public static boolean hasTracked(Store store) {
-        return store.parts.log().featuresInUse().containsAll(Features.LAST_WRITES);
-    }
-
-    /// Whether this epoch does what [#mayTrack] says.
-    public boolean tracks() {
-        return epoch.number() >= UpdateTags.TRACKING_EPOCH_MIN;
     }
 
     /// Reads something from what a site knows of its keys.
@@ -154,7 +137,7 @@ public final class SiteStore {
         RangeSet shared = new RangeSet(offered);
         UnsharedKeys before = read(store, history -> UnsharedKeys.of(history.newest(SiteKeys.UNSHARED)));
         UnsharedKeys after = before.sharing(shared, new RangeSet(taken), new RangeSet(writable), store.revision());
-        if (!tracks() || before.equals(after)) {
+        if (before.equals(after)) {
             return Optional.empty();
         }
         before.withdrawn()

@@ -404,8 +404,6 @@ public final class Store implements AtomicOperations, AutoCloseable {
 
     /// Deletes the keys of a range in one revision, also if they are too many for a transaction.
     /// It has the limits of [#revert(Revert, String)], and fails in the same ways.
-    ///
-    /// @throws InvalidRequestException also while a member of the cluster has an earlier release
     public Deleted deleteAll(KeyRange keys, String author) {
         return Request.DeleteAll.perform(this, keys, author);
     }
@@ -423,7 +421,8 @@ public final class Store implements AtomicOperations, AutoCloseable {
     /// @return the revision of the change; 0 if nothing has changed
     /// @throws InvalidRequestException with the reason `CONFLICT` if one of them has
     public long commitLarge(List<Operation> writes, List<KeyRange> read, long seen, String author) {
-        return new Request.CommitLarge(new LargeCommit(writes, read, seen), afterOwn(author)).perform(this);
+        return parts.leader()
+                .perform(new Request.CommitLarge(new LargeCommit(writes, read, seen), afterOwn(author)), this);
     }
 
     /// Makes a range exactly what it was at an earlier revision; see [#revert(Revert, String)].
@@ -451,7 +450,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
     ///
     /// @param leftOut usually the prefixes that are [PrefixHorizons#forgottenAt] the revision
     public Reverted revert(Revert revert, List<Key> leftOut, String author) {
-        return new Request.RevertRange(revert, StoreRules.sendable(this, leftOut), afterOwn(author)).perform(this);
+        return new Request.RevertRange(revert, List.copyOf(leftOut), afterOwn(author)).perform(this);
     }
 
     /// Returns what [#revert(KeyRange, long)] would do now. May block on disk.
@@ -554,8 +553,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
     /// revisions go back. It is durable when it returns, and cannot be taken back.
     ///
     /// @param revision at most [#ADVANCE_MAX]
-    /// @throws dev.longboat.api.InvalidRequestException at a site, and until every node of a
-    ///     cluster has announced [Features#ETCD_SETUP]
+    /// @throws dev.longboat.api.InvalidRequestException at a site
     public void advanceRevision(long revision) {
         if (revision > ADVANCE_MAX) {
             throw new IllegalArgumentException("the revision moves up to " + ADVANCE_MAX + ", not to " + revision);
@@ -564,9 +562,6 @@ public final class Store implements AtomicOperations, AutoCloseable {
     }
 
     /// Brings [Features#ETCD_SETUP] into use, for a server that is about to store what needs it.
-    ///
-    /// @throws dev.longboat.api.InvalidRequestException until every node of a cluster has announced
-    ///     it
     public void useEtcdSetup() {
         intake.advanceTo(0);
     }

@@ -1,6 +1,5 @@
 package dev.longboat.engine;
 
-import dev.longboat.engine.internal.commit.Committer;
 import dev.longboat.engine.internal.lsm.ClockCorrections;
 import dev.longboat.engine.internal.read.ClockCheck;
 import java.time.Duration;
@@ -45,15 +44,10 @@ public final class StoreClock {
     /// commit with an earlier stamp and now. No history, lease or token ends early.
     ///
     /// @return by how much the time went back; zero if it was not ahead
-    /// @throws dev.longboat.api.InvalidRequestException when a node of the cluster has an earlier
-    ///     release
     public Duration correct() {
         store.parts.reads().barrier().awaitCurrent();
         Duration ahead = ahead();
         if (ahead.isPositive()) {
-            if (!store.parts.replicator().mayUse(Features.CLOCK_CORRECTIONS, store.parts.log())) {
-                throw Committer.notAnnounced();
-            }
             var _ = store.commit(ClockCorrections.request(check.clock().accept()));
         }
         return ahead;

@@ -386,13 +386,13 @@ final class StoreOpening implements FrameVisitor {
         MemtableLimit limit =
                 new MemtableLimit(log, state, manifest, options, options.isRowsMaxSet(), budget, replayedBytes);
         CommitClock commits = new CommitClock(ports.clock());
-        Uptime uptime = new Uptime(ports.clock(), () -> replicator.mayUse(Features.LEASE_UPKEEP, log));
+        Uptime uptime = new Uptime(ports.clock());
         Shortage shortage = new Shortage(space, state, ports.clock());
         space.explainBy(shortage::explain);
         Committer committer = new Committer(
                 log, replicator, state, values, pins, commits, uptime, health, limit, space, shortage, options);
         Writer writer = writer(committer, health, writeBudget);
-        ClockMonitor monitor = new ClockMonitor(state, commits, writer, replicator, log);
+        ClockMonitor monitor = new ClockMonitor(state, commits, writer, replicator);
         CompactionTally compactions = new CompactionTally();
         DamagedFiles damaged = new DamagedFiles(manifest, writer, ports.clock());
         TablePreload preload = new TablePreload(state, blockCache);

@@ -3,7 +3,6 @@ package dev.longboat.engine;
 import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.Key;
 import dev.longboat.api.RetentionRule;
-import dev.longboat.engine.internal.commit.Committer;
 import dev.longboat.engine.internal.commit.TrimChange;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
@@ -57,13 +56,5 @@ final class StoreRules {
                         InvalidRequestException.Reason.CONFLICT, "there is no rule for the prefix " + prefix));
         store.parts.state().past().checkKnown(revision);
         store.intake.change(new TrimChange.Horizons(Map.of(rule, revision)));
-    }
-
-    /// Returns the prefixes that a request leaves out, if every node would understand it.
-    static List<Key> sendable(Store store, List<Key> leftOut) {
-        if (!leftOut.isEmpty() && !store.parts.replicator().mayUse(Features.PREFIX_RETENTION, store.parts.log())) {
-            throw Committer.notAnnounced();
-        }
-        return List.copyOf(leftOut);
     }
 }

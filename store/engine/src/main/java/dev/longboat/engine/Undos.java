@@ -53,20 +53,9 @@ public final class Undos {
     }
 
     /// Takes the revisions back for as many of the first keys as fit into one new revision.
-    ///
-    /// @throws InvalidRequestException also if the leader of the cluster has an earlier release
     public UndoBatch batch(Undo undo, String author) {
         Undoer.checkIsChange(undo.revisions().first());
-        Request.UndoSet request =
-                new Request.UndoSet(undo, StoreRules.sendable(store, leftOut), store.afterOwn(author));
-        try {
-            return store.parts.leader().perform(request, store);
-        } catch (InvalidRequestException e) {
-            throw e.reason() == InvalidRequestException.Reason.NUMBER_OUT_OF_RANGE
-                    ? new InvalidRequestException(
-                            e.reason(), "until the leader is upgraded, it can undo only one whole revision at a time")
-                    : e;
-        }
+        return store.parts.leader().perform(new Request.UndoSet(undo, leftOut, store.afterOwn(author)), store);
     }
 
     /// Returns what [#run] would do now, with 0 as the revision, and changes nothing.

@@ -20,17 +20,12 @@ public record WriteId(long client, long number, long term, long revision) {
     /// Like [Store#commitAsync(Transaction, Caller)]. The result is empty, and nothing was done, if
     /// the term is not the present one or the store takes no ids.
     public CompletableFuture<Optional<Commit>> commit(Store store, Transaction transaction, Caller caller) {
-        if (!(store.parts.writer() instanceof ReplicaWriter writer) || !mayReachLeader(writer)) {
+        if (!(store.parts.writer() instanceof ReplicaWriter writer)) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         return store.intake
                 .commitAsync(transaction, caller, proposal -> writer.ask(proposal, Optional.of(this)))
                 .thenApply(commit -> Optional.of(commit).filter(it -> !it.equals(WriteFence.STALE)));
-    }
-
-    /// A follower sends no request that the leader's release may not know.
-    private static boolean mayReachLeader(ReplicaWriter writer) {
-        return writer.term().isPresent() || writer.announcedByAll().containsAll(Features.WRITE_IDS);
     }
 
     /// Finds out what has become of the transaction that its author has committed with this id. The

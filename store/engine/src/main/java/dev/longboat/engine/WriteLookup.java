@@ -24,12 +24,6 @@ import java.util.stream.Stream;
 record WriteLookup(ReplicaWriter writer, WriteId id, Transaction transaction) {
     /// Does what [WriteId#resolve] says.
     CompletableFuture<Optional<Commit>> run() {
-        if (!writer.announcedByAll().containsAll(Features.WRITE_IDS)) {
-            // A node of an earlier release would have applied the write without a slip.
-            return writer.barrier()
-                    .thenApply(_ -> result(here()))
-                    .thenApply(commit -> Optional.of(commit.orElseThrow(NotLeadingException::meanwhile)));
-        }
         return writer.ask(
                         new Request.Resolve(id, transaction.author()),
                         writer.errands().store())

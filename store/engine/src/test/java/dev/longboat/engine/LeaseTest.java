@@ -78,10 +78,8 @@ final class LeaseTest {
         store.close();
     }
 
-    /// Returns a lessor that stores no times.
     private Lessor lessor(Writer writer) {
-        return new Lessor(
-                clock, new Uptime(clock, () -> false), store.parts.state().leases(), writer);
+        return new Lessor(clock, new Uptime(clock), store.parts.state().leases(), writer);
     }
 
     private KeyVersion put(Key key, long lease) {

@@ -6,8 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Finds the faults that need a person in what a node says of itself. They travel as a difference
-/// and a warning, which nodes and clients of earlier releases show too. Each is returned as a
-/// clause that names no key. Immutable; holds no state.
+/// and a warning. Each is returned as a clause that names no key. Immutable; holds no state.
 public final class NodeFaults {
     /// The difference of a diverged node. No comparison outvotes a node without a revision.
     public static final NodeDifference DIVERGENCE = NodeDifference.newBuilder()

@@ -1,6 +1,5 @@
 package dev.longboat.server.backup;
 
-import dev.longboat.engine.Features;
 import dev.longboat.engine.Store;
 import dev.longboat.peers.Member;
 import dev.longboat.proto.v1.NodeState;
@@ -31,12 +30,6 @@ record NodeOrigin(Store store, Member member, String name, Path data) implements
     @Override
     public boolean reaches(String node) {
         return nodes().anyMatch(other -> other.getName().equals(node) && other.getRole() != NodeState.Role.UNKNOWN);
-    }
-
-    @Override
-    public boolean allKnowLines() {
-        return nodes().filter(other -> other.getVoter() || other.getRole() != NodeState.Role.UNKNOWN)
-                .allMatch(other -> new Features(other.getFeatures()).containsAll(Features.BACKUP_LINES));
     }
 
     private Stream<NodeState> nodes() {

@@ -46,9 +46,7 @@ record ClusterCheck(Supplier<ClusterStatus> source, Supplier<String> afterDamage
                             ? own.stream().anyMatch(it -> it.type().is(ConditionType.Trait.CRITICAL))
                             : node.getConditionsList().stream().anyMatch(ReportedCondition::getCritical));
             found.addAll(own);
-            ofAnyNode(node, isExplained)
-                    .or(() -> isHere || isExplained ? Optional.empty() : full(node))
-                    .ifPresent(found::add);
+            ofAnyNode(node, isExplained).ifPresent(found::add);
         }
         if (status.getNodesList().stream().noneMatch(node -> node.getName().equals(status.getAnsweredBy()))) {
             found.add(unready(status.getAnsweredBy(), status.getAnsweredBy() + " is not a member of the cluster."));
@@ -56,7 +54,7 @@ record ClusterCheck(Supplier<ClusterStatus> source, Supplier<String> afterDamage
         return found;
     }
 
-    /// Returns what a node may be unable to report itself, also because its release is earlier.
+    /// Returns what a node may be unable to report itself.
     private static Optional<HealthFinding> ofAnyNode(NodeState node, boolean isExplained) {
         String name = node.getName();
         if (node.getRole() == NodeState.Role.UNKNOWN) {
@@ -79,18 +77,6 @@ record ClusterCheck(Supplier<ClusterStatus> source, Supplier<String> afterDamage
                 .or(() -> isExplained || node.getTrouble().isEmpty()
                         ? Optional.empty()
                         : Optional.of(unready(name, node.getTrouble())));
-    }
-
-    /// A node of release 1.2.0 or earlier does not report `store_full`.
-    private static Optional<HealthFinding> full(NodeState node) {
-        return node.getFull()
-                ? Optional.of(new HealthFinding(
-                        ConditionType.NODE_UNREADY,
-                        node.getName(),
-                        "The disk or the quota of " + node.getName()
-                                + " is full. While it leads, new values are refused.",
-                        "Make room on its disk, or raise its --quota."))
-                : Optional.empty();
     }
 
     private static HealthFinding unready(String name, String trouble) {

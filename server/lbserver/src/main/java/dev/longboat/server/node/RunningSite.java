@@ -203,7 +203,7 @@ public final class RunningSite implements Sites, AutoCloseable {
         return SiteStatus.newBuilder()
                 .setName(options.name())
                 .setHealth(health(status))
-                .setVerdict(driver.quarantine().map(it -> it + " ").orElse("") + status.verdict() + remarks(status))
+                .setVerdict(driver.quarantine().map(it -> it + " ").orElse("") + status.verdict() + remarks())
                 .setBroker(options.broker().url())
                 .setTopic(options.broker().topic())
                 .addAllShare(options.share().prefixes())
@@ -234,18 +234,10 @@ public final class RunningSite implements Sites, AutoCloseable {
     }
 
     /// Returns what the verdict says about this site itself.
-    private String remarks(dev.longboat.mesh.SiteStatus status) {
-        boolean isUnheard = status.peers().stream().anyMatch(PeerStatus::isDeaf)
-                && driver.options().name().contains(".");
-        return (isUnheard
-                        ? " Or the broker splits topics at the dot in this site's name, which earlier releases cannot handle."
-                        : "")
-                + (SiteStore.mayTrack(store)
-                        ? ""
-                        : " Unseen writes are kept, and removals of unshared keys stay local, once all nodes of this cluster are upgraded.")
-                + ClockCheck.commitsAhead(store)
-                        .map(it -> " " + it.message() + " " + it.nextStep().replace("`", ""))
-                        .orElse("");
+    private String remarks() {
+        return ClockCheck.commitsAhead(store)
+                .map(it -> " " + it.message() + " " + it.nextStep().replace("`", ""))
+                .orElse("");
     }
 
     private static List<Grant> messages(SiteGrants grants) {
@@ -287,7 +279,6 @@ public final class RunningSite implements Sites, AutoCloseable {
                         peer.link().grantedHere().map(RunningSite::messages).orElse(List.of()))
                 .addAllRefused(peer.link().refused())
                 .addAllRefusedThere(peer.link().refusedThere())
-                .setAwaitsUpgrade(peer.link().awaitsUpgrade())
                 .build();
     }
 

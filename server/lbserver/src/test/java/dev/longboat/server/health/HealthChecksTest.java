@@ -10,8 +10,6 @@ import dev.longboat.certs.Authority;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.proto.v1.ClusterStatus;
-import dev.longboat.proto.v1.NodeState;
 import dev.longboat.proto.v1.ReportedCondition;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -184,28 +182,5 @@ final class HealthChecksTest {
                             .nextStep())
                     .contains("--deleted-keys drop", "--retention-for PREFIX=AGE");
         }
-    }
-
-    @Test
-    void fullNode_isReported_unlessItSaysSoItself() {
-        NodeState full = NodeState.newBuilder()
-                .setRole(NodeState.Role.FOLLOWER)
-                .setFull(true)
-                .build();
-        ClusterStatus status = ClusterStatus.newBuilder()
-                .setHealth(ClusterStatus.Health.DEGRADED)
-                .setAnsweredBy("here")
-                .addNodes(full.toBuilder().setName("here"))
-                .addNodes(full.toBuilder().setName("old"))
-                .addNodes(full.toBuilder()
-                        .setName("new")
-                        .addConditions(ReportedCondition.newBuilder()
-                                .setName("store_full")
-                                .setCritical(true)))
-                .build();
-
-        assertThat(new ClusterCheck(() -> status, () -> "").check())
-                .extracting(HealthFinding::subject)
-                .containsExactly("old");
     }
 }

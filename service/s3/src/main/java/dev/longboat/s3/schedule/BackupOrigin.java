@@ -33,11 +33,6 @@ public interface BackupOrigin {
         return false;
     }
 
-    /// Whether all nodes have announced that they read indexes of format 2.
-    default boolean allKnowLines() {
-        return true;
-    }
-
     /// Returns a number that a restart of the server keeps, and a clone of its disk does not.
     default int host() throws IOException {
         return 0;

@@ -326,7 +326,10 @@ public final class BackupSchedule {
                             number,
                             new ImageUpload.Known(before, isLost, present, fingerprints),
                             this::checkNotOvertaken)
-                    .send(lineage.series(), takenMillis, provenance(lines, last, number, image.revision()));
+                    .send(
+                            lineage.series(),
+                            takenMillis,
+                            Optional.of(provenance(lines, last, number, image.revision())));
         }
         checkNotOvertaken();
         if (!BackupListing.publish(place, index)) {
@@ -337,13 +340,10 @@ public final class BackupSchedule {
         return index.header();
     }
 
-    private Optional<IndexHeader.Provenance> provenance(
-            Lines lines, Optional<IndexHeader> last, long number, long revision) throws IOException {
-        if (last.flatMap(IndexHeader::provenance).isEmpty() && !origin.allKnowLines()) {
-            return Optional.empty();
-        }
+    private IndexHeader.Provenance provenance(Lines lines, Optional<IndexHeader> last, long number, long revision)
+            throws IOException {
         long follows = last.isPresent() ? lineage.follows(lines, last.get(), number) : lineage.follows(lines, number);
-        return Optional.of(new IndexHeader.Provenance(
+        return new IndexHeader.Provenance(
                 last.map(lines::first).orElse(number),
                 follows,
                 origin.name(),
@@ -351,7 +351,7 @@ public final class BackupSchedule {
                 images.recordLast(),
                 images.lastEntry(),
                 images.lastCommitMillis(),
-                lineage.note(revision, follows, isStopping)));
+                lineage.note(revision, follows, isStopping));
     }
 
     /// Ends a long backup early if it can no longer be published.

@@ -70,17 +70,13 @@ public record CopyStatus(
     public long currentAtMs() {
         long written = stored.map(StoredKey::stampMs).orElse(0L);
         long beat = heartbeat.map(StoredKey::stampMs).orElse(written);
-        return isSilent() || written <= beat + HEARTBEAT_INTERVAL.toMillis() ? Math.max(beat, written) : beat;
+        return written <= beat + HEARTBEAT_INTERVAL.toMillis() ? Math.max(beat, written) : beat;
     }
 
     /// Whether the first heartbeat is still due. Every attempt to follow puts the checkpoint, so
     /// until then its time proves nothing.
     public boolean lacksHeartbeat() {
-        return heartbeat.isEmpty() && lock.isPresent() && !isSilent();
-    }
-
-    private boolean isSilent() {
-        return lock.filter(it -> !it.text().endsWith(ImportLock.BEATS)).isPresent();
+        return heartbeat.isEmpty() && lock.isPresent();
     }
 
     static long revision(Optional<StoredKey> key) {

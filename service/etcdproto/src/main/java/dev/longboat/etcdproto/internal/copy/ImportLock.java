@@ -28,10 +28,11 @@ public final class ImportLock {
         }
     }
 
-    /// Ends the name of a holder that puts heartbeats, as none did up to release 1.2.0.
-    static final String BEATS = " heartbeat";
+    /// Ends the name of every holder. Release 1.5.0 takes a holder without it for one that puts no
+    /// heartbeats.
+    private static final String BEATS = " heartbeat";
 
-    /// Is in the name of a holder that records outages and leases, as none did up to release 1.4.0.
+    /// Is in the name of a holder that records outages and leases. Stored history may lack them.
     private static final String RECORDS = " records";
 
     private final Sides sides;

@@ -99,14 +99,12 @@ public final class ServerFollower {
         return leads.getAsBoolean();
     }
 
-    /// Leaves the copy to the import that holds the lock, and returns true if that is gone. One of
-    /// an earlier release shows no life while etcd is idle, so its heartbeats are put here.
+    /// Leaves the copy to the import that holds the lock, and returns true if that is gone.
     private boolean outwait(Sides sides, StoredKey holder) throws InterruptedException {
         tell("lbclient import has the copy; the server takes over if that falls silent");
         long seen = 0;
         long aliveNanos = System.nanoTime();
         long currentNanos = aliveNanos;
-        long beatNanos = aliveNanos - CopyStatus.HEARTBEAT_INTERVAL.toNanos();
         while (leads.getAsBoolean()) {
             CopyStatus status = CopyStatus.read(sides);
             if (CopyStatus.revision(status.lock()) != holder.revision()) {
@@ -115,15 +113,10 @@ public final class ServerFollower {
             boolean isFollowing = status.isAt(Stage.FOLLOWING);
             boolean isCurrent =
                     isFollowing && isCurrent(sides, status.checkpoint().orElseThrow());
-            boolean isSilent = isCurrent && !holder.text().endsWith(ImportLock.BEATS);
-            boolean isAlive = isSilent || holder.lease() != 0 || CopyStatus.revision(status.stored()) != seen;
+            boolean isAlive = holder.lease() != 0 || CopyStatus.revision(status.stored()) != seen;
             seen = CopyStatus.revision(status.stored());
             aliveNanos = isAlive ? System.nanoTime() : aliveNanos;
             currentNanos = isAlive || isCurrent ? System.nanoTime() : currentNanos;
-            if (isSilent && isOver(beatNanos, CopyStatus.HEARTBEAT_INTERVAL)) {
-                var _ = sides.commit(List.of(), CopyStore.Write.put(sides.stateKey(CopyStatus.HEARTBEAT), ""));
-                beatNanos = System.nanoTime();
-            }
             if (isFollowing
                     ? isOver(currentNanos, BEHIND_MAX)
                             || isOver(aliveNanos, CopyStatus.HEARTBEAT_INTERVAL.plus(BEHIND_MAX))

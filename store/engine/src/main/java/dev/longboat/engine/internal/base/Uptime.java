@@ -2,9 +2,7 @@ package dev.longboat.engine.internal.base;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.longboat.disk.Clock;
-import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 
 /// The clock of leases: for how long the store has been running, over all its starts and leaders.
 /// Each of them goes on from the last stored reading, and adds what its monotonic clock tells. So
@@ -18,7 +16,6 @@ public final class Uptime {
     private static final int PARTS = 8;
 
     private final Clock clock;
-    private final BooleanSupplier mayBeStored;
 
     /// How much time has not counted.
     @GuardedBy("this")
@@ -32,10 +29,8 @@ public final class Uptime {
     @GuardedBy("this")
     private long resumedNanos;
 
-    /// @param mayBeStored whether the store may use `Features.LEASE_UPKEEP` now
-    public Uptime(Clock clock, BooleanSupplier mayBeStored) {
+    public Uptime(Clock clock) {
         this.clock = clock;
-        this.mayBeStored = mayBeStored;
         this.resumedNanos = clock.monotonicNanos();
     }
 
@@ -55,14 +50,8 @@ public final class Uptime {
         resumedNanos = nanos();
     }
 
-    /// Returns the uptime; empty while nothing about it may be stored. Until then it stands still,
-    /// because grants and renewals of that time leave no deadline behind.
-    public synchronized OptionalLong millis() {
-        if (!mayBeStored.getAsBoolean()) {
-            resume(resumedMillis);
-            return OptionalLong.empty();
-        }
-        return OptionalLong.of(resumedMillis + runMillis());
+    public synchronized long millis() {
+        return resumedMillis + runMillis();
     }
 
     /// How coarsely times are stored now. This grows with the run, so that short runs count and a

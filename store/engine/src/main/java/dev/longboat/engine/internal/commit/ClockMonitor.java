@@ -1,16 +1,13 @@
 package dev.longboat.engine.internal.commit;
 
-import dev.longboat.engine.Features;
 import dev.longboat.engine.internal.base.CommitClock;
 import dev.longboat.engine.internal.lsm.AppliedState;
-import dev.longboat.engine.internal.lsm.EntryLog;
 import dev.longboat.engine.internal.lsm.WrongStamps;
 import dev.longboat.engine.internal.read.ClockCheck;
 import dev.longboat.engine.internal.txn.LeaseUpkeep;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 
 /// Stores [WrongStamps] when it finds the commit time ahead of the clock. But the clock may be the
 /// wrong one, and the times of good commits would then be refused for ever. So a record is
@@ -30,18 +27,18 @@ public final class ClockMonitor {
     private final AppliedState state;
     private final CommitClock clock;
     private final Writer writer;
-    private final BooleanSupplier mayWrite;
+    private final Replicator replicator;
     private final long delayMillis;
     private Optional<Finding> finding = Optional.empty();
     private CompletableFuture<Boolean> isStored = CompletableFuture.completedFuture(false);
 
     private record Finding(WrongStamps stamps, long commitTime, long monotonicMillis) {}
 
-    public ClockMonitor(AppliedState state, CommitClock clock, Writer writer, Replicator replicator, EntryLog log) {
+    public ClockMonitor(AppliedState state, CommitClock clock, Writer writer, Replicator replicator) {
         this.state = state;
         this.clock = clock;
         this.writer = writer;
-        this.mayWrite = () -> replicator.term().isPresent() && replicator.mayUse(Features.CLOCK_CORRECTIONS, log);
+        this.replicator = replicator;
         this.delayMillis = replicator instanceof SoloReplicator ? 0 : LEADING_MILLIS_MIN;
     }
 
@@ -51,7 +48,7 @@ public final class ClockMonitor {
         if (!isStored.isDone()) {
             return;
         }
-        if (!mayWrite.getAsBoolean()) {
+        if (replicator.term().isEmpty()) {
             begin(Optional.empty());
             return;
         }

@@ -500,13 +500,8 @@ public final class Committer {
             answers.add(refusal(trim, Failures.ofRead(e)));
             return;
         }
-        boolean changes = !next.equals(state.trimState());
-        if (changes && !replicator.mayUse(trim.change().feature(), log)) {
-            answers.add(refusal(trim, notAnnounced()));
-            return;
-        }
         answers.add(new Answer(() -> trim.done().complete(null), trim));
-        if (changes) {
+        if (!next.equals(state.trimState())) {
             commit(
                     replicator.term().orElseThrow(NotLeadingException::before),
                     List.of(),
@@ -521,9 +516,7 @@ public final class Committer {
     private void advance(Proposal.Advance advance, List<Answer> answers) throws IOException {
         long revision = Math.max(advance.revision(), state.revision());
         boolean moves = revision > state.revision();
-        if (!replicator.mayUse(Features.ETCD_SETUP, log)) {
-            answers.add(refusal(advance, notAnnounced()));
-        } else if (moves && SiteKeys.mayBeSite(state)) {
+        if (moves && SiteKeys.mayBeSite(state)) {
             String why = "the revision of a site cannot be moved ahead: do that before the store becomes one";
             answers.add(refusal(advance, new InvalidRequestException(InvalidRequestException.Reason.CONFLICT, why)));
         } else {
@@ -537,13 +530,6 @@ public final class Committer {
                                 payload, state.revision(), state.commitTime(), Features.ETCD_SETUP.bits(), revision));
             }
         }
-    }
-
-    /// Returns the refusal of what needs a feature that the cluster may not use yet.
-    public static StoreException notAnnounced() {
-        return new InvalidRequestException(
-                InvalidRequestException.Reason.CONFLICT,
-                "this needs a feature that not every node has announced: upgrade and start all nodes");
     }
 
     private void commit(long term, InFlight inFlight) throws IOException {

@@ -57,7 +57,7 @@ public record LargeCommit(List<Operation> writes, List<KeyRange> read, long seen
     }
 
     /// Returns the refusal of a large commit that breaks a rule.
-    public static InvalidRequestException refusal(String rule) {
+    private static InvalidRequestException refusal(String rule) {
         return new InvalidRequestException(
                 InvalidRequestException.Reason.TRANSACTION_TOO_LARGE, "the transaction is so large that " + rule);
     }

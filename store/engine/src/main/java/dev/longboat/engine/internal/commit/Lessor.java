@@ -273,10 +273,9 @@ public final class Lessor implements Leases.Listener {
 
     /// Whether a lease that is renewed now would end early by its stored deadline.
     private boolean outdatesDeadline(Lease lease) {
-        OptionalLong now = Leases.isLong(lease) ? uptime.millis() : OptionalLong.empty();
-        return now.isPresent()
+        return Leases.isLong(lease)
                 && stored.deadlineMillis(lease.id()).orElse(0)
-                        < now.getAsLong() + lease.ttl().toMillis();
+                        < uptime.millis() + lease.ttl().toMillis();
     }
 
     /// How many milliseconds a lease has left; 0 when it is due.
@@ -353,9 +352,7 @@ public final class Lessor implements Leases.Listener {
 
     /// Nobody waits for this. If it fails, leases end later, unless the next save makes up for it.
     private void saveUptime() {
-        if (uptime.millis().isPresent()) {
-            var _ = Proposal.Upkeep.propose(new LeaseUpkeep.Task.SaveUptime(), writer);
-        }
+        var _ = Proposal.Upkeep.propose(new LeaseUpkeep.Task.SaveUptime(), writer);
     }
 
     /// Stores the uptime for the last time. To be called before the writer is closed. Further

@@ -6,7 +6,6 @@ import dev.longboat.api.RetentionRule;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.TrimSettings;
-import dev.longboat.engine.Features;
 import dev.longboat.engine.internal.lsm.AppliedState;
 import dev.longboat.engine.internal.read.SiteKeys;
 import dev.longboat.rows.TrimState;
@@ -21,11 +20,6 @@ public sealed interface TrimChange {
     ///
     /// @throws StoreException when the change is refused
     TrimState after(AppliedState state) throws IOException;
-
-    /// Returns the feature that every node must know for this change.
-    default Features feature() {
-        return this instanceof Rules || this instanceof Horizons ? Features.PREFIX_RETENTION : Features.TRIM_STATE;
-    }
 
     /// Returns why the rules of a store do not allow a retention; empty if they do.
     static Optional<StoreException> refusalOf(Retention retention, AppliedState state) {

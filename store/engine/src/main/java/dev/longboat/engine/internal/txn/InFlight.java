@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 
 /// The transactions that will form the next entry. They have been evaluated but are not durable
@@ -39,7 +38,7 @@ public final class InFlight implements AutoCloseable {
     private final long baseRevision;
     private long commitTime;
     private final long index;
-    private final OptionalLong uptimeMillis;
+    private final long uptimeMillis;
     private final long slackMillis;
     private final KeyStates states = new KeyStates();
     private final List<Transacted> transactions = new ArrayList<>();
@@ -88,8 +87,8 @@ public final class InFlight implements AutoCloseable {
         return index;
     }
 
-    /// The [Uptime] of the entry; empty if it must do without [Features#LEASE_UPKEEP].
-    OptionalLong uptimeMillis() {
+    /// The [Uptime] of the entry.
+    long uptimeMillis() {
         return uptimeMillis;
     }
 

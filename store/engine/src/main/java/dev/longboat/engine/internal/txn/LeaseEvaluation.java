@@ -119,9 +119,9 @@ final class LeaseEvaluation {
         return grant(id, ttlMillis, false);
     }
 
-    /// Grants the lease for the time to live of a key. It is implicit if the store may say so.
+    /// Grants the lease for the time to live of a key. It is implicit: it ends with its last key.
     void grantForKey(long id, long ttlMillis) {
-        grant(id, ttlMillis, view.inFlight().uptimeMillis().isPresent());
+        grant(id, ttlMillis, true);
     }
 
     private Lease grant(long id, long ttlMillis, boolean isImplicit) {
@@ -144,7 +144,7 @@ final class LeaseEvaluation {
             implicit.add(lease);
         }
         if (Leases.isLong(lease)) {
-            view.inFlight().uptimeMillis().ifPresent(now -> storeDeadline(lease, now));
+            storeDeadline(lease, view.inFlight().uptimeMillis());
         }
     }
 

@@ -75,13 +75,13 @@ public final class LeaseUpkeep {
     }
 
     private void saveUptime() {
-        inFlight.uptimeMillis().ifPresent(now -> inFlight.addOwn(DeadlineRows.uptime(now, inFlight.index(), at)));
+        inFlight.addOwn(DeadlineRows.uptime(inFlight.uptimeMillis(), inFlight.index(), at));
     }
 
     /// The deadline is later than it must be, so that the next renewals need no write.
     private void saveRenewal(Lease lease) {
-        if (exists(lease) && inFlight.uptimeMillis().isPresent()) {
-            long deadline = inFlight.uptimeMillis().getAsLong() + lease.ttl().toMillis() + inFlight.slackMillis();
+        if (exists(lease)) {
+            long deadline = inFlight.uptimeMillis() + lease.ttl().toMillis() + inFlight.slackMillis();
             inFlight.addOwn(DeadlineRows.deadline(lease.id(), deadline, inFlight.index(), at));
             saveUptime();
         }
