@@ -224,6 +224,11 @@ public final class Node implements AutoCloseable {
         return raftReplica.hasWholeLog();
     }
 
+    /// The last entry of the log. For the store-journal thread.
+    EntryId lastEntry() {
+        return raftReplica.last();
+    }
+
     RepairState repairState() {
         return raftReplica.repairs().state();
     }

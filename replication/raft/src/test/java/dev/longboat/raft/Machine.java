@@ -15,11 +15,13 @@ import dev.longboat.testkit.SimRandomness;
 import dev.longboat.testkit.SimulatedCrash;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// A simulated machine with a disk, clocks, and a node that may be running. Confined to the test's
@@ -126,9 +128,15 @@ final class Machine implements NodeRunner, Clock {
         }
     }
 
-    /// Whether the disk says that the node may have lost entries through damage.
-    boolean isMarked() {
-        return nodeFile().filter(NodeFile::isMarked).isPresent();
+    /// Whether the disk says that the node may have lost an entry through damage, and none of these
+    /// machines is known to have it.
+    boolean mayHaveLostAnEntry(List<Machine> lenders) {
+        Predicate<EntryId> isLost = owed -> lenders.stream()
+                .flatMap(lender -> lender.node().stream())
+                .allMatch(up -> up.lastEntry().isBefore(owed));
+        return nodeFile()
+                .filter(file -> file.isMarked() || file.owed().filter(isLost).isPresent())
+                .isPresent();
     }
 
     boolean hasOwnStore() {

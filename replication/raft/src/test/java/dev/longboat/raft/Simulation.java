@@ -256,15 +256,16 @@ final class Simulation {
         nemesis.retire();
         stateAudit.outvote(Optional.empty());
         long end = world.millis() + 100_000;
-        while (!rot.tryEnd() || members().anyMatch(Machine::isMarked)) {
+        while (!rot.tryEnd() || members().anyMatch(member -> member.mayHaveLostAnEntry(machines))) {
             if (world.millis() > end) {
                 List<NodeId> voters = ledger.members().voters();
                 List<Machine> present =
                         members().filter(member -> voters.contains(member.id())).toList();
                 boolean canAllBeAsked =
                         present.stream().filter(Machine::hasOwnStore).count() == voters.size();
-                long sure =
-                        present.stream().filter(member -> !member.isMarked()).count();
+                long sure = present.stream()
+                        .filter(member -> !member.mayHaveLostAnEntry(machines))
+                        .count();
                 world.require(
                         (!canAllBeAsked && sure < ledger.members().majority()) || rot.hasSpreadAsLastResort(),
                         () -> "damage does not heal: "
