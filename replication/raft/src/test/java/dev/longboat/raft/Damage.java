@@ -108,9 +108,14 @@ record Damage(Trio trio) implements AutoCloseable {
 
     /// Flips a bit in the block with [#IN_A_TABLE].
     void ofTable(NodeId node) {
+        ofTable(node, SHORT);
+    }
+
+    /// Flips a bit in the first block of a table that has a text.
+    void ofTable(NodeId node, String text) {
         AtRest disk = trio.disk(node).atRest();
         for (String name : files(node, ".tbl")) {
-            int at = new String(disk.bytes(name), StandardCharsets.ISO_8859_1).indexOf(SHORT);
+            int at = new String(disk.bytes(name), StandardCharsets.ISO_8859_1).indexOf(text);
             if (at >= 0) {
                 disk.flipBit(name, (long) Byte.SIZE * at);
                 return;

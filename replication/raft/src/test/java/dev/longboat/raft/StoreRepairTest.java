@@ -2,9 +2,15 @@ package dev.longboat.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longboat.api.CorruptionException;
+import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.NotLeadingException;
+import dev.longboat.api.Operation;
+import dev.longboat.api.Transaction;
+import dev.longboat.api.View;
 import dev.longboat.disk.Disk;
 import dev.longboat.raft.internal.DamageReport;
 import dev.longboat.testkit.CallKind;
@@ -50,6 +56,24 @@ final class StoreRepairTest {
         assertThat(trio.leader()).isNotEqualTo(leader);
         damage.assertHeals(Damage.KEYS);
         assertThat(damage.report(leader).storesRepaired()).isEqualTo(1);
+    }
+
+    @Test
+    void follower_thatHasLostTheNameOfAnAuthor_showsNoOtherName() throws IOException {
+        trio.store(leader)
+                .commit(Transaction.of(Operation.put("signed", "value")).by("Ada Lovelace"));
+        long revision = trio.store(leader).revision();
+        IntStream.range(0, Damage.KEYS).forEach(damage::put);
+        trio.catchUp(one, leader);
+        damage.ofTable(one, "Ada Lovelace");
+
+        trio.restart(one);
+
+        assertThatThrownBy(() -> trio.store(one).get(Key.of("signed"), View.at(revision)))
+                .isInstanceOf(CorruptionException.class);
+        damage.assertHeals(Damage.KEYS);
+        assertThat(trio.store(one).get("signed").orElseThrow().version().author())
+                .isEqualTo("Ada Lovelace");
     }
 
     @Test

@@ -56,7 +56,7 @@ public final class Authors {
         } catch (UnreadableException e) {
             LOGGER.log(
                     System.Logger.Level.ERROR,
-                    "the names of some authors are lost, and what they wrote shows their numbers instead: "
+                    "the names of some authors are lost; a single store shows their numbers instead: "
                             + e.getMessage());
             // Every new author takes a separate revision, so no number is above the revision.
             last = revision;

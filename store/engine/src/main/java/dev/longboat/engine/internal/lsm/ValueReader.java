@@ -197,9 +197,22 @@ public final class ValueReader {
     }
 
     /// Returns the name of a change's author; empty if it has none.
+    ///
+    /// @throws CorruptionException if this is a replica that has lost the name. Other nodes have
+    ///     it, so only a single store shows the author's number instead
     public String author(Moment at) {
         AppliedState rows = state;
-        return at.author() == 0 || rows == null ? "" : rows.authors().name(at.author());
+        if (at.author() == 0 || rows == null) {
+            return "";
+        }
+        try {
+            if (copies.isPresent()) {
+                rows.authors().checkKnown(at.author());
+            }
+        } catch (IOException e) {
+            throw Failures.ofRead(e);
+        }
+        return rows.authors().name(at.author());
     }
 
     /// Makes sure that the name of a change's author is not lost.
