@@ -17,9 +17,9 @@ only = $(if $(and $(TEST),$(filter command,$(origin TEST))),--only '$(TEST)')
 history = ROOM=server TEST=ServerHistoryTest COUNT='$(ROUNDS)' SEED='$(SEED)' BASE='$(BASE)' scripts/sim
 
 # What the runnable files are made from. Directories are among them, so that a deletion counts too.
-sources := $(shell find pom.xml .mvn */*/pom.xml */*/src/main examples/pom.xml examples/src/main packaging/alias/src scripts/build -not -name '.*.sw?' 2>/dev/null)
+sources := $(shell find pom.xml .mvn */*/pom.xml */*/src/main examples/pom.xml examples/src/main scripts/build -not -name '.*.sw?' 2>/dev/null)
 
-.PHONY: build run test test-ci test-docs lint test-long release-check test-etcd console-test bench report jmh sim mutants museum fuzz demo demo-cluster demo-sites demo-kubernetes bench-etcd check lab races stress golden fmt dist site test-packages test-containers test-hosts test-windows install uninstall artifacts install-maven compat clean help
+.PHONY: build run test test-ci test-docs lint test-long release-check test-etcd console-test bench report jmh sim mutants museum fuzz demo demo-cluster demo-sites demo-kubernetes bench-etcd check lab races stress golden fmt dist site test-packages test-containers test-hosts test-windows install uninstall artifacts install-maven clean help
 .DEFAULT_GOAL := build
 
 ##@ Start
@@ -103,10 +103,6 @@ golden: ## rewrite what the golden scripts expect, for you to read as a diff
 lab: build ## a fault test: make lab KIND=crash ROUNDS=100 SEED=...; power-cut, tiny-disk, bad-disk, interrupt, low-memory, hostile, secure-line, history, cluster, damage, sites, soak
 	@$(if $(filter history,$(KIND)),$(history),$(if $(filter soak,$(KIND)),MINUTES='$(MINUTES)' scripts/soak,bin/lbbench $(or $(KIND),hostile) $(rounds))) $(ARGS)
 
-# Deprecated names of make lab KIND=..., which the help leaves out.
-crash-lab power-cut-lab tiny-disk-lab bad-disk-lab interrupt-lab low-memory-lab history-lab:
-	@$(MAKE) --no-print-directory lab KIND=$(@:-lab=)
-
 sim: ## run the engine's simulations with many seeds; make sim COUNT=1000, make sim SEED=42, make sim TEST=cluster
 	@SEED='$(SEED)' COUNT='$(COUNT)' BASE='$(BASE)' THREADS='$(THREADS)' TEST='$(TEST)' scripts/sim
 
@@ -147,9 +143,6 @@ install-maven: ## put the Java libraries, with sources and Javadoc, into your lo
 
 artifacts: ## stage the Java libraries, with sources and Javadoc, in target/maven and as a bundle for Maven Central
 	@scripts/artifacts stage $(ARGS)
-
-compat: ## put the Java API of the first release, with its libraries, into target/lib-compat
-	@scripts/compat
 
 test-packages: dist ## try each package outside the checkout, without Java on the path; ARGS=clone also tries make install from a clone
 	@scripts/test-packages $(ARGS)

@@ -60,7 +60,6 @@
     <module>replication/quorum</module>
     <module>replication/mesh</module>
     <module>packaging/picocli</module>
-    <module>packaging/alias</module>
     <module>clients/client</module>
     <module>server/transport</module>
     <module>server/grpc</module>
@@ -75,8 +74,6 @@
     <module>testing/labs</module>
     <module>testing/bench</module>
     <module>examples</module>
-    <module>packaging/compat</module>
-    <module>packaging/compat/artifact</module>
     <module>testing/browser</module>
     <module>testing/interop</module>
     <module>testing/releases</module>
@@ -243,7 +240,6 @@
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-web</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-etcd</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-console</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.longboat</groupId><artifactId>longboat-alias</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-server</artifactId><version>${project.version}</version></dependency>
@@ -251,7 +247,6 @@
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-labs</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-bench</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-examples</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.longboat</groupId><artifactId>longboat-compat-derivation</artifactId><version>${project.version}</version></dependency>
     </dependencies>
   </dependencyManagement>
 

@@ -12,6 +12,8 @@
 #   repository            the directory of --backup-to with several backups, and the store that took them. From 1.1.0
 #                         on, its indexes have format 2
 #   repository-encrypted  the same with encryption, and with the key file, which was rotated between two backups
+#   repository-successor  the same after a restored store has replaced the store original, and has stopped without a
+#                         write. The newest index has a note that says so
 #   archive               a backup in one file, from etcdctl snapshot save
 #   etcd                  a store with the features 0x10 and 0x20, after SIGKILL: an import from etcd, compactions, a
 #                         user who is not enforced, and a role that may only write
@@ -20,6 +22,7 @@
 #   cluster-founded       the same for a cluster that was founded from a store (feature 0x40)
 #   cluster-backups       the same for a cluster with its scheduled backups and a large commit (the announced features
 #                         0x100 and 0x800)
+#   cluster-options       the same for a cluster whose nodes have noted --retention 3650d in their files OPTIONS
 #   cluster-damaged       the same after damage. n1 has repaired itself by a checked snapshot (0x1000), and n3 has a bad
 #                         manifest and NODE of format 3
 #   site                  a site that knows another one, and has a conflict with it. From 1.2.0 on, it has the feature
@@ -33,7 +36,7 @@
 #                         the manifest, and the rule of mail/ is only in the journal
 #   known-damage          a store whose file DAMAGE names a segment with a damaged value
 #   live-copy             a store of --follow with a gap, after SIGKILL, and the store source whose etcd API it has
-#                         followed
+#                         followed. From 1.5.0 on, the copy has the records of outages and of a lease
 #   embedded-…            small stores written through the Java API with small files. mixed and moved-values come from
 #                         random histories with erases, compactions and compression. purged has a purge that no
 #                         compaction has carried out. horizon has versions that were replaced below, at and above the
@@ -142,6 +145,24 @@ record_encrypted() {
     stop
     take_scheduled_backup
     keep_backup repository-encrypted data backup.key
+}
+
+record_successor() {
+    start data "$port"
+    first_writes
+    stop
+    take_scheduled_backup
+    start data "$port"
+    second_writes
+    last_writes
+    stop
+    take_scheduled_backup
+    mv data original
+    client restore --from backup --data data --revision-bump 1000 >/dev/null
+    take_scheduled_backup
+    local indexes=(backup/backups/*)
+    grep -q '^fingerprint NOTE.1 .*1$' "${indexes[-1]}"
+    keep_backup repository-successor data original
 }
 
 etcd_client() { "$("$scripts/etcd-tool" etcd)/etcdctl" --endpoints "localhost:$((port + 2))" --command-timeout 60s "$@" >/dev/null; }
@@ -266,6 +287,19 @@ record_announced() {
     last_writes
     await has_backup_of_newest_revision
     keep_cluster cluster-backups backup
+}
+
+record_options() {
+    local -x LB_ENDPOINT=localhost:$port,localhost:$((port + 1)),localhost:$((port + 2))
+    local node_options=(--retention 3650d)
+    start_cluster
+    first_writes
+    second_writes
+    last_writes
+    for node in n1 n2 n3; do
+        await grep -qx 'settled retention 3650d' $node/OPTIONS
+    done
+    keep_cluster cluster-options
 }
 
 # damage_manifest NODE
@@ -503,6 +537,7 @@ record_known_damage() {
 }
 
 # The store source stands for the etcd. It compacts while the copy is away, which leaves a gap.
+# A second absence leaves only an outage.
 record_copy() {
     local etcd=(source $((port + 1)) --etcd-port $((port + 2))) follow=(--follow "etcd://127.0.0.1:$((port + 2))")
     local map=/registry/configmaps/shop object='{"apiVersion":"v1","kind":"ConfigMap","metadata":{"uid":"1"}}'
@@ -524,6 +559,14 @@ record_copy() {
     await bash -c "'$release/bin/lbclient' get app/a | grep third"
     etcd_client put app/b 'after the gap'
     await client get app/b
+    stop
+    start "${etcd[@]}"
+    etcd_client put app/c 'in the outage'
+    sleep 3
+    start data "$port" "${follow[@]}"
+    await client get app/c
+    etcd_client put app/d 'after the outage'
+    await client get app/d
     stop KILL
     pack live-copy data source
     start data "$port"

@@ -24,7 +24,6 @@
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-quorum</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-junit</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.longboat</groupId><artifactId>longboat-compat</artifactId><version>${project.version}</version></dependency>
       <!-- What those need. -->
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-disk</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-journal</artifactId><version>${project.version}</version></dependency>
@@ -44,7 +43,6 @@
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-survey</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-calls</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-peers</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.longboat</groupId><artifactId>longboat-alias</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-transport</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-grpc</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-etcd</artifactId><version>${project.version}</version></dependency>

@@ -10,7 +10,7 @@
   </parent>
   <artifactId>longboat-releases</artifactId>
   <name>Longboat releases</name>
-  <description>Checks that the data and the programs of every release still work. Tests only: nothing depends on it.</description>
+  <description>Checks that the data of every release opens, and that an upgrade from the last one works. Tests only: nothing depends on it.</description>
 
   <properties>
     <forkCount>${longboat.test.forks}</forkCount>
@@ -27,10 +27,6 @@
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-cli</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-server</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-rig</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.longboat</groupId><artifactId>longboat-quorum</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.longboat</groupId><artifactId>longboat-junit</artifactId><version>${project.version}</version><scope>test</scope></dependency>
-    <dependency><groupId>dev.longboat</groupId><artifactId>longboat-bench</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.longboat</groupId><artifactId>longboat-compat-derivation</artifactId><scope>test</scope></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -55,7 +55,6 @@
         <dependency><groupId>dev.longboat</groupId><artifactId>longboat-labs</artifactId><scope>test</scope></dependency>
         <dependency><groupId>dev.longboat</groupId><artifactId>longboat-bench</artifactId><scope>test</scope></dependency>
         <dependency><groupId>dev.longboat</groupId><artifactId>longboat-examples</artifactId><scope>test</scope></dependency>
-        <dependency><groupId>dev.longboat</groupId><artifactId>longboat-compat-derivation</artifactId><scope>test</scope></dependency>
         <dependency><groupId>dev.longboat</groupId><artifactId>longboat-dist</artifactId><version>${project.version}</version><scope>test</scope></dependency>
         <dependency><groupId>dev.longboat</groupId><artifactId>longboat-testkit</artifactId><scope>test</scope></dependency>
         <dependency><groupId>dev.longboat</groupId><artifactId>longboat-proto</artifactId><scope>test</scope></dependency>

@@ -1,12 +1,10 @@
 package dev.longboat.releases;
 
 import dev.longboat.rig.Tool;
+import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
-import java.net.URL;
-import java.net.URLClassLoader;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,13 +12,15 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.tools.ToolProvider;
 
 /// The compiled classes of one version of Longboat, with its libraries. Immutable.
 ///
 /// @param classPath jars and directories
 /// @param javaOptions further options for the JVMs of its programs
 public record Build(List<Path> classPath, List<String> javaOptions) {
-    private static final String CLASS = ".class";
+    /// The version of the last release.
+    static final String LAST_VERSION = "1.5.0";
 
     Build(List<Path> classPath) {
         this(classPath, List.of());
@@ -33,11 +33,12 @@ public record Build(List<Path> classPath, List<String> javaOptions) {
                 .toList());
     }
 
-    /// Returns the build of a release: the one in the directory that a variable names, or else one
-    /// that is made from the history of this repository, once.
-    public static Build ofRelease(String variable, String commit) throws IOException {
-        String directory = System.getenv(variable);
+    /// Returns the build of the last release: the one in the directory that the variable
+    /// `LAST_RELEASE` names, or else one that is made from the history of this repository, once.
+    public static Build lastRelease() throws IOException {
+        String directory = System.getenv("LAST_RELEASE");
         if (directory == null) {
+            String commit = List.copyOf(Recording.RELEASES.keySet()).getLast();
             directory = Tool.of(root().resolve("scripts/build-release").toString(), commit)
                     .run()
                     .lines()
@@ -56,18 +57,16 @@ public record Build(List<Path> classPath, List<String> javaOptions) {
         return RecipeShell.root();
     }
 
-    /// Returns whether an entry of a class path is a module of Longboat, and not a library.
-    static boolean isOurs(Path entry) {
-        return Files.isDirectory(entry) || String.valueOf(entry.getFileName()).startsWith("longboat-");
-    }
-
-    /// Returns a loader that sees only this build and the JDK.
-    URLClassLoader openLoader() throws IOException {
-        List<URL> urls = new ArrayList<>();
-        for (Path entry : classPath) {
-            urls.add(entry.toUri().toURL());
+    /// Returns this build with a program added, which is compiled against it into `classes`.
+    ///
+    /// @throws IOException with the compiler's messages, if the program does not compile
+    Build withProgram(Path source, Path classes) throws IOException {
+        String[] arguments = {"-proc:none", "-cp", option(), "-d", classes.toString(), source.toString()};
+        ByteArrayOutputStream messages = new ByteArrayOutputStream();
+        if (ToolProvider.getSystemJavaCompiler().run(null, messages, messages, arguments) != 0) {
+            throw new IOException(messages.toString(StandardCharsets.UTF_8));
         }
-        return new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+        return new Build(Stream.concat(Stream.of(classes), classPath.stream()).toList());
     }
 
     /// Returns the command line of a program of this build. Its JVM compiles little, because most
@@ -99,44 +98,7 @@ public record Build(List<Path> classPath, List<String> javaOptions) {
     }
 
     /// Returns the class path as `java` and `javac` take it.
-    String option() {
+    private String option() {
         return classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
-    }
-
-    /// Returns the binary names of the classes in a package, without those of its subpackages.
-    List<String> types(String packageName) throws IOException {
-        return types(packageName, 1);
-    }
-
-    /// Like [#types(String)], with the packages inside that package.
-    List<String> typesBelow(String packageName) throws IOException {
-        return types(packageName, Integer.MAX_VALUE);
-    }
-
-    private List<String> types(String packageName, int depth) throws IOException {
-        List<String> types = new ArrayList<>();
-        for (Path entry : classPath) {
-            if (Files.isDirectory(entry)) {
-                types.addAll(types(entry, packageName, depth));
-            } else if (isOurs(entry)) {
-                try (FileSystem jar = FileSystems.newFileSystem(entry)) {
-                    types.addAll(types(jar.getPath("/"), packageName, depth));
-                }
-            }
-        }
-        return types;
-    }
-
-    private static List<String> types(Path root, String packageName, int depth) throws IOException {
-        Path directory = root.resolve(packageName.replace('.', '/'));
-        if (!Files.isDirectory(directory)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.walk(directory, depth)) {
-            return files.map(file -> directory.relativize(file).toString().replace('/', '.'))
-                    .filter(name -> name.endsWith(CLASS))
-                    .map(name -> packageName + "." + name.substring(0, name.length() - CLASS.length()))
-                    .toList();
-        }
     }
 }

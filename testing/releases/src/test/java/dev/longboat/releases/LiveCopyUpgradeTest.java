@@ -8,7 +8,6 @@ import dev.longboat.client.Key;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.RangeCursor;
 import dev.longboat.client.Value;
-import dev.longboat.releases.RollingUpgradeTest.Earlier;
 import dev.longboat.rig.Answer;
 import dev.longboat.rig.Change;
 import dev.longboat.rig.Connection;
@@ -24,8 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A live copy that `lbclient import --follow` of release 1.2.0 has made of a real etcd goes on
-/// under `lbserver --follow`. That release is found as for [RollingUpgradeTest].
+/// A live copy that `lbclient import --follow` of [the last release][Build#lastRelease] has made of
+/// a real etcd goes on under `lbserver --follow`.
 @Tag("long")
 final class LiveCopyUpgradeTest {
     private static final String SERVER = "/lbserver --data data --port 50051 --etcd-port 50052";
@@ -42,7 +41,7 @@ final class LiveCopyUpgradeTest {
                 Connection source = etcd.connect("", 1);
                 RecipeShell shell = new RecipeShell(directory);
                 LongboatClient copy = LongboatClient.connect(shell.localized("localhost:50051"))) {
-            shell.install("old", RollingUpgradeTest.release(Earlier.FIFTH_RELEASE));
+            shell.install("old", Build.lastRelease());
             Files.writeString(directory.resolve("url"), "etcd://127.0.0.1:" + etcd.port());
             shell.run("old" + SERVER + " & server=$!");
             awaitEqual(copy);

@@ -65,7 +65,7 @@ final class MavenProjectsTest {
         assertThat(artifacts)
                 .map(artifact -> String.valueOf(artifact.getFileName()))
                 .contains("longboat-bom", "longboat-engine", "longboat-client")
-                .doesNotContain("longboat", "longboat-testkit", "longboat-compat-derivation");
+                .doesNotContain("longboat", "longboat-testkit");
         for (Path artifact : artifacts) {
             String files = artifact.resolve(version) + "/" + artifact.getFileName() + "-" + version;
             List<String> endings = artifact.endsWith("longboat-bom")
@@ -101,7 +101,7 @@ final class MavenProjectsTest {
     }
 
     @Test
-    void client_onJava21_runsTheReadmesLines_withAndWithoutTls_underBothModuleNames() throws IOException {
+    void client_onJava21_runsTheReadmesLines_withAndWithoutTls() throws IOException {
         MavenProject project = new MavenProject(scratch.resolve("client"), java21(), 21, scratch.resolve("repository"));
         String lines = block("README.md", "java", "Store.open");
         project.writeMain(
@@ -135,11 +135,6 @@ final class MavenProjectsTest {
                 assertThat(project.run(start, "localhost:" + ports.get(1), authority, password))
                         .contains(expected);
             }
-
-            project.requires("longboat.client");
-            project.build(dependencyOn("longboat-client"));
-            assertThat(project.run(Start.MODULE_PATH, "localhost:" + ports.get(0)))
-                    .contains(expected);
         }
         assertHasOurNetty(project);
     }

@@ -8,7 +8,6 @@ import dev.longboat.concurrent.JobWorkers;
 import dev.longboat.concurrent.WorkerOptions;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.releases.RollingUpgradeTest.Earlier;
 import dev.longboat.rig.Ports;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A worker with the jars of an earlier release runs a job in each state that this build leaves.
+/// A worker with the jars of the last release runs a job in each state that this build leaves.
 @Tag("ci")
 final class QueueUpgradeTest {
     private static final List<String> QUEUES = List.of("often", "undecodable", "retried", "closed", "loop", "paused");
@@ -49,7 +48,7 @@ final class QueueUpgradeTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void workerOfTheLastRelease_runsEveryJob_thatNewWorkersHaveTouched(boolean isServed) throws Exception {
-        assertThat(runOldWorker(Earlier.SEVENTH_RELEASE, isServed))
+        assertThat(runOldWorker(isServed))
                 .containsOnlyOnce(
                         "ran often 13",
                         "ran undecodable 1",
@@ -59,27 +58,9 @@ final class QueueUpgradeTest {
                         "ran paused 2");
     }
 
-    /// This release does not count the tries of `startWorkers`. It is left to the long tier, so
-    /// that the gate builds only one release.
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    @Tag("long")
-    void workerOfTheSixthRelease_runsEveryJob_thatNewWorkersHaveTouched(boolean isServed) throws Exception {
-        assertThat(runOldWorker(Earlier.SIXTH_RELEASE, isServed))
-                .containsOnlyOnce(
-                        "ran often 1",
-                        "ran undecodable 1",
-                        "ran retried 1",
-                        "ran closed 1",
-                        "ran loop 2",
-                        "ran paused 1");
-    }
-
-    private List<String> runOldWorker(Earlier earlier, boolean isServed) throws Exception {
-        Build old = Programs.compile(
-                RollingUpgradeTest.release(earlier),
-                List.of(Files.writeString(directory.resolve("Worker.java"), WORKER)),
-                directory.resolve("classes"));
+    private List<String> runOldWorker(boolean isServed) throws Exception {
+        Build old = Build.lastRelease()
+                .withProgram(Files.writeString(directory.resolve("Worker.java"), WORKER), directory.resolve("classes"));
         try (Store store = Store.open(
                 directory.resolve("data"),
                 StoreOptions.builder().ballastBytes(0).build())) {

@@ -12,11 +12,15 @@ import dev.longboat.api.RetentionRule;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
+import dev.longboat.backup.ObjectStore;
+import dev.longboat.backup.internal.BackupListing;
+import dev.longboat.backup.internal.IndexHeader;
 import dev.longboat.client.HealthCondition;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.concurrent.Codec;
 import dev.longboat.concurrent.FailedJob;
 import dev.longboat.concurrent.JobQueue;
+import dev.longboat.disk.LinuxDisk;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.engine.StoreRecovery;
@@ -26,11 +30,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -81,6 +87,18 @@ final class RecordedStatesTest {
 
     static Stream<Recording> copies() {
         return Recording.named("live-copy");
+    }
+
+    static Stream<Recording> outages() {
+        return copies().filter(recording -> String.join("", recording.text()).contains("/outage/"));
+    }
+
+    static Stream<Recording> successors() {
+        return Recording.named("repository-successor");
+    }
+
+    static Stream<Recording> options() {
+        return Recording.named("cluster-options");
     }
 
     @ParameterizedTest
@@ -229,6 +247,25 @@ final class RecordedStatesTest {
         }
     }
 
+    /// A node applies a shorter retention only if its file `OPTIONS` shows that the option has
+    /// changed.
+    @ParameterizedTest
+    @MethodSource("options")
+    void node_remembersItsLastOptions_soAChangedOneCounts(Recording recording) throws IOException {
+        List<Integer> ports = Ports.free(6);
+        String nodes = "--cluster=n1=127.0.0.1:%d,n2=127.0.0.1:%d,n3=127.0.0.1:%d"
+                .formatted(ports.get(3), ports.get(4), ports.get(5));
+        try (Processes processes = new Processes(recording.unpack(directory))) {
+            processes.launch("n1", ports.get(0), "--node=n1", nodes, "--retention=3000d");
+            processes.launch("n2", ports.get(1), "--node=n2", nodes, "--retention=3650d");
+
+            await().atMost(Processes.PATIENCE)
+                    .untilAsserted(() -> assertThat(directory.resolve("n1/OPTIONS"))
+                            .content()
+                            .contains("settled retention 3000d"));
+        }
+    }
+
     @ParameterizedTest
     @MethodSource("copies")
     void liveCopy_goesOnWhereItWas_andKnowsItsGap(Recording recording) throws IOException {
@@ -255,6 +292,43 @@ final class RecordedStatesTest {
                     .containsSubsequence("fifth", "fourth", "third", "second", "first")
                     .containsOnlyOnce("has a gap");
         }
+    }
+
+    /// The last outage has left no gap, whose warning would take the place of this one.
+    @ParameterizedTest
+    @MethodSource("outages")
+    void liveCopy_knowsItsOutage(Recording recording) throws IOException {
+        List<Instant> starts = Pattern.compile("from=(\\d+) ")
+                .matcher(String.join("", recording.text()))
+                .results()
+                .map(start -> Instant.ofEpochMilli(Long.parseLong(start.group(1))))
+                .toList();
+        Instant within = starts.getLast().plusSeconds(1);
+        int port = Ports.free();
+        try (Processes processes = new Processes(recording.unpack(directory))) {
+            processes.launch("data", port);
+            processes.awaitReady("data");
+
+            assertThat(run(processes, port, "get app/a --as-of " + within).lines())
+                    .anyMatch(line -> line.contains("had an outage"));
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("successors")
+    void noteOfABackup_saysThatTheSuccessorHasStoppedWithoutAWrite(Recording recording) throws IOException {
+        ObjectStore backups =
+                ObjectStore.on(LinuxDisk.at(recording.unpack(directory).resolve("backup")));
+        List<IndexHeader> headers = BackupListing.of(backups).headers();
+        IndexHeader newest = headers.getLast();
+        long ofOriginal = headers.stream()
+                .filter(header -> !header.series().equals(newest.series()))
+                .mapToLong(IndexHeader::revision)
+                .max()
+                .orElseThrow();
+
+        assertThat(newest.isStopped()).isTrue();
+        assertThat(newest.lastWrite()).isEqualTo(ofOriginal).isLessThan(newest.revision());
     }
 
     private static void eventually(Runnable check) {

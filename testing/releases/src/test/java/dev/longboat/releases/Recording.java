@@ -27,19 +27,21 @@ record Recording(String release, String name) {
     /// Every release from the oldest on, with the SHA-256 of its `SHA256SUMS`.
     static final Map<String, String> RELEASES = inOrder(
             OLDER,
-            "2b9c329f5ce48d4b2974ba84b6c1029d384de615d02c3f169680fba577c078fb",
+            "e8fb961de56f0cec75997025629dbf39f3476708668421d55beabb00ce93916c",
             "241a98a9",
-            "33ff1331cd8e164a251dc586c93c23f5662d52578d6c6235dc5e33237d225f4c",
+            "3bc51ba1d75341c7ae8ebe1ce944442f7a5eab7ec2823b8a6c5ed9812d4bb5b9",
             "aa32113c",
-            "6cc71f7dc3f668de02624ed52bae93b8905d2f6cce9ac39ec27c583fb57b7b70",
+            "47d3d7899a5201ec989bd39837ff4175c49bbfe8df1f5b4092adffa96158f99e",
             "17e09a54",
-            "77afe6f3aa3b11ba10d58509720a2114db1ec463f7e2ee18f1be07758bf7b475",
+            "177cc50607de794054d107ce6eeaa76016477e1a69ae376072adb0add0d73e8e",
             "91d0823c",
-            "4f2725c0cfc96e9d2f69ceb9d94bba9792fb139cc77ff2172d6455a05423ce4f",
+            "36336dc8c781bb3921f55735f35c49dd1fa386eed1ba43bc5e0c4adb3de19914",
             "91a0c668",
-            "e8ba82b985ace8a6f258c508a9bbcd8c549151f1ef72c12ed398761796df3141",
+            "a64d554369d8859772a6812f3d8fafb22babc4433e31810f2c2a9c85bb124dc5",
             "7b33b3b1",
-            "1e62cc0d278a8ed78757d820f4cf99d9f1c9215b6cc3974d3449980a6c01f339");
+            "0a80ec0f851499e33d25e25f49152d5b97515fed0854e42fdddbb373dd4a8b86",
+            "711ce9f55",
+            "965c2587a0471936331bfb1ce9fc2fe0803ed151337401418ef808586a2069d0");
 
     private static Map<String, String> inOrder(String... releasesAndSums) {
         Map<String, String> sums = new LinkedHashMap<>();

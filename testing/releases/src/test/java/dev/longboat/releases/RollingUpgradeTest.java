@@ -1,12 +1,10 @@
 package dev.longboat.releases;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.longboat.client.ClientOptions;
 import dev.longboat.client.LongboatClient;
-import dev.longboat.engine.Features;
 import dev.longboat.testkit.Installed;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,78 +13,43 @@ import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
-/// A cluster of an earlier release is upgraded under load, by the recipe in `docs/cluster.md`.
-///
-/// `scripts/build-release` builds that release, unless the variable with its name, such as
-/// `SEVENTH_RELEASE`, names the directory of a build.
+/// A cluster of [the last release][Build#lastRelease] is upgraded under load, by the recipe in
+/// `docs/cluster.md`.
 @Tag("long")
 final class RollingUpgradeTest {
     private static final String NODES = "n1=127.0.0.1:7001,n2=127.0.0.1:7002,n3=127.0.0.1:7003";
     private static final String SERVERS = "localhost:50051,localhost:50052,localhost:50053";
     private static final String STATUS = "bin/lbclient cluster status   # repeat until it is healthy";
     private static final String HEALTHY = "Healthy. One more node may fail.";
-    private static final String WAITING = " New features wait until … upgraded.";
     private static final long FAR_REVISION = 1_000_000_000;
-
-    /// The releases that have clusters.
-    enum Earlier {
-        SECOND_RELEASE("241a98a9", "0.1.0-SNAPSHOT"),
-        THIRD_RELEASE("aa32113c", "1.0.0"),
-        FOURTH_RELEASE("17e09a54", "1.1.0"),
-        FIFTH_RELEASE("91d0823c", "1.2.0"),
-        SIXTH_RELEASE("91a0c668", "1.3.0"),
-        SEVENTH_RELEASE("7b33b3b1", "1.4.0");
-
-        private static final Features OF_THE_SEVENTH = new Features(0x7d974);
-
-        private final String commit;
-        private final String version;
-
-        Earlier(String commit, String version) {
-            this.commit = commit;
-            this.version = version;
-        }
-
-        String version() {
-            return version;
-        }
-
-        /// What the status adds while only some nodes run this release.
-        private String waitNotice() {
-            return this == SEVENTH_RELEASE && OF_THE_SEVENTH.containsAll(Features.SUPPORTED) ? "" : WAITING;
-        }
-    }
 
     @TempDir
     private Path directory;
 
-    @ParameterizedTest
-    @EnumSource
-    void plainCluster_isUpgradedNodeByNode_andLosesNothing(Earlier earlier) throws IOException {
-        upgrade(earlier, false);
+    @Test
+    void plainCluster_isUpgradedNodeByNode_andLosesNothing() throws IOException {
+        upgrade(false);
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void secureCluster_isUpgradedNodeByNode_andLosesNothing(Earlier earlier) throws IOException {
-        upgrade(earlier, true);
+    @Test
+    void secureCluster_isUpgradedNodeByNode_andLosesNothing() throws IOException {
+        upgrade(true);
     }
 
-    private void upgrade(Earlier earlier, boolean isSecure) throws IOException {
+    private void upgrade(boolean isSecure) throws IOException {
         try (RecipeShell shell = new RecipeShell(directory)) {
-            shell.install("old", release(earlier));
+            shell.install("old", Build.lastRelease());
             ClientOptions options = isSecure ? startSecure(shell) : startPlain(shell);
             shell.run(STATUS, HEALTHY);
             try (LongboatClient client = LongboatClient.connect(shell.localized(SERVERS), options);
                     UpgradeLoad load = new UpgradeLoad(client)) {
                 load.awaitProgress();
-                tryTheNewReleaseAndGoBack(earlier, shell, load, options);
+                tryTheNewReleaseAndGoBack(shell, load, options);
 
-                followRecipe(earlier, shell);
+                shell.follow("docs/cluster.md", "Upgrading");
 
                 load.awaitProgress();
                 for (String server : shell.localized(SERVERS).split(",", -1)) {
@@ -97,29 +60,14 @@ final class RollingUpgradeTest {
                 assertThat(client.advanceRevision(FAR_REVISION)).isGreaterThanOrEqualTo(FAR_REVISION);
             }
             shell.run("kill $n3; wait $n3; bin/lbserver verify --data data/n3", "verdict sound");
-            if (earlier == Earlier.SECOND_RELEASE) { // Later ones know the features that this store uses.
-                shell.run("old/lbserver $OPTIONS3; test $? = 76", "…feature…");
-            }
-        }
-    }
-
-    /// The manual shows the version of only one earlier release.
-    private static void followRecipe(Earlier earlier, RecipeShell shell) throws IOException {
-        String page =
-                Files.readString(RecipeShell.root().resolve("docs/cluster.md")).replace(WAITING, earlier.waitNotice());
-        for (Earlier shown : Earlier.values()) {
-            page = page.replace(shown.version, earlier.version);
-        }
-        for (Recipe.Step step : Recipe.of(page, "Upgrading").steps()) {
-            shell.run(step.command(), step.shown().toArray(String[]::new));
         }
     }
 
     /// While the others are not upgraded, a node uses nothing new, as a follower or as the leader.
-    private static void tryTheNewReleaseAndGoBack(
-            Earlier earlier, RecipeShell shell, UpgradeLoad load, ClientOptions options) throws IOException {
+    private static void tryTheNewReleaseAndGoBack(RecipeShell shell, UpgradeLoad load, ClientOptions options)
+            throws IOException {
         shell.run("kill $n1; wait $n1; bin/lbserver $OPTIONS1 --etcd-port 8080 & n1=$!");
-        shell.run(STATUS, HEALTHY + earlier.waitNotice());
+        shell.run(STATUS, HEALTHY);
         try (LongboatClient first = LongboatClient.connect(shell.localized("localhost:50051"), options)) {
             for (String leader : List.of("n2", "n1")) {
                 await().atMost(Processes.PATIENCE).ignoreExceptions().until(() -> {
@@ -127,15 +75,9 @@ final class RollingUpgradeTest {
                     return true;
                 });
                 first.grant(Duration.ofHours(1));
-                if (earlier == Earlier.SECOND_RELEASE) {
-                    assertThatThrownBy(() -> first.advanceRevision(FAR_REVISION))
-                            .hasMessageContaining("upgrade");
-                }
-                if (earlier.compareTo(Earlier.FOURTH_RELEASE) >= 0) {
-                    commitLargeAtEveryNode(shell, options);
-                }
+                commitLargeAtEveryNode(shell, options);
                 if (options.equals(ClientOptions.DEFAULTS)) {
-                    callEtcd(earlier, shell);
+                    callEtcd(shell);
                 }
                 load.awaitProgress();
             }
@@ -155,12 +97,9 @@ final class RollingUpgradeTest {
         }
     }
 
-    private static void callEtcd(Earlier earlier, RecipeShell shell) throws IOException {
+    private static void callEtcd(RecipeShell shell) throws IOException {
         String curl = Installed.program("curl", "curl") + " -sS http://127.0.0.1:8080/v3/kv/";
         shell.run(curl + "put -d '{\"key\": \"YQ==\", \"value\": \"Yg==\"}'", "…\"revision\"…");
-        if (earlier == Earlier.SECOND_RELEASE) {
-            shell.run(curl + "compaction -d '{\"revision\": 2}'", "…upgrade…");
-        }
     }
 
     private static ClientOptions startPlain(RecipeShell shell) throws IOException {
@@ -201,9 +140,5 @@ final class RollingUpgradeTest {
                 .results()
                 .map(match -> match.group(1))
                 .toList();
-    }
-
-    static Build release(Earlier earlier) throws IOException {
-        return Build.ofRelease(earlier.name(), earlier.commit);
     }
 }

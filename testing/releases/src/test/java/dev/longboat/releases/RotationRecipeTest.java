@@ -61,12 +61,12 @@ final class RotationRecipeTest {
                 .steps();
     }
 
-    private void found(String programs) throws IOException {
+    private void found() throws IOException {
         for (Recipe.Step step : recipe("docs/cluster-setup.md", "One configuration for all nodes")) {
             if (step.command().startsWith("kill")) {
                 break;
             }
-            shell.run(step.command().replace("bin/lbserver", programs + "/lbserver"));
+            shell.run(step.command());
         }
         awaitHealth();
     }
@@ -127,7 +127,7 @@ final class RotationRecipeTest {
 
     @Test
     void rotationUnderLoad_failsNoWrite_andShutsOutTheCopyOfARemovedNode() throws IOException {
-        found("bin");
+        found();
         // A front is the harder case: unlike a voter, it may come back after its removal.
         shell.run("cp cluster.secret old.secret; " + FRONT + "front & f1=$!");
         awaitCluster(cluster -> cluster.status().nodes().size() == 4);
@@ -200,13 +200,9 @@ final class RotationRecipeTest {
     }
 
     @Test
-    void rotation_waitsForAnEarlierRelease_andSurvivesAKillOfAllInEachStep() throws IOException {
-        shell.install("old", RollingUpgradeTest.release(RollingUpgradeTest.Earlier.FOURTH_RELEASE));
-        found("old");
-        shell.run("unset LONGBOAT_CA; ! " + ROTATE + "begin", "…upgrade all nodes…");
-        restart("TERM", 1, 2);
-        shell.run(ROTATE + "begin --endpoint localhost:50051 -o table; test $? = 12", "n3: …earlier release…");
-        restart("TERM", 3);
+    void rotation_survivesAKillOfAllInEachStep() throws IOException {
+        found();
+        shell.run("unset LONGBOAT_CA");
 
         for (String step : List.of("begin", "trust", "issue", "drop")) {
             killAllDuring(step);

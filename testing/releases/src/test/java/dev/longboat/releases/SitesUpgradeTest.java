@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import dev.longboat.client.Key;
 import dev.longboat.client.LongboatClient;
-import dev.longboat.releases.RollingUpgradeTest.Earlier;
 import dev.longboat.rig.Mosquitto;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,12 +13,11 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
-/// Three sites of an earlier release are upgraded one after the other, while each takes writes.
-/// That release is found as for [RollingUpgradeTest].
+/// Three sites of [the last release][Build#lastRelease] are upgraded one after the other, while
+/// each takes writes.
 @Tag("long")
 final class SitesUpgradeTest {
     private static final int SITES = 3;
@@ -33,14 +31,12 @@ final class SitesUpgradeTest {
         sites.forEach(LongboatClient::close);
     }
 
-    @ParameterizedTest
-    @EnumSource(from = "FOURTH_RELEASE")
-    void sites_areUpgradedOneByOneUnderLoad_andLoseNothing(Earlier earlier, @TempDir Path directory)
-            throws IOException {
+    @Test
+    void sites_areUpgradedOneByOneUnderLoad_andLoseNothing(@TempDir Path directory) throws IOException {
         try (Mosquitto broker = Mosquitto.onLoopback(directory);
                 RecipeShell shell = new RecipeShell(directory)) {
-            shell.install("old", RollingUpgradeTest.release(earlier));
-            shell.run("export LB_MQTT=" + broker.url() + "; old/lbserver --version", "…" + earlier.version() + "…");
+            shell.install("old", Build.lastRelease());
+            shell.run("export LB_MQTT=" + broker.url() + "; old/lbserver --version", "…" + Build.LAST_VERSION + "…");
             for (int site = 1; site <= SITES; site++) {
                 start(shell, "old", site);
                 sites.add(LongboatClient.connect(shell.localized("localhost:5005" + site)));
@@ -52,8 +48,7 @@ final class SitesUpgradeTest {
                 shell.run("kill -%2$s $s%1$d; wait $s%1$d; true".formatted(site, site == 2 ? "KILL" : "TERM"));
                 start(shell, "bin", site);
                 exchange();
-                assertThat(sites.getFirst().sites().status().verdict().contains("wait for the upgrade"))
-                        .isEqualTo(earlier == Earlier.FOURTH_RELEASE && site < SITES);
+                assertThat(sites.getFirst().sites().status().verdict()).doesNotContain("upgrade");
             }
             loads.forEach(UpgradeLoad::close);
             eventually(() -> assertThat(sites)

@@ -44,13 +44,14 @@ final class SpringBootTest {
     @BeforeAll
     static void stage() throws IOException {
         stagePom(ROOT, "longboat");
-        Matcher needed = Pattern.compile("<module>(store/\\w+|\\w+/(?:proto|text|alias|client|certs|s3))<")
+        Matcher needed = Pattern.compile("<module>(store/\\w+|\\w+/(?:proto|text|client|certs|s3))<")
                 .matcher(Files.readString(ROOT.resolve("pom.xml")));
         while (needed.find()) {
             Path module = ROOT.resolve(needed.group(1));
-            String classes = module.endsWith("alias") ? "target/modules/longboat.client" : "target/classes";
             String jar = stagePom(module, "longboat-" + module.getFileName()) + ".jar";
-            tool("jar", List.of("-cf", jar, "-C", module.resolve(classes).toString(), "."));
+            tool(
+                    "jar",
+                    List.of("-cf", jar, "-C", module.resolve("target/classes").toString(), "."));
         }
         MavenProject.makeRepository(scratch.resolve("repository"), scratch.resolve("staged"));
     }

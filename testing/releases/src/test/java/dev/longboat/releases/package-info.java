@@ -1,4 +1,5 @@
-/// The releases: tests that the data and the programs of every release work with this build.
+/// The releases: tests that the data of every release opens with this build, that an upgrade from
+/// the last release works, and that the recipes of the manual do.
 ///
 /// **Nouns.** A *recording* is a directory or a backup that a release wrote, with what that release
 /// read back from it.

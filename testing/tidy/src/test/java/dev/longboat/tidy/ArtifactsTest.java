@@ -2,8 +2,6 @@ package dev.longboat.tidy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.lang.module.ModuleDescriptor.Requires;
-import java.lang.module.ModuleFinder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,10 +10,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /// Checks the poms of the published artifacts, which are those that the BOM lists.
 /// `MavenProjectsTest` builds programs with them, but takes minutes.
@@ -47,8 +43,7 @@ final class ArtifactsTest {
         assertThat(PUBLISHED).allSatisfy(artifact -> {
             Path module = directory(artifact);
             assertThat(pom(module)).contains("<name>", "<description>");
-            if (!Files.exists(module.resolve("src/main/java/module-info.java"))
-                    && !Files.exists(module.resolve("src/modules"))) {
+            if (!Files.exists(module.resolve("src/main/java/module-info.java"))) {
                 assertThat(pom(module)).contains("<Automatic-Module-Name>");
             }
         });
@@ -59,26 +54,8 @@ final class ArtifactsTest {
     void client_andAllThatItNeeds_areCompiledForJava21() {
         assertThat(withAllItNeeds("longboat-client"))
                 .contains("longboat-proto")
-                .allSatisfy(artifact -> assertThat(pom(directory(artifact)))
-                        .containsAnyOf("<maven.compiler.release>21<", "--release 21 "));
+                .allSatisfy(artifact -> assertThat(pom(directory(artifact))).contains("<maven.compiler.release>21<"));
         assertThat(pom(ROOT)).as("it would override the property").doesNotContain("<release>");
-    }
-
-    @Test
-    void releasedNameOfTheClient_letsAProgramReadTheClientAndTheStubs(@TempDir Path classes) {
-        String sources = ROOT.resolve("packaging/alias/src/modules").toString();
-        String[] arguments = {"--module-source-path", sources, "--module", "longboat.client", "-d", classes.toString()};
-        assertThat(ToolProvider.findFirst("javac").orElseThrow().run(System.out, System.err, arguments))
-                .isZero();
-
-        assertThat(ModuleFinder.of(classes)
-                        .find("longboat.client")
-                        .orElseThrow()
-                        .descriptor()
-                        .requires())
-                .filteredOn(required -> required.modifiers().contains(Requires.Modifier.TRANSITIVE))
-                .map(Requires::name)
-                .containsExactlyInAnyOrder("dev.longboat.client", "longboat.proto");
     }
 
     private static Set<String> withAllItNeeds(String artifact) {

@@ -47,7 +47,6 @@ final class ModulesTest {
             "labs",
             "bench",
             "examples",
-            "compat",
             "dist");
 
     /// What the main code of each folder may import.

@@ -28,7 +28,7 @@ record Repository(Path root, List<String> directories) {
     private static final Pattern MODULE = Pattern.compile("<module>([\\w/]+)</module>");
     /// Modules that only collect or compile the work of others, and have no source code of their
     /// own.
-    private static final Set<String> WITHOUT_SOURCES = Set.of("picocli", "artifact", "alias", "bom");
+    private static final Set<String> WITHOUT_SOURCES = Set.of("picocli", "bom");
     private static final Set<String> NOT_OURS =
             Set.of(".git", "target", "node_modules", "data", "out", ".idea", ".vscode", ".settings");
 

@@ -75,7 +75,7 @@ final class EmbeddedLife implements Closeable {
 
     private void live(Event event) throws Exception {
         start(
-                event instanceof Upgrade ? Upgrade.lastRelease() : TrainedBuild.BUILD,
+                event instanceof Upgrade ? Build.lastRelease() : TrainedBuild.BUILD,
                 event instanceof FullStore ? QUOTA_BYTES : 0);
         work();
         long backedUp = awaitBackup();

@@ -12,11 +12,7 @@ record Upgrade() implements Event {
 
     @Override
     public void prepare(Deployment store) throws IOException {
-        store.install(lastRelease());
-    }
-
-    static Build lastRelease() throws IOException {
-        return Build.ofRelease("SEVENTH_RELEASE", "7b33b3b1");
+        store.install(Build.lastRelease());
     }
 
     @Override
