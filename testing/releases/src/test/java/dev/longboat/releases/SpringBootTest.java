@@ -66,7 +66,7 @@ final class SpringBootTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"3.5.7", "4.1.0"})
+    @ValueSource(strings = {"3.5.7", "4.2.1"})
     void example_runsOnAServer_andTheWholeClientFitsBootsLibraries(String boot) throws IOException {
         int port = Ports.free();
         try (Processes servers = new Processes(directory)) {
@@ -133,7 +133,7 @@ final class SpringBootTest {
     @Test
     void connect_withTooOldProtocolBuffers_namesTheRemedy() throws IOException {
         build(
-                "4.1.0",
+                "4.2.1",
                 text -> text.replace(
                         "<properties>", "<properties><protobuf-java.version>3.25.8</protobuf-java.version>"));
         assertThatThrownBy(() -> run("localhost:" + Ports.free()))
