@@ -18,7 +18,12 @@ final class ClusterTest {
     void cluster_underEveryFault_keepsItsPromises() {
         Map<String, Long> tally = new ConcurrentHashMap<>();
         Seeds.of(ClusterTest.class).runOnThreads(200, seed -> {
-            Simulation.run(seed).tally().forEach((what, count) -> tally.merge(what, count, Long::sum));
+            try {
+                Simulation.run(seed).tally().forEach((what, count) -> tally.merge(what, count, Long::sum));
+            } catch (AssertionError | RuntimeException e) {
+                System.out.printf("seed %d fails: %.200s%n", seed, e); // The search may go on for an hour.
+                throw e;
+            }
             tally.merge("seeds", 1L, Long::sum);
         });
         new TreeMap<>(tally).forEach((what, count) -> System.out.printf("%,14d  %s%n", count, what));

@@ -19,8 +19,6 @@ final class Findings {
 
     private record Group(AssertionError first, List<Long> seeds) {}
 
-    /// Adds a failure, and prints it at once, since the search may go on for long.
-    ///
     /// @param failure names the seed, and has what the property threw as its cause
     synchronized void add(long seed, AssertionError failure) {
         String kind = DETAIL.matcher(String.valueOf(failure.getCause()))
@@ -30,7 +28,6 @@ final class Findings {
         groups.computeIfAbsent(shortKind, _ -> new Group(failure, new ArrayList<>()))
                 .seeds()
                 .add(seed);
-        System.out.println("seed " + seed + " fails: " + shortKind);
     }
 
     /// @throws AssertionError with all groups, the largest first, unless there is none
