@@ -143,14 +143,15 @@ final class StallElection {
         return patience.isOver() && repairs.may(Action.VOTE) && !followerRole.lacksRoom();
     }
 
-    /// Answers a candidate as if this node had no leader, if it is stalled.
+    /// Answers a candidate as if this node had no leader, if it is stalled. One that has missed the
+    /// last election asks for this term. It gets the pre-vote too, and so comes to the term.
     ///
     /// @return false if the usual rules apply
     boolean tryAnswer(NodeId candidate, Message.RequestVote request) throws IOException {
         if (!isStalled()
                 || leader.equals(Optional.of(candidate))
                 || repairs.isUnsound(candidate)
-                || request.term() <= raft.term()
+                || request.term() < raft.term()
                 || request.last().isBefore(log.last())) {
             return false;
         }

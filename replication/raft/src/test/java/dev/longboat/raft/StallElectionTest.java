@@ -54,6 +54,21 @@ final class StallElectionTest {
     }
 
     @Test
+    void voterThatHasMissedTheLeadersElection_stillReplacesIt() throws IOException {
+        leaveBehind(one);
+        separate(leader, other);
+        long term = trio.node(other).status().term();
+        trio.restart(leader);
+        trio.node(leader).noteDiffers(true);
+        trio.runUntil(() -> trio.node(one).status().term() > term);
+
+        trio.pass(Duration.ofSeconds(20));
+
+        assertThat(trio.leader()).isIn(one, other);
+        trio.store(one).put("new", "value");
+    }
+
+    @Test
     void fullLeader_isReplacedByItsFollower_withTheVoteOfANodeThatItCannotReach() {
         separate(leader, other);
         Damage.leaveFree(trio.disk(leader), 4 << 10);
