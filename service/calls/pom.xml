@@ -18,16 +18,4 @@
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-proto</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-testkit</artifactId><scope>test</scope></dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <!-- A program on the module path has found the released types of dev.longboat.grpc under this name. -->
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <archive><manifestEntries><Automatic-Module-Name>longboat.grpc</Automatic-Module-Name></manifestEntries></archive>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -12,4 +12,8 @@
   <name>Longboat api</name>
   <description>The words in which a program speaks to a store.</description>
 
+  <properties>
+    <!-- The client needs this module. -->
+    <maven.compiler.release>21</maven.compiler.release>
+  </properties>
 </project>

@@ -16,4 +16,8 @@
     <!-- The client needs this module. -->
     <maven.compiler.release>21</maven.compiler.release>
   </properties>
+
+  <dependencies>
+    <dependency><groupId>dev.longboat</groupId><artifactId>longboat-api</artifactId></dependency>
+  </dependencies>
 </project>

@@ -3,23 +3,23 @@ package dev.longboat.examples;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.longboat.api.Key;
-import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Operation;
-import dev.longboat.api.Order;
+import dev.longboat.api.RangeCursor;
+import dev.longboat.api.RangeQuery;
 import dev.longboat.api.Transaction;
+import dev.longboat.api.Value;
 import dev.longboat.api.View;
 import dev.longboat.engine.Snapshot;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.engine.Upload;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -64,7 +64,7 @@ public final class EmbeddedStore {
     /// When `put` returns, the value is on disk. It survives a crash of the program or the system,
     /// and a power cut.
     private void putAndGet() {
-        store.put(ADA, "Ada Byron".getBytes(UTF_8));
+        store.put(ADA, Value.of("Ada Byron"));
 
         Optional<KeyValue> found = store.get(ADA);
         out.println("person/ada is " + text(found));
@@ -74,7 +74,7 @@ public final class EmbeddedStore {
     /// values can still be read at those revisions.
     private void lookBack() {
         long byron = store.revision();
-        KeyVersion lovelace = store.put(ADA, "Ada Lovelace".getBytes(UTF_8));
+        KeyVersion lovelace = store.put(ADA, Value.of("Ada Lovelace"));
         store.delete(ADA);
 
         out.println("now she is " + text(store.get(ADA)));
@@ -99,20 +99,17 @@ public final class EmbeddedStore {
 
     /// Keys are ordered by their bytes. A cursor reads any range of them, in either direction.
     private void walkARange() {
-        KeyRange teens = KeyRange.between("number/0013".getBytes(UTF_8), "number/0016".getBytes(UTF_8));
-        try (Snapshot now = store.snapshot();
-                KeyCursor numbers = now.range(teens, Order.DESCENDING)) {
-            while (numbers.next()) {
-                KeyValue number = numbers.current();
-                out.println(number.key() + " is " + text(Optional.of(number)));
-            }
+        try (RangeCursor numbers =
+                store.range(RangeQuery.between("number/0013", "number/0016").reversed())) {
+            numbers.forEachRemaining(
+                    number -> out.println(number.key() + " is " + number.value().text()));
         }
     }
 
     /// A snapshot shows the store at one moment, however long you use it and whatever is written
     /// meanwhile. It does not block writers.
     private void holdASnapshot() {
-        KeyRange numbers = KeyRange.prefix("number/".getBytes(UTF_8));
+        KeyRange numbers = KeyRange.prefix("number/");
         try (Snapshot before = store.snapshot()) {
             store.commit(Transaction.of(new Operation.Delete(numbers)));
             try (Snapshot after = store.snapshot()) {
@@ -123,21 +120,16 @@ public final class EmbeddedStore {
     }
 
     /// A large value is written and read in pieces, so it needs little memory. It becomes visible
-    /// with the transaction that puts it. If the program ends before that, nothing of it remains.
+    /// when it is complete. If the program ends before that, nothing of it remains.
     private void streamALargeValue() throws IOException {
         Key key = Key.of("film");
-        try (Upload upload = store.upload()) {
-            for (int i = 0; i < 16; i++) {
-                upload.append(ByteBuffer.wrap(new byte[1 << 20])).join();
-            }
-            store.commit(Transaction.of(new Operation.Put(key, upload.finish().join())));
-        }
+        store.putStream(key, new ByteArrayInputStream(new byte[16 << 20]));
         try (InputStream film = store.get(key).orElseThrow().value().open()) {
             out.println("a value of " + film.transferTo(OutputStream.nullOutputStream()) + " bytes");
         }
     }
 
     private static String text(Optional<KeyValue> found) {
-        return found.map(pair -> new String(pair.value().bytes(), UTF_8)).orElse("nowhere");
+        return found.map(pair -> pair.value().text()).orElse("nowhere");
     }
 }

@@ -3,11 +3,10 @@ package dev.longboat.examples;
 import dev.longboat.api.Commit;
 import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.Operation;
-import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
-import dev.longboat.quorum.Lock;
+import dev.longboat.concurrent.FencedLock;
 import dev.longboat.quorum.Quorum;
 import dev.longboat.quorum.Subscription;
 import java.io.IOException;
@@ -80,7 +79,7 @@ public final class Lighthouse {
     /// An election is a lock: whoever has it leads, and the others wait for it.
     private void serve() throws InterruptedException {
         while (true) {
-            try (Lock lock = quorum.lock(KEEPER, TTL)) {
+            try (FencedLock lock = quorum.lock(KEEPER, TTL)) {
                 System.out.println("I keep the light now");
                 while (lock.isHeldAfter(PAUSE)) {
                     flash(lock);
@@ -91,19 +90,18 @@ public final class Lighthouse {
     }
 
     /// The condition stops a keeper that was paused, and has not noticed that it has a successor.
-    private void flash(Lock lock) {
+    private void flash(FencedLock lock) {
         try {
             long number = 1
-                    + quorum.store()
-                            .get(FLASH)
+                    + quorum.get(FLASH)
                             .map(last -> Long.parseLong(last.value().text()))
                             .orElse(0L);
-            Commit commit = quorum.store()
-                    .commit(Transaction.when(lock.condition()).then(Operation.put(FLASH, Long.toString(number))));
+            Commit commit =
+                    quorum.commit(Transaction.when(lock.condition()).then(Operation.put(FLASH, Long.toString(number))));
             if (commit.succeeded()) {
                 System.out.println("made: flash " + number);
             }
-        } catch (NotLeadingException | StoreClosedException e) {
+        } catch (NotLeadingException e) {
             System.out.println("no flash this time: " + e.getMessage());
         }
     }

@@ -63,7 +63,7 @@ public final class PostOffice implements AutoCloseable {
 
     /// Starts the workers. Close the application before its store.
     public PostOffice(TypedStore store, Carrier carrier) {
-        this.store = store.strict(true);
+        this.store = store;
         settings = store.map("setting/", Codec.TEXT, Codec.TEXT);
         sessions = store.map("session/", Codec.UUID, Codec.pair(Codec.TEXT, Codec.INSTANT));
         bills = store.map("bill/", Codec.TEXT, Codec.DECIMAL);

@@ -1,16 +1,16 @@
 package dev.longboat.examples;
 
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyValue;
-import dev.longboat.client.KeyVersion;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.Outcome;
+import dev.longboat.api.RangeCursor;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.StoreException;
+import dev.longboat.api.Value;
+import dev.longboat.api.View;
 import dev.longboat.client.LongboatClient;
-import dev.longboat.client.LongboatException;
-import dev.longboat.client.Progress;
-import dev.longboat.client.RangeCursor;
-import dev.longboat.client.RangeQuery;
 import dev.longboat.client.Session;
-import dev.longboat.client.Value;
-import dev.longboat.client.View;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -53,11 +53,14 @@ public final class RemoteStore {
     }
 
     /// When `put` returns, the value is on the server's disk. Every failure is a
-    /// [LongboatException], and its subclass says what you can do about it.
+    /// [StoreException], whose outcome says whether the write has happened.
     private void setAndGet() {
         try {
             client.put("person/ada", "Ada Byron");
-        } catch (LongboatException.OutcomeUnknown e) {
+        } catch (StoreException e) {
+            if (e.outcome() != Outcome.UNKNOWN) {
+                throw e;
+            }
             out.println("the connection broke: it may be stored or not, so look: " + e.getMessage());
         }
         out.println("person/ada is " + text(client.get(ADA)));
@@ -65,7 +68,7 @@ public final class RemoteStore {
 
     /// Every change has a revision, and earlier revisions stay readable.
     private void lookBack() {
-        long byron = client.stat().revision();
+        long byron = client.revision();
         KeyVersion lovelace = client.put("person/ada", "Ada Lovelace");
         client.delete(ADA);
 
@@ -106,9 +109,9 @@ public final class RemoteStore {
     private void streamALargeValue() throws IOException {
         Key key = Key.of("film");
         byte[] film = new byte[16 << 20];
-        client.putStream(key, new ByteArrayInputStream(film), film.length, Progress.SILENT);
+        client.putStream(key, new ByteArrayInputStream(film));
 
-        KeyVersion version = client.getStream(key, View.NEWEST, OutputStream.nullOutputStream(), Progress.SILENT)
+        KeyVersion version = client.getStream(key, View.NEWEST, OutputStream.nullOutputStream())
                 .orElseThrow();
         out.println("a value of " + version.valueBytes() + " bytes");
     }

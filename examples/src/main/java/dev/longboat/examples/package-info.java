@@ -1,7 +1,7 @@
 /// The examples: programs to read, run and start from.
 ///
 /// **Nouns.** [EmbeddedStore] keeps a store inside its own process, and [Lighthouse] in three.
-/// [RemoteStore] talks to a server. [Shop] has everyday recipes, which work in both ways.
+/// [RemoteStore] talks to a server. [Shop] has everyday recipes, which work on every store.
 /// [PostOffice] is a whole application, with workers and backups.
 ///
 /// **Files.** [EmbeddedStore] and [Lighthouse] keep their data in a directory that they are given.
@@ -12,8 +12,7 @@
 /// **Invariants.**
 /// - X1. Every example is compiled in the build and run by a test, which checks its output.
 /// - X2. An example can be run again on the data that it has left.
-/// - X3. The engine and the client use the same names, so a program can move from one to the other
-///   by changing its imports.
+/// - X3. Every method of `TypedStore` does the same on every kind of store.
 @NullMarked
 package dev.longboat.examples;
 

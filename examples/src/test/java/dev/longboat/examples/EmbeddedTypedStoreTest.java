@@ -1,48 +1,36 @@
 package dev.longboat.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.api.Operation;
-import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.Transaction;
 import dev.longboat.concurrent.Codec;
-import dev.longboat.concurrent.FencedLock;
 import dev.longboat.concurrent.JobQueue;
+import dev.longboat.concurrent.TypedStore;
 import dev.longboat.engine.SiteStore;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.FutureTask;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Maps, locks and queues in a directory.
+/// The contract on a store in a directory.
 final class EmbeddedTypedStoreTest extends EngineContract {
     EmbeddedTypedStoreTest(@TempDir Path directory) {
         super(open(directory));
+    }
+
+    @Override
+    TypedStore openAnother(Path directory) {
+        return open(directory);
     }
 
     private static Store open(Path directory) {
         return Store.open(
                 directory,
                 StoreOptions.builder().memoryBytes(32 << 20).ballastBytes(0).build());
-    }
-
-    @Test
-    @Tag("ci")
-    void closeOfTheStore_endsWaits_andLosesLocks(@TempDir Path directory) throws InterruptedException {
-        Store other = open(directory);
-        try (FencedLock lock = other.lock("l")) {
-            var taking = new FutureTask<>(() -> other.takeFirst("job/", HANG));
-            Thread.startVirtualThread(taking);
-            other.close();
-            assertThatThrownBy(taking::get).hasCauseInstanceOf(StoreClosedException.class);
-            assertThat(lock.lost().join()).hasMessageContaining("the store is closed");
-        }
     }
 
     @Test

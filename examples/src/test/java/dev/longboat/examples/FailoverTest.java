@@ -3,20 +3,20 @@ package dev.longboat.examples;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.longboat.api.Condition;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.Operation;
+import dev.longboat.api.OperationResult;
+import dev.longboat.api.Transaction;
+import dev.longboat.api.Value;
+import dev.longboat.api.Watch;
+import dev.longboat.api.WatchBatch;
+import dev.longboat.api.WatchEvent;
+import dev.longboat.api.WatchQuery;
 import dev.longboat.client.ClientOptions;
-import dev.longboat.client.Condition;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyValue;
 import dev.longboat.client.LongboatClient;
-import dev.longboat.client.Operation;
-import dev.longboat.client.OperationResult;
 import dev.longboat.client.Session;
-import dev.longboat.client.Transaction;
-import dev.longboat.client.Value;
-import dev.longboat.client.Watch;
-import dev.longboat.client.WatchBatch;
-import dev.longboat.client.WatchEvent;
-import dev.longboat.client.WatchQuery;
 import dev.longboat.rig.Cluster;
 import dev.longboat.rig.FaultyProxy;
 import dev.longboat.rig.Node;
@@ -124,9 +124,11 @@ final class FailoverTest {
         for (int i = 0; i < 12; i++) {
             Value value = Value.of("value " + i);
             assertThat(client.put(key, value).version()).isEqualTo(1);
-            OperationResult.Put second = client.async()
-                    .put(Operation.put(key, Value.EMPTY).returningPrevious())
-                    .join();
+            OperationResult.Put second = (OperationResult.Put) client.commitAsync(
+                            Transaction.of(Operation.put(key, Value.EMPTY)).keepingPrevious())
+                    .join()
+                    .results()
+                    .getFirst();
             assertThat(second.previous().map(KeyValue::value)).contains(value);
             Transaction third = Transaction.when(Condition.on(key).version(Condition.Is.EQUAL, 2))
                     .then(Operation.put(key, value));

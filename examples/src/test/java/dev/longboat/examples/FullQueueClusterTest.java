@@ -71,7 +71,7 @@ final class FullQueueClusterTest {
     private static LongboatClient connect(Node node) {
         ClientOptions patient =
                 ClientOptions.DEFAULTS.deadline(Duration.ofMinutes(1)).retryAttemptsMax(100);
-        return LongboatClient.connect(node.endpoint(), patient).strict(true);
+        return LongboatClient.connect(node.endpoint(), patient);
     }
 
     private static JobQueue<byte[]> jobs(LongboatClient client) {

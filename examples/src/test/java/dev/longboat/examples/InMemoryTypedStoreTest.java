@@ -1,16 +1,17 @@
 package dev.longboat.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.api.Key;
 import dev.longboat.concurrent.ClaimedJob;
 import dev.longboat.concurrent.Codec;
 import dev.longboat.concurrent.JobQueue;
 import dev.longboat.concurrent.StoreMap;
+import dev.longboat.concurrent.TypedStore;
 import dev.longboat.engine.Store;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -19,19 +20,15 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Maps, locks and queues on a disk in memory.
+/// The contract on a store with a disk in memory.
 final class InMemoryTypedStoreTest extends EngineContract {
     InMemoryTypedStoreTest() {
-        super(Store.inMemory().strict(false));
+        super(Store.inMemory());
     }
 
-    @Test
-    void newStore_isEmptyAndStrict() {
-        try (Store store = Store.inMemory()) {
-            assertThatThrownBy(() -> store.atomically(() -> store.increment("b")))
-                    .hasMessageContaining("is refused");
-            assertThat(store.revision()).isOne();
-        }
+    @Override
+    TypedStore openAnother(Path directory) {
+        return Store.inMemory();
     }
 
     @Test

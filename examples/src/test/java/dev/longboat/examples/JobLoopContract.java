@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 abstract class JobLoopContract extends JobWorkersContract {
     /// Puts a job whose last two tries have ended in crashes.
     private void addSuspect(String name, String value) {
-        texts(name).set("open/" + store().queue(name, Codec.TEXT).add(value), "0 [2,2,0,0,0]");
+        store().put(name + "open/" + store().queue(name, Codec.TEXT).add(value), "0 [2,2,0,0,0]");
     }
 
     private static ClaimedJob<String> claimElsewhere(JobQueue<String> queue, Duration timeout) throws Exception {
@@ -64,7 +64,7 @@ abstract class JobLoopContract extends JobWorkersContract {
     void runNext_backsOffAfterAFailure_andThenFreesTheJob() throws Exception {
         String name = prefix();
         JobQueue<String> queue = store().queue(name, Codec.TEXT).withTries(100);
-        texts(name).set("open/" + queue.add("first"), "5 busy");
+        store().put(name + "open/" + queue.add("first"), "5 busy");
         queue.add("second");
         long began = System.nanoTime();
         queue.runNext(Duration.ofMillis(150), _ -> {
@@ -83,13 +83,13 @@ abstract class JobLoopContract extends JobWorkersContract {
         JobQueue<String> queue = store().queue(name, Codec.TEXT);
         String id = queue.add("first");
         queue.add("second");
-        texts(name).set("open/" + id, "1 busy");
-        texts(name).set("open/" + id + "/claim", "pause 1798919913958 189d23dc04718360 3", HANG);
+        store().put(name + "open/" + id, "1 busy");
+        store().put(name + "open/" + id + "/claim", "pause 1798919913958 189d23dc04718360 3", HANG);
         assertThat(queue.counts()).isEqualTo(new JobCounts(1, 1, 0, 0));
         List<String> runs = new ArrayList<>();
         while (queue.runNext(ZERO, job -> runs.add(job.value() + job.tries()))) {}
         assertThat(runs).containsExactly("first2", "second1");
-        assertThat(texts(name)).as("keys of the queue").isEmpty();
+        assertThat(contents(name)).as("keys of the queue").isEmpty();
     }
 
     @Test

@@ -90,7 +90,7 @@ final class JobQueueClusterTest {
         private Worker() {}
 
         static LongboatClient connect(String endpoints) {
-            return WorkersClusterTest.Worker.connect(endpoints).strict(true);
+            return WorkersClusterTest.Worker.connect(endpoints);
         }
 
         static StoreMap<Long, Long> results(LongboatClient client) {

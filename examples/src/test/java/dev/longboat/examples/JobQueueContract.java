@@ -10,7 +10,6 @@ import dev.longboat.concurrent.FailedJob;
 import dev.longboat.concurrent.JobLostException;
 import dev.longboat.concurrent.JobQueue;
 import dev.longboat.concurrent.StoreMap;
-import dev.longboat.concurrent.TypedStore;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,44 +20,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 
 /// What a queue does on every kind of store (OC7).
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-abstract class JobQueueContract {
-    static final Duration HANG = Duration.ofMinutes(5);
-
-    private final AtomicInteger prefixes = new AtomicInteger();
-
-    abstract TypedStore store();
-
-    /// Ends every lease of this time to live, as the store does when their holders are silent.
-    abstract void expireLeases(Duration ttl);
-
-    final String prefix() {
-        return "p" + prefixes.incrementAndGet() + "/";
-    }
-
-    final StoreMap<String, String> texts(String prefix) {
-        return store().map(prefix, Codec.TEXT, Codec.TEXT);
-    }
-
-    final JobQueue<String> queue() {
-        return store().queue(prefix(), Codec.TEXT);
-    }
-
-    final void rolledBack(Runnable block) {
-        assertThatThrownBy(() -> store().atomically((Runnable) () -> {
-                    block.run();
-                    throw new ArithmeticException();
-                }))
-                .isInstanceOf(ArithmeticException.class);
-    }
-
+abstract class JobQueueContract extends ManyKeysContract {
     @Test
     void job_isAddedAndFinishedOnlyWithItsTransaction() throws InterruptedException {
         JobQueue<String> queue = queue();
@@ -172,7 +139,7 @@ abstract class JobQueueContract {
                         queue.retry(ids.get(2))))
                 .containsExactly(true, false, true, false);
         producer.claim(ZERO).orElseThrow().finish();
-        assertThat(texts(name)).as("keys of the queue").isEmpty();
+        assertThat(contents(name)).as("keys of the queue").isEmpty();
     }
 
     @Test

@@ -3,7 +3,6 @@ package dev.longboat.examples;
 import static java.time.Duration.ZERO;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
-import static org.awaitility.Awaitility.await;
 
 import dev.longboat.concurrent.ClaimedJob;
 import dev.longboat.concurrent.Codec;
@@ -16,7 +15,6 @@ import dev.longboat.concurrent.WorkerOptions;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -30,13 +28,6 @@ abstract class JobWorkersContract extends JobQueueContract {
     private static final WorkerOptions HASTY =
             WorkerOptions.of(1).withPauses(Duration.ofMillis(1), Duration.ofMillis(4));
     private static final WorkerOptions PATIENT = WorkerOptions.of(1).withPauses(Duration.ofDays(1), Duration.ofDays(1));
-
-    /// Returns what this kind of store throws while it is away or full.
-    abstract RuntimeException outage();
-
-    static void until(Callable<Boolean> condition) {
-        await().atMost(HANG).pollInterval(Duration.ofMillis(10)).until(condition);
-    }
 
     private static List<String> shown(JobQueue<?> queue) {
         return queue.pending()
@@ -116,8 +107,8 @@ abstract class JobWorkersContract extends JobQueueContract {
     void pollingWorker_leavesAJobOfAnotherProgramThatItCannotDecode() throws InterruptedException {
         String name = prefix();
         String id = "0000000000000001-0123456789abcdef";
-        texts(name).set("job/" + id, "x");
-        texts(name).set("open/" + id, "0");
+        store().put(name + "job/" + id, "x");
+        store().put(name + "open/" + id, "0");
         assertThat(store().queue(name, Codec.DECIMAL).runNext(ZERO, _ -> {})).isFalse();
         assertThat(store().queue(name, Codec.DECIMAL).claim(ZERO)).isEmpty();
         assertThat(store().queue(name, Codec.TEXT).runNext(ZERO, _ -> {})).isTrue();
@@ -209,6 +200,6 @@ abstract class JobWorkersContract extends JobQueueContract {
                     .containsExactly(paused, waiting);
             job.finish();
         }
-        assertThat(texts(name)).as("keys of the queue").isEmpty();
+        assertThat(contents(name)).as("keys of the queue").isEmpty();
     }
 }

@@ -3,9 +3,9 @@ package dev.longboat.examples;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longboat.api.RangeQuery;
 import dev.longboat.concurrent.Codec;
 import dev.longboat.concurrent.StoreMap;
-import dev.longboat.concurrent.TypedStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,26 +21,10 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.TestInstance;
 
-/// What the calls of a map that change many keys do, on the engine and on the client alike (OC11,
-/// OC12). The tests share a strict store, and each has prefixes of its own.
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-abstract class ManyKeysContract {
+/// What the calls of a map that change many keys do (OC11, OC12).
+abstract class ManyKeysContract extends MapContract {
     private static final int KEYS = 100;
-
-    private int prefixes;
-
-    abstract TypedStore store();
-
-    abstract long revision();
-
-    /// Counts the keys of a prefix by a call of the store itself, not of a map.
-    abstract long countPlainly(String prefix);
-
-    private String prefix() {
-        return "many" + ++prefixes + "/";
-    }
 
     /// Returns a map in which each key below `count` is its own value.
     private StoreMap<Long, Long> numbers(String prefix, int count) {
@@ -57,10 +41,12 @@ abstract class ManyKeysContract {
 
     /// Counts the commits of a call, without those that a slow machine adds: one in each second.
     private long commitsOf(Runnable call) {
-        long before = revision();
+        long before = store().revision();
         long start = System.nanoTime();
         call.run();
-        return revision() - before - Duration.ofNanos(System.nanoTime() - start).toSeconds();
+        return store().revision()
+                - before
+                - Duration.ofNanos(System.nanoTime() - start).toSeconds();
     }
 
     private static void asRival(Runnable write) {
@@ -168,7 +154,7 @@ abstract class ManyKeysContract {
                 case 2 -> map.snapshot().size();
                 case 3 -> store().atomically(map::size);
                 case 4 -> List.copyOf(map.values()).size();
-                default -> countPlainly(prefix);
+                default -> store().count(RangeQuery.prefix(prefix));
             };
             assertThat(left).isEqualTo(12 - key);
             return true;
@@ -204,6 +190,23 @@ abstract class ManyKeysContract {
     }
 
     @Test
+    void replacementThatCallsTheStoreItself_stillSharesItsCommit() {
+        StoreMap<Long, Long> map = numbers(prefix(), KEYS);
+        String other = filled("step");
+
+        assertThat(commitsOf(() -> map.replaceAll((_, _) -> store().increment(
+                                other + "sum",
+                                Long.parseLong(store().get(other + "step")
+                                        .orElseThrow()
+                                        .value()
+                                        .text())))))
+                .isLessThanOrEqualTo(1);
+
+        assertThat(Map.copyOf(map)).allSatisfy((key, sum) -> assertThat(sum).isEqualTo(key + 1));
+        assertThat(contents(other)).isEqualTo("step=1 sum=" + KEYS);
+    }
+
+    @Test
     void replacementThatReadsRangesAndTheStore_runsOnceForEachKey() {
         String prefix = prefix();
         StoreMap<Long, Long> map = numbers(prefix(), 10);
@@ -214,7 +217,7 @@ abstract class ManyKeysContract {
             seen.add(key);
             long logged = log.size();
             if (key % 3 == 2) {
-                assertThat(countPlainly(prefix)).isEqualTo(key);
+                assertThat(store().count(RangeQuery.prefix(prefix))).isEqualTo(key);
             }
             log.set(key, key);
             return logged * 10;

@@ -3,11 +3,11 @@ package dev.longboat.examples;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.longboat.client.KeyValue;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.Outcome;
+import dev.longboat.api.RangeQuery;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.Outcome;
-import dev.longboat.client.RangeQuery;
 import dev.longboat.rig.Cluster;
 import dev.longboat.rig.Node;
 import java.io.IOException;

@@ -275,7 +275,7 @@ public final class LbClient {
             };
         } catch (UsageException e) {
             return usage(new ParameterException(line, String.valueOf(e.getMessage()), e), List.of());
-        } catch (IOException | LongboatException | SweepStoppedException | StoreException | ContextException e) {
+        } catch (IOException | SweepStoppedException | StoreException | ContextException e) {
             ExitCode code = failed(e);
             if (SkipOption.avoids(e)
                     && last.commandSpec().findOption(SkipOption.NAME) != null

@@ -11,7 +11,7 @@ import dev.longboat.cli.contexts.Servers;
 import dev.longboat.cli.language.Words;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.ProcessEnvironment;
-import dev.longboat.client.Login;
+import dev.longboat.client.AccessCalls.Login;
 import dev.longboat.proto.v1.LongboatGrpc;
 import dev.longboat.testkit.HangTimeout;
 import io.grpc.Metadata;

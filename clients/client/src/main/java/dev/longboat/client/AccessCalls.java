@@ -1,5 +1,7 @@
 package dev.longboat.client;
 
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.Lifetime;
 import dev.longboat.proto.v1.AccessGrpc;
 import dev.longboat.proto.v1.AuditRequest;
 import dev.longboat.proto.v1.ConfirmUsersRequest;
@@ -48,7 +50,7 @@ public final class AccessCalls {
                 LoginRequest.newBuilder()
                         .setUser(user)
                         .setPassword(password)
-                        .setTtlMs(ttl.isZero() ? 0 : Lifetime.millis(ttl))
+                        .setTtlMs(ttl.isZero() ? 0 : Lifetime.of(ttl).ttlMs())
                         .build(),
                 wire -> new Login(wire.getToken(), wire.getId(), wire.getExpiresMs())));
     }
@@ -205,7 +207,7 @@ public final class AccessCalls {
                 CreateTokenRequest.newBuilder()
                         .setUser(wire("user", user))
                         .setNote(note)
-                        .setTtlMs(ttl.isZero() ? 0 : Lifetime.millis(ttl))
+                        .setTtlMs(ttl.isZero() ? 0 : Lifetime.of(ttl).ttlMs())
                         .build(),
                 wire -> new CreatedToken(wire.getToken(), AccessWire.token(wire.getAbout()))));
     }
@@ -263,5 +265,77 @@ public final class AccessCalls {
                 Effect.READ,
                 AuditRequest.newBuilder().setBeforeId(beforeId).setLimit(limit).build(),
                 wire -> wire.getEventsList().stream().map(AccessWire::event).toList()));
+    }
+
+    /// Something that has happened on the server and is not a change of a key, such as a login.
+    /// Immutable.
+    ///
+    /// @param id         the id; a later event has a higher one
+    /// @param timeMillis when it happened, in milliseconds since 1970
+    /// @param user       who did it; empty if it is not known
+    /// @param address    the address from which somebody logged in, or tried to; empty for other
+    ///     events
+    /// @param what       what happened, such as `login`, `refused` or `trim`
+    /// @param detail     more about it, for people to read
+    public record AuditEvent(long id, long timeMillis, String user, String address, String what, String detail) {}
+
+    /// A new token. The server cannot tell it a second time, because it keeps only its hash.
+    /// Immutable.
+    ///
+    /// @param token the token for [ClientOptions#withToken]
+    /// @param about what the server knows about it
+    public record CreatedToken(String token, Token about) {
+        /// Returns what is known about the token as text, without the token itself.
+        @Override
+        public String toString() {
+            return "CreatedToken[about=" + about + "]";
+        }
+    }
+
+    /// The answer to a login. Immutable.
+    ///
+    /// @param token         the token for [ClientOptions#withToken]
+    /// @param id            the id by which the token can be revoked
+    /// @param expiresMillis when the token expires, in milliseconds since 1970
+    public record Login(String token, String id, long expiresMillis) {
+        /// Returns the login as text, without the token itself.
+        @Override
+        public String toString() {
+            return "Login[expiresMillis=" + expiresMillis + "]";
+        }
+    }
+
+    /// What the server knows about a token. The token itself is only in [CreatedToken]. Immutable.
+    ///
+    /// @param id            the id, by which the token can be revoked
+    /// @param user          the user whose token it is
+    /// @param note          what it was made for
+    /// @param createdMillis when it was made, in milliseconds since 1970
+    /// @param expiresMillis when it expires, in milliseconds since 1970; 0 for never
+    public record Token(String id, String user, String note, long createdMillis, long expiresMillis) {}
+
+    /// A user of the server. Immutable.
+    ///
+    /// @param name        the name, which is also the author of every version that the user writes
+    /// @param roles       the names of the user's roles
+    /// @param hasPassword whether the user can log in with a password
+    public record User(String name, List<String> roles, boolean hasPassword) {
+        /// Copies the list.
+        public User {
+            roles = List.copyOf(roles);
+        }
+    }
+
+    /// Who the server takes this client for, and what it may do. Immutable.
+    ///
+    /// @param user   the name of the user; empty if the server has no users, or the client no token
+    /// @param roles  the names of the user's roles
+    /// @param grants everything that these roles allow
+    public record WhoAmI(String user, List<String> roles, List<Grant> grants) {
+        /// Copies the lists.
+        public WhoAmI {
+            roles = List.copyOf(roles);
+            grants = List.copyOf(grants);
+        }
     }
 }

@@ -1,5 +1,9 @@
 package dev.longboat.client;
 
+import dev.longboat.api.KeyRange;
+import dev.longboat.client.AccessCalls.AuditEvent;
+import dev.longboat.client.AccessCalls.Token;
+import dev.longboat.client.AccessCalls.User;
 import java.util.List;
 
 /// Converts users, roles, tokens and events between messages and the caller's types. Immutable.
@@ -49,12 +53,13 @@ final class AccessWire {
             case RIGHT_UNSPECIFIED, UNRECOGNIZED -> throw WireDecoder.notUnderstood("a right");
         };
         KeyRange keys = switch (wire.getKeysCase()) {
-            case KEY -> KeyRange.only(Key.of(wire.getKey()));
-            case PREFIX -> new KeyRange.Prefix(Key.of(wire.getPrefix()));
-            case RANGE ->
-                new KeyRange.Between(
-                        Key.of(wire.getRange().getFrom()),
-                        Key.of(wire.getRange().getTo()));
+            case KEY -> KeyRange.only(WireDecoder.key(wire.getKey()));
+            case PREFIX -> KeyRange.prefix(wire.getPrefix().toByteArray());
+            case RANGE -> {
+                byte[] from = wire.getRange().getFrom().toByteArray();
+                byte[] to = wire.getRange().getTo().toByteArray();
+                yield to.length == 0 ? KeyRange.from(from) : KeyRange.between(from, to);
+            }
             case KEYS_NOT_SET -> throw WireDecoder.notUnderstood("the keys of a grant");
         };
         return new Grant(right, keys);
@@ -68,12 +73,11 @@ final class AccessWire {
                             case WRITE -> dev.longboat.proto.v1.Right.WRITE;
                             case ADMIN -> dev.longboat.proto.v1.Right.ADMIN;
                         });
-        return switch (grant.keys()) {
-            case KeyRange.Prefix(Key prefix) -> wire.setPrefix(prefix.wire()).build();
-            case KeyRange.Between one
-            when one.single().isPresent() -> wire.setKey(one.from().wire()).build();
-            case KeyRange.Between between ->
-                wire.setRange(WireEncoder.between(between)).build();
-        };
+        grant.keys()
+                .single()
+                .ifPresentOrElse(
+                        key -> wire.setKey(WireEncoder.key(key)),
+                        () -> WireEncoder.select(grant.keys(), wire::setPrefix, wire::setRange));
+        return wire.build();
     }
 }

@@ -1,5 +1,14 @@
 package dev.longboat.client;
 
+import dev.longboat.api.Commit;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.Operation;
+import dev.longboat.api.OperationResult;
+import dev.longboat.api.Transaction;
+import dev.longboat.api.Value;
+import dev.longboat.api.View;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -9,6 +18,8 @@ import java.util.concurrent.CompletableFuture;
 /// that fails completes its future with a [LongboatException]. Cancelling the future, or its
 /// `orTimeout`, ends the call: it is not sent again, but a write that has been sent may still take
 /// effect. Safe for concurrent use: it holds nothing that changes.
+///
+/// Inside a transaction, its writes and its reads of the newest keys are refused.
 ///
 /// ```java
 /// client.async().get("greeting")
@@ -28,11 +39,11 @@ public final class AsyncLongboatClient {
 
     /// Stores a value with the options of `set`, such as a lifetime.
     ///
-    /// A value longer than [ClientOptions#streamThresholdBytes] is sent in chunks and may have any
-    /// length. With [Operation.Put#returningPrevious] it is always sent in one message, which holds
-    /// at most 8 MiB.
+    /// A value longer than [ClientOptions#streamThresholdBytes] is sent in chunks, and may have any
+    /// length.
     public CompletableFuture<OperationResult.Put> put(Operation.Put set) {
-        return set.value().size() > calls.options().streamThresholdBytes() && !set.returnPrevious()
+        calls.refuseInTransaction("an asynchronous put");
+        return set.value().size() > calls.options().streamThresholdBytes()
                 ? calls.start(() -> LargeSet.start(calls, set))
                 : calls.start(UnaryCall.set(set));
     }
@@ -57,31 +68,35 @@ public final class AsyncLongboatClient {
     /// Reads the version of a key that `view` sees, with its value. The result is empty if there is
     /// none.
     public CompletableFuture<Optional<KeyValue>> get(Key key, View view) {
-        return CallDriver.composed(calls.start(UnaryCall.get(key, view, false)), found -> whole(found, view));
+        if (view.revision() == 0) {
+            calls.refuseInTransaction("an asynchronous get");
+        }
+        return CallDriver.composed(calls.start(UnaryCall.get(calls, key, view, false)), found -> whole(found, view));
     }
 
     /// Fetches the value if it was too long for the first answer.
     private CompletableFuture<Optional<KeyValue>> whole(Optional<KeyValue> found, View view) {
-        return found.filter(KeyValue::valueOmitted)
+        return found.filter(pair -> !pair.value().isLoaded())
                 .map(omitted -> calls.start(() -> LargeGet.start(calls, view, omitted.version())))
                 .orElseGet(() -> CompletableFuture.completedFuture(found));
-    }
-
-    /// Deletes a key. Its earlier versions stay readable at earlier revisions.
-    public CompletableFuture<OperationResult.Delete> delete(Operation.Delete delete) {
-        return calls.start(UnaryCall.delete(delete));
     }
 
     /// Deletes a key. Its earlier versions stay readable at earlier revisions. The result is false
     /// if the key did not exist.
     public CompletableFuture<Boolean> delete(Key key) {
-        return CallDriver.mapped(delete(Operation.delete(key)), OperationResult.Delete::deleted);
+        calls.refuseInTransaction("an asynchronous delete");
+        return calls.start(UnaryCall.delete(key));
     }
 
     /// Runs a transaction. The result says whether its conditions held, and what each operation
     /// returned.
     public CompletableFuture<Commit> commit(Transaction transaction) {
-        return calls.start(UnaryCall.transact(transaction));
+        calls.refuseInTransaction("an asynchronous commit");
+        try {
+            return calls.start(UnaryCall.transact(calls, transaction));
+        } catch (LongboatException refusal) {
+            return CompletableFuture.failedFuture(refusal);
+        }
     }
 
     /// Returns the server's version and statistics.

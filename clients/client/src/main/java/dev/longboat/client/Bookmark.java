@@ -1,5 +1,6 @@
 package dev.longboat.client;
 
+import dev.longboat.api.Freshness;
 import dev.longboat.proto.v1.DeleteResponse;
 import dev.longboat.proto.v1.EraseResponse;
 import dev.longboat.proto.v1.FoldersResponse;

@@ -1,5 +1,6 @@
 package dev.longboat.client;
 
+import dev.longboat.api.Freshness;
 import dev.longboat.optimistic.Transactor;
 import dev.longboat.proto.v1.ErrorReason;
 import io.grpc.CallOptions;
@@ -36,7 +37,7 @@ final class CallDriver {
     private final RetryPolicy retry;
     private final boolean severalNodes;
     private final OpenStreams streams;
-    private final Transactor<KeyValue> transactor;
+    private final Transactor transactor;
     private final WriteIdDriver writeIds;
 
     CallDriver(ManagedChannel channel, ClientOptions options, boolean severalNodes, OpenStreams streams) {
@@ -45,7 +46,7 @@ final class CallDriver {
                 options,
                 severalNodes,
                 streams,
-                new Transactor<>(),
+                new Transactor(),
                 channel instanceof Nodes nodes ? nodes.writeIds() : new WriteIdDriver(() -> {}));
     }
 
@@ -54,7 +55,7 @@ final class CallDriver {
             ClientOptions options,
             boolean severalNodes,
             OpenStreams streams,
-            Transactor<KeyValue> transactor,
+            Transactor transactor,
             WriteIdDriver writeIds) {
         this.writeIds = writeIds;
         this.transactor = transactor;
@@ -71,8 +72,13 @@ final class CallDriver {
         return new CallDriver(channel, options.freshness(freshness), severalNodes, streams, transactor, writeIds);
     }
 
-    Transactor<KeyValue> transactor() {
+    Transactor transactor() {
         return transactor;
+    }
+
+    /// Refuses a call that cannot be part of the calling thread's transaction, if there is one.
+    void refuseInTransaction(String call) {
+        transactor.refuseInTransaction(call);
     }
 
     Channel channel() {
@@ -121,16 +127,15 @@ final class CallDriver {
     /// Sends a call and waits for its answer. Sends it again while that is safe and the deadline
     /// allows it.
     <Q, R, T> T run(UnaryCall<Q, R, T> call) {
-        Deadline deadline = deadline();
-        return run(deadline, () -> once(WrittenKeys.noted(this, call), deadline));
+        Deadline deadline = call.isBulk() ? longDeadline() : deadline();
+        return run(deadline, () -> once(call, deadline));
     }
 
     /// Like [#run(UnaryCall)], for a call that looks at any number of keys. It may take ten times
     /// as long as others.
     <Q, R, T> T runLong(UnaryCall<Q, R, T> call) {
-        Duration longer = options.deadline().multipliedBy(LONG_CALLS_FACTOR);
-        Deadline deadline = Deadline.after(TimeUnit.NANOSECONDS.convert(longer), TimeUnit.NANOSECONDS);
-        return run(deadline, () -> once(WrittenKeys.noted(this, call), deadline));
+        Deadline deadline = longDeadline();
+        return run(deadline, () -> once(call, deadline));
     }
 
     /// Runs a step that fails with a [LongboatException], as a call does. Runs it again while that
@@ -197,17 +202,11 @@ final class CallDriver {
     ///
     /// @return false if the call must not be sent again, or if there is no time for it
     boolean pauseBeforeRetry(LongboatException failure, int attempt, Deadline deadline) {
+        long delayMs = delayMs(failure, attempt);
         return mayRepeat(failure, attempt)
                 && !Failures.hasWaited(failure)
-                && pause(delayMs(failure, attempt), deadline);
-    }
-
-    /// Waits before a broken stream is resumed. Unlike [#pauseBeforeRetry], it does not limit the
-    /// number of attempts.
-    ///
-    /// @return false if the stream must not be resumed, or if there is no time for it
-    boolean pauseBeforeResuming(LongboatException failure, int attempt, Deadline deadline) {
-        return mayRepeat(failure, 1) && pause(delayMs(attempt), deadline);
+                && deadline.timeRemaining(TimeUnit.MILLISECONDS) > delayMs
+                && pause(delayMs);
     }
 
     /// Returns the exception that tells the caller why a call failed.
@@ -217,16 +216,11 @@ final class CallDriver {
         return Failures.of(thrown, effect, sent, channel);
     }
 
-    private boolean pause(long delayMs, Deadline deadline) {
-        return deadline.timeRemaining(TimeUnit.MILLISECONDS) > delayMs && pause(delayMs);
-    }
-
     /// Waits before the next attempt. If the client is closed meanwhile, the wait ends early, and
     /// the next attempt reports it.
     ///
     /// @return false if the thread is interrupted
     boolean pause(long delayMs) {
-        channel.resetConnectBackoff();
         try {
             boolean unused = channel.awaitTermination(delayMs, TimeUnit.MILLISECONDS);
             return true;
@@ -247,17 +241,14 @@ final class CallDriver {
 
     /// Sends a call and returns a future of its answer. Cancelling the future cancels the call.
     <Q, R, T> CompletableFuture<T> start(UnaryCall<Q, R, T> call) {
-        transactor.beforeUse();
         CompletableFuture<T> future = new CompletableFuture<>();
-        attempt(WrittenKeys.noted(this, call), future, deadline(), 1);
+        attempt(call, future, call.isBulk() ? longDeadline() : deadline(), 1);
         return future;
     }
 
-    /// Sends a call a single time, and waits at most `within` for the answer. Connects at once,
-    /// even if an earlier attempt to reach the server has just failed.
+    /// Sends a call a single time, and waits at most `within` for the answer.
     <Q, R, T> CompletableFuture<T> startOnce(UnaryCall<Q, R, T> call, Duration within) {
         CompletableFuture<T> future = new CompletableFuture<>();
-        channel.resetConnectBackoff();
         attempt(call, future, Deadline.after(within.toNanos(), TimeUnit.NANOSECONDS), options.retryAttemptsMax());
         return future;
     }
@@ -321,7 +312,6 @@ final class CallDriver {
     /// Starts a step that fails with a [LongboatException], as a call does. Starts it again while
     /// that is safe and the deadline allows it. Cancelling the future cancels the step.
     <T> CompletableFuture<T> start(Supplier<CompletableFuture<T>> step) {
-        transactor.beforeUse();
         CompletableFuture<T> future = new CompletableFuture<>();
         attempt(step, future, deadline(), 1);
         return future;
@@ -352,14 +342,8 @@ final class CallDriver {
         if (!mayRepeat(failure, attempt) || deadline.timeRemaining(TimeUnit.MILLISECONDS) <= delayMs) {
             return false;
         }
-        reconnectLater(delayMs, next);
-        return true;
-    }
-
-    /// Runs a task after a delay, and lets the channel connect again meanwhile.
-    void reconnectLater(long delayMs, Runnable next) {
-        channel.resetConnectBackoff();
         later(delayMs, next);
+        return true;
     }
 
     private static <R, T> void complete(CompletableFuture<T> future, UnaryCall<?, R, T> call, R answer) {
@@ -426,6 +410,11 @@ final class CallDriver {
     static void later(long delayMs, Runnable task) {
         CompletableFuture.delayedExecutor(delayMs, TimeUnit.MILLISECONDS, Runnable::run)
                 .execute(task);
+    }
+
+    private Deadline longDeadline() {
+        Duration longer = options.deadline().multipliedBy(LONG_CALLS_FACTOR);
+        return Deadline.after(TimeUnit.NANOSECONDS.convert(longer), TimeUnit.NANOSECONDS);
     }
 
     Deadline deadline() {

@@ -1,5 +1,6 @@
 package dev.longboat.client;
 
+import dev.longboat.api.Freshness;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -41,4 +41,10 @@ public final class ClockCalls {
     private static ClockReading reading(ClockState wire) {
         return new ClockReading(Instant.ofEpochMilli(wire.getTimeMs()), Duration.ofMillis(wire.getAheadMs()));
     }
+
+    /// How the last commit of a store stands to the clock of its server. Immutable.
+    ///
+    /// @param time  what the server's clock says
+    /// @param ahead how far the last commit is ahead of that; zero up to five seconds
+    public record ClockReading(Instant time, Duration ahead) {}
 }

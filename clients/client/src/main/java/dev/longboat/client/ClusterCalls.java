@@ -15,6 +15,7 @@ import dev.longboat.proto.v1.VacuumRequest;
 import io.grpc.MethodDescriptor;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /// The calls that tell how a cluster is, and change its members or its leader. A single server
@@ -248,5 +249,250 @@ public final class ClusterCalls {
                 wire.getFreeBytes(),
                 wire.getServerVersion(),
                 wire.getInvitedList());
+    }
+
+    /// How a cluster is, as one of its nodes has found by asking the others. Immutable.
+    ///
+    /// @param health            whether the store works, and whether all members are ready
+    /// @param verdict           the same for people, such as `Healthy. One more node may fail.`
+    /// @param failuresTolerated how many more voters may fail without stopping the store
+    /// @param takesWrites       whether the leader takes puts, and enough voters can confirm them
+    /// @param leader            the name of the leader; empty if there is none
+    /// @param term              the newest term
+    /// @param nodes             all members, in the order of their names
+    /// @param answeredBy        the name of the node that has answered
+    public record ClusterStatus(
+            Health health,
+            String verdict,
+            int failuresTolerated,
+            boolean takesWrites,
+            String leader,
+            long term,
+            List<NodeState> nodes,
+            String answeredBy) {
+        /// Copies the nodes.
+        public ClusterStatus {
+            nodes = List.copyOf(nodes);
+        }
+
+        /// How a cluster is, in one word.
+        public enum Health {
+            /// There is a leader, and all members are ready.
+            HEALTHY,
+            /// The store works, but a member is not ready.
+            DEGRADED,
+            /// There is no leader, so nothing can be written or read.
+            DOWN
+        }
+    }
+
+    /// How one node of a cluster is. A caller without any rights learns only `role` and `ready`;
+    /// the rest is then empty or 0. Immutable.
+    ///
+    /// @param name          the name that its operator has given it, such as `n1`
+    /// @param id            its id, 16 hexadecimal digits; a node whose disk was wiped has a new
+    ///     one
+    /// @param peerAddress   where other nodes reach it, as `host:port`
+    /// @param clientAddress where clients reach it, as `host:port`
+    /// @param role          what it does
+    /// @param voter         whether it counts for the majority
+    /// @param ready         whether it can serve clients now
+    /// @param trouble       why it is not ready, in a sentence; empty if it is.
+    ///     [ClusterCalls#status] also says here that a node which is ready has no room for writes
+    /// @param term          the newest term of which it has heard
+    /// @param leader        the name of the node that it takes for the leader; empty if it knows
+    ///     none
+    /// @param appliedIndex  the index of the last entry that it has applied
+    /// @param revision      the newest revision that it has
+    /// @param lag           how many entries it has applied fewer than the leader; only
+    ///     [ClusterCalls#status] knows this
+    /// @param freeBytes     the bytes that may still be written to its disk; -1 if that is not
+    ///     known
+    /// @param serverVersion its version, such as `0.1.0`
+    /// @param invited       the names for which it has issued tickets that are unused and still
+    ///     good; the ten newest at most
+    public record NodeState(
+            String name,
+            String id,
+            String peerAddress,
+            String clientAddress,
+            Role role,
+            boolean voter,
+            boolean ready,
+            String trouble,
+            long term,
+            String leader,
+            long appliedIndex,
+            long revision,
+            long lag,
+            long freeBytes,
+            String serverVersion,
+            List<String> invited) {
+        /// Copies the names.
+        public NodeState {
+            invited = List.copyOf(invited);
+        }
+
+        /// What a node does.
+        public enum Role {
+            /// It does not answer, or has a role that this client does not know.
+            UNKNOWN,
+            /// It is a single server.
+            ALONE,
+            /// It puts all changes in order.
+            LEADER,
+            /// It has a vote, and takes the entries of the leader.
+            FOLLOWER,
+            /// It takes the entries of the leader, and has no vote.
+            LEARNER,
+            /// It is a learner that never gets a vote, and is forgotten after ten silent minutes.
+            FRONT,
+            /// It is no member: it has not been added yet, or has been removed.
+            OUTSIDER
+        }
+    }
+
+    /// The result of a change of the members or of the leader. Immutable.
+    ///
+    /// @param message     what has been done, in a sentence
+    /// @param joinCommand the command that starts a node that was added, with a ticket that is good
+    ///     once; empty after other changes
+    /// @param leader      the name of the leader afterwards
+    public record ClusterChanged(String message, String joinCommand, String leader) {
+        /// Returns the result as text, without the ticket.
+        @Override
+        public String toString() {
+            return message;
+        }
+    }
+
+    /// Something at a server that needs a person. Immutable.
+    ///
+    /// @param name     its stable name, such as `space_low`. Later releases add more
+    /// @param critical whether calls fail or data is at stake; otherwise it is a warning
+    /// @param node     the node that it is about; empty for a single server or a whole cluster
+    /// @param message  what is wrong, in English
+    /// @param nextStep what to do, in English
+    public record HealthCondition(String name, boolean critical, String node, String message, String nextStep) {}
+
+    /// How far one node has come with a [ClusterCalls#vacuum]. Immutable.
+    ///
+    /// @param bytesLeft about how many bytes of old files it still has
+    /// @param detail what it does or waits for, or why it has failed, for people
+    public record NodeVacuum(String name, State state, long bytesLeft, String detail) {
+        /// Whether the vacuum has ended at a node, and how.
+        public enum State {
+            /// The node does not answer.
+            UNKNOWN,
+            /// It is under way.
+            RUNNING,
+            /// What had been removed before is in none of the node's files.
+            DONE,
+            /// Some of that may still be in a file.
+            FAILED
+        }
+    }
+
+    /// How far a [ClusterCalls#compare] has come, and what it has found. Immutable.
+    ///
+    /// @param revision the revision at which the nodes are compared; 0 until it is chosen
+    /// @param verdict the outcome for people; empty until it is done
+    /// @param nodes all members, in the order of their names
+    public record ReplicaComparison(boolean done, long revision, String verdict, List<ComparedNode> nodes) {
+        public ReplicaComparison {
+            nodes = List.copyOf(nodes);
+        }
+
+        /// The part of one node. Immutable.
+        ///
+        /// @param hash what `HashKV` of the etcd API returns; empty until the node has read all
+        ///     keys
+        /// @param detail why it is not compared, for people
+        public record ComparedNode(
+                String name, Agreement agreement, OptionalLong hash, long bytesRead, String detail) {}
+
+        /// How a node compares.
+        public enum Agreement {
+            /// It has no hash, or too few others have one. This is no difference.
+            NOT_COMPARED,
+            /// It reads its keys, or waits for the others.
+            RUNNING,
+            /// It has the hash of a majority of the voters.
+            AGREES,
+            /// It has another hash than a majority, or the hashes differ and none has a majority.
+            DIFFERS
+        }
+
+        /// Whether every member was compared, and all have the same data.
+        public boolean allAgree() {
+            return !nodes.isEmpty() && nodes.stream().allMatch(node -> node.agreement() == Agreement.AGREES);
+        }
+    }
+
+    /// How far the replacement of a cluster's certificate authority (CA) has come. Immutable.
+    ///
+    /// @param done whether all nodes have answered, and taken the step if one was asked for
+    /// @param stage what all nodes that answer have reached
+    /// @param fingerprint that of the newest CA
+    /// @param trusted the CAs that the cluster trusts, in the PEM form, the newest first
+    /// @param dropped the CAs that it has dropped, in the PEM form
+    /// @param nodes all members, in the order of their names
+    /// @param certificates those that clients would lose with the CA that is to be dropped
+    /// @param credentials what was made or changed since the rotation began, oldest first
+    public record CaRotation(
+            boolean done,
+            CaStage stage,
+            String fingerprint,
+            List<String> trusted,
+            List<String> dropped,
+            List<RotatingNode> nodes,
+            List<AwaitedCertificate> certificates,
+            List<RecentCredential> credentials) {
+        /// Copies the lists.
+        public CaRotation {
+            trusted = List.copyOf(trusted);
+            dropped = List.copyOf(dropped);
+            nodes = List.copyOf(nodes);
+            certificates = List.copyOf(certificates);
+            credentials = List.copyOf(credentials);
+        }
+
+        /// The stages, in their order.
+        public enum CaStage {
+            /// No rotation has begun, or it was cancelled.
+            NONE,
+            /// Tickets are withdrawn, and the nodes need a new cluster secret.
+            BEGUN,
+            /// Both CAs are trusted, and the nodes show certificates of the old one.
+            TRUSTED,
+            /// Both CAs are trusted, and the nodes show certificates of the new one.
+            ISSUED,
+            /// Only the new CA is trusted.
+            DROPPED
+        }
+
+        /// A member of the cluster. Immutable.
+        ///
+        /// @param name its name
+        /// @param stage empty if it does not tell
+        /// @param obstacle why it cannot take the next step, for people; empty if it can
+        public record RotatingNode(String name, Optional<CaStage> stage, String obstacle) {}
+
+        /// A certificate that a client has shown. Immutable.
+        ///
+        /// @param user whom it names
+        /// @param fingerprint its fingerprint
+        /// @param seen when it was last seen
+        /// @param connected whether a gRPC connection with it is open
+        public record AwaitedCertificate(String user, String fingerprint, Instant seen, boolean connected) {}
+
+        /// The last change of a user, role or token. Immutable.
+        ///
+        /// @param kind `user`, `role` or `token`
+        /// @param name the id, for a token
+        /// @param owner the user of a token; otherwise empty
+        /// @param author who has made the change
+        /// @param time when it was made
+        public record RecentCredential(String kind, String name, String owner, String author, Instant time) {}
     }
 }

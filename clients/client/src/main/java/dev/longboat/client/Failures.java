@@ -3,6 +3,7 @@ package dev.longboat.client;
 import com.google.protobuf.Any;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.rpc.ErrorInfo;
+import dev.longboat.api.Outcome;
 import dev.longboat.proto.v1.ErrorReason;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
@@ -28,6 +29,10 @@ final class Failures {
 
     /// The trailer in which a [RoutedCall] says at which node it has failed.
     static final Metadata.Key<String> NODE = Metadata.Key.of("longboat-node", Metadata.ASCII_STRING_MARSHALLER);
+
+    /// The trailer that marks a refusal of a certificate which the client has since replaced.
+    private static final Metadata.Key<String> RENEWED =
+            Metadata.Key.of("longboat-renewed", Metadata.ASCII_STRING_MARSHALLER);
 
     private Failures() {}
 
@@ -134,12 +139,22 @@ final class Failures {
     static StatusException asUnavailable(Status refusal, Metadata trailers) {
         ErrorInfo.Builder info = ErrorInfo.newBuilder().putMetadata("applied", "no");
         errorInfo(refusal, trailers).ifPresent(told -> info.putAllMetadata(told.getMetadataMap()));
-        return StatusProto.toStatusException(com.google.rpc.Status.newBuilder()
-                .setCode(Code.UNAVAILABLE.value())
-                .setMessage(
-                        "the client connects again with its renewed certificate, after: " + refusal.getDescription())
-                .addDetails(Any.pack(info.build()))
-                .build());
+        Metadata mark = new Metadata();
+        mark.put(RENEWED, "yes");
+        return StatusProto.toStatusException(
+                com.google.rpc.Status.newBuilder()
+                        .setCode(Code.UNAVAILABLE.value())
+                        .setMessage("the client connects again with its renewed certificate, after: "
+                                + refusal.getDescription())
+                        .addDetails(Any.pack(info.build()))
+                        .build(),
+                mark);
+    }
+
+    /// Returns whether [#asUnavailable] has made a failure.
+    static boolean isOfFormerCertificate(Throwable thrown) {
+        Metadata trailers = Status.trailersFromThrowable(thrown);
+        return trailers != null && trailers.containsKey(RENEWED);
     }
 
     /// Returns whether the server has ended a session with the word that its unanswered requests
@@ -161,6 +176,12 @@ final class Failures {
         return errorInfo(status, trailers)
                 .filter(info -> info.getReason().equals(ErrorReason.WRITE_NOT_APPLIED.name()))
                 .isPresent();
+    }
+
+    /// Returns whether a call has ended because its caller gave up or closed the client.
+    static boolean isCancellation(LongboatException failure) {
+        Status status = Status.fromThrowable(failure);
+        return status.getCode() == Code.CANCELLED && !isLostConnection(status);
     }
 
     /// Returns whether a call has used up its time by waiting for a node.
@@ -285,5 +306,15 @@ final class Failures {
     private static Throwable deepest(Throwable thrown) {
         Throwable cause = thrown.getCause();
         return cause == null ? thrown : deepest(cause);
+    }
+
+    /// Returns the exception for a request that the client itself finds impossible.
+    static LongboatException invalid(ErrorReason reason, String message) {
+        return new LongboatException.InvalidRequest(cause(Code.INVALID_ARGUMENT, reason, message));
+    }
+
+    static LongboatException.Cause cause(Code code, ErrorReason reason, String message) {
+        return new LongboatException.Cause(
+                message, reason.name(), Map.of(), code.toStatus().asRuntimeException());
     }
 }

@@ -39,8 +39,8 @@ final class FollowedEtcdCalls implements WriteBackCalls {
     }
 
     @Override
-    public Optional<Key> prefix() {
-        return askIfOffered(WriteBackGrpc.getPrefixMethod()).map(Key::of);
+    public Optional<byte[]> prefix() {
+        return askIfOffered(WriteBackGrpc.getPrefixMethod());
     }
 
     /// A server without `--follow-write` lacks the service.
@@ -56,12 +56,13 @@ final class FollowedEtcdCalls implements WriteBackCalls {
     }
 
     @Override
-    public void requireCurrent(Key prefix) {
-        call(WriteBackGrpc.getCheckMethod(), Effect.READ, prefix.bytes());
+    public void requireCurrent(byte[] prefix) {
+        call(WriteBackGrpc.getCheckMethod(), Effect.READ, prefix);
     }
 
     @Override
     public byte[] transact(byte[] request) {
+        calls.refuseInTransaction("a write to etcd");
         return call(WriteBackGrpc.getTxnMethod(), Effect.WRITE, request);
     }
 

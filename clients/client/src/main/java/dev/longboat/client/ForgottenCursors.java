@@ -18,14 +18,20 @@ final class ForgottenCursors {
     private static final int IDLE_MIN = 12;
     private static final System.Logger LOG = System.getLogger(ForgottenCursors.class.getName());
     private static final Cleaner CLEANER = Cleaner.create();
-    private static final Map<StreamDriver<?>, Reference<RangeCursor>> OPEN = new ConcurrentHashMap<>();
+    private static final Map<StreamDriver<?>, Reference<Cursor>> OPEN = new ConcurrentHashMap<>();
     private static final AtomicInteger IDLE_MAX = new AtomicInteger(IDLE_MIN);
     private static final AtomicBoolean HAS_WARNED = new AtomicBoolean();
+
+    /// What a program reads a range or a value from.
+    interface Cursor {
+        /// Whether no thread waits for the server in it. May be called from any thread.
+        boolean isIdle();
+    }
 
     private ForgottenCursors() {}
 
     /// Lets a stream end when its cursor is unreachable, and returns the stream.
-    static <A> StreamDriver<A> tie(RangeCursor cursor, StreamDriver<A> stream) {
+    static <A> StreamDriver<A> tie(Cursor cursor, StreamDriver<A> stream) {
         collectIfMany();
         OPEN.put(stream, new WeakReference<>(cursor));
         Cleaner.Cleanable cleanable = CLEANER.register(cursor, () -> abandon(stream));
@@ -70,7 +76,8 @@ final class ForgottenCursors {
             if (!HAS_WARNED.getAndSet(true)) {
                 LOG.log(
                         System.Logger.Level.WARNING,
-                        "a RangeCursor was neither closed nor read to its end. Freeing such cursors costs full"
+                        "a RangeCursor or the stream of a value was neither closed nor read to its end."
+                                + " Freeing such cursors costs full"
                                 + " garbage collections: close it or its stream, give its query a limit, or use a map");
             }
         }

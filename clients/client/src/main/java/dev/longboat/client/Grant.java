@@ -1,5 +1,7 @@
 package dev.longboat.client;
 
+import dev.longboat.api.KeyRange;
+
 /// A right on some keys. Immutable.
 ///
 /// @param right what is allowed

@@ -1,5 +1,11 @@
 package dev.longboat.client;
 
+import dev.longboat.api.HistoryPage;
+import dev.longboat.api.HistoryQuery;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyEvent;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.Sweep;
 import dev.longboat.proto.v1.AdminGrpc;
 import dev.longboat.proto.v1.AdvanceRevisionRequest;
 import dev.longboat.proto.v1.AdvanceRevisionResponse;
@@ -15,18 +21,19 @@ import dev.longboat.proto.v1.SweepRequest;
 import dev.longboat.proto.v1.TrimToRequest;
 import dev.longboat.proto.v1.TrimToResponse;
 import java.time.Instant;
+import java.util.Optional;
 
 /// Builds the calls that read or remove old versions. Immutable.
 final class HistoryCalls {
     private HistoryCalls() {}
 
-    static UnaryCall<?, ?, HistoryPage> history(HistoryQuery query) {
+    static UnaryCall<?, ?, HistoryPage> history(CallDriver calls, HistoryQuery query) {
         HistoryRequest.Builder request = HistoryRequest.newBuilder()
-                .setKey(query.key().wire())
+                .setKey(WireEncoder.key(query.key()))
                 .setBeforeRevision(query.beforeRevision())
                 .setLimit(query.limit())
                 .setKeysOnly(query.keysOnly());
-        if (!query.view().equals(View.NEWEST)) {
+        if (!query.view().isNewest()) {
             request.setView(WireEncoder.view(query.view()));
         }
         return new UnaryCall<>(
@@ -34,15 +41,18 @@ final class HistoryCalls {
                 Effect.READ,
                 request.build(),
                 wire -> new HistoryPage(
-                        wire.getEventsList().stream().map(HistoryCalls::event).toList(), wire.getMore()));
+                        wire.getEventsList().stream()
+                                .map(each -> event(calls, each))
+                                .toList(),
+                        wire.getMore()));
     }
 
-    static KeyEvent event(HistoryEvent wire) {
+    static KeyEvent event(CallDriver calls, HistoryEvent wire) {
         KeyVersion version = WireDecoder.version(wire.getVersion());
         return wire.getDeleted()
                 ? new KeyEvent.Deleted(
                         version.key(), version.revision(), version.ordinal(), version.stampMs(), version.author())
-                : new KeyEvent.Put(new KeyValue(version, Value.of(wire.getValue()), wire.getValueOmitted()));
+                : new KeyEvent.Put(WireDecoder.pair(calls, version, wire.getValue(), wire.getValueOmitted()));
     }
 
     static UnaryCall<?, ?, Long> revisionAt(Instant time) {
@@ -58,7 +68,7 @@ final class HistoryCalls {
                 LongboatGrpc.getEraseMethod(),
                 Effect.WRITE,
                 EraseRequest.newBuilder()
-                        .setKey(key.wire())
+                        .setKey(WireEncoder.key(key))
                         .setRevision(revision)
                         .build(),
                 EraseResponse::getErased);
@@ -88,13 +98,10 @@ final class HistoryCalls {
                 unused -> revision);
     }
 
-    static UnaryCall<?, ?, SweepQuery.Batch> sweep(SweepQuery query, Key from) {
+    static UnaryCall<?, ?, SweepQuery.Batch> sweep(SweepQuery query, Optional<Key> from) {
         SweepRequest.Builder request =
-                SweepRequest.newBuilder().setFrom(from.wire()).setDryRun(query.dryRun());
-        switch (query.keys()) {
-            case KeyRange.Prefix(Key prefix) -> request.setPrefix(prefix.wire());
-            case KeyRange.Between between -> request.setRange(WireEncoder.between(between));
-        }
+                SweepRequest.newBuilder().setFrom(WireEncoder.key(from)).setDryRun(query.dryRun());
+        WireEncoder.select(query.keys(), request::setPrefix, request::setRange);
         switch (query.sweep()) {
             case Sweep.Delete unused -> request.setDelete(true);
             case Sweep.Purge unused -> request.setPurge(true);
@@ -105,6 +112,7 @@ final class HistoryCalls {
                 LongboatGrpc.getSweepMethod(),
                 query.dryRun() ? Effect.READ : Effect.WRITE,
                 request.build(),
-                wire -> new SweepQuery.Batch(wire.getKeys(), wire.getRevision(), Key.of(wire.getNext())));
+                wire -> new SweepQuery.Batch(
+                        wire.getKeys(), wire.getRevision(), WireDecoder.optionalKey(wire.getNext())));
     }
 }

@@ -1,6 +1,11 @@
 package dev.longboat.client;
 
 import com.google.protobuf.ByteString;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.Value;
+import dev.longboat.api.View;
+import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.proto.v1.GetRequest;
 import dev.longboat.proto.v1.GetStreamResponse;
 import dev.longboat.proto.v1.LongboatGrpc;
@@ -12,8 +17,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// Reads a value that is too long for one message, and collects it in memory. Confined to the
-/// network's thread, which calls every method but `start`.
+/// Collects a value that is too long for one message in memory, for a future, whose actions could
+/// not wait for it. Confined to the network's thread, which calls every method but `start`.
 final class LargeGet implements StreamObserver<GetStreamResponse> {
     private static final int ARRAY_BYTES_MAX = Integer.MAX_VALUE - 8;
 
@@ -28,12 +33,14 @@ final class LargeGet implements StreamObserver<GetStreamResponse> {
         this.future = future;
     }
 
-    /// Returns what a get has found, after reading its value if that was left out.
-    static Optional<KeyValue> whole(CallDriver calls, View view, Optional<KeyValue> found) {
-        return found.isPresent() && found.get().valueOmitted()
-                ? calls.run(
-                        () -> CallDriver.await(start(calls, view, found.get().version()), Effect.READ))
-                : found;
+    /// Returns an array for the value of a version.
+    static byte[] arrayFor(KeyVersion version) {
+        if (version.valueBytes() > ARRAY_BYTES_MAX) {
+            throw Failures.invalid(
+                    ErrorReason.VALUE_TOO_LARGE,
+                    "a value of " + version.valueBytes() + " bytes does not fit an array; stream it");
+        }
+        return new byte[(int) version.valueBytes()];
     }
 
     /// Starts to read the value that `omitted` describes. It reads in the same view again and not
@@ -56,15 +63,8 @@ final class LargeGet implements StreamObserver<GetStreamResponse> {
         if (part.hasHead()) {
             if (part.getHead().hasVersion()) {
                 KeyVersion found = WireDecoder.version(part.getHead().getVersion());
-                if (found.valueBytes() > ARRAY_BYTES_MAX) {
-                    throw Failures.local(
-                            Code.OUT_OF_RANGE,
-                            "a value of " + found.valueBytes() + " bytes does not fit an array; stream it",
-                            Effect.READ,
-                            false);
-                }
+                value = arrayFor(found);
                 version = found;
-                value = new byte[(int) found.valueBytes()];
             }
             return;
         }
@@ -98,7 +98,7 @@ final class LargeGet implements StreamObserver<GetStreamResponse> {
                     Effect.READ,
                     true));
         } else {
-            future.complete(Optional.of(new KeyValue(found, Value.wrap(value), false)));
+            future.complete(Optional.of(new KeyValue(found, Value.wrap(value))));
         }
     }
 }

@@ -1,6 +1,8 @@
 package dev.longboat.client;
 
 import com.google.protobuf.ByteString;
+import dev.longboat.api.Operation;
+import dev.longboat.api.OperationResult;
 import dev.longboat.proto.v1.LongboatGrpc;
 import dev.longboat.proto.v1.SetResponse;
 import dev.longboat.proto.v1.SetStreamHead;
@@ -21,6 +23,8 @@ final class LargeSet implements ClientResponseObserver<SetStreamRequest, SetResp
 
     private final CallDriver calls;
     private final Operation.Put set;
+    private final ByteString key;
+    private final ByteString value;
     private final SendTracer tracer;
     private final WriteAttempt write;
     private final CompletableFuture<OperationResult.Put> future;
@@ -33,6 +37,8 @@ final class LargeSet implements ClientResponseObserver<SetStreamRequest, SetResp
             CallDriver calls, Operation.Put set, SendTracer tracer, CompletableFuture<OperationResult.Put> future) {
         this.calls = calls;
         this.set = set;
+        this.key = WireEncoder.key(set.key());
+        this.value = WireEncoder.value(set);
         this.write = new WriteAttempt(calls);
         this.tracer = tracer;
         this.future = future;
@@ -41,7 +47,6 @@ final class LargeSet implements ClientResponseObserver<SetStreamRequest, SetResp
     /// Starts to send the value. If it fails before the last chunk was sent, certainly nothing was
     /// stored.
     static CompletableFuture<OperationResult.Put> start(CallDriver calls, Operation.Put set) {
-        WrittenKeys.note(calls, set.key());
         CompletableFuture<OperationResult.Put> future = new CompletableFuture<>();
         SendTracer tracer = new SendTracer();
         ClientCall<SetStreamRequest, SetResponse> call = calls.channel()
@@ -59,7 +64,7 @@ final class LargeSet implements ClientResponseObserver<SetStreamRequest, SetResp
     }
 
     private void sendWhileReady(ClientCallStreamObserver<SetStreamRequest> stream) {
-        ByteString value = set.value().wire();
+
         while (stream.isReady() && !committing) {
             if (!begun) {
                 begun = true;
@@ -84,9 +89,9 @@ final class LargeSet implements ClientResponseObserver<SetStreamRequest, SetResp
     private SetStreamRequest head() {
         return SetStreamRequest.newBuilder()
                 .setHead(SetStreamHead.newBuilder()
-                        .setKey(set.key().wire())
-                        .setLease(set.lifetime().lease())
-                        .setTtlMs(set.lifetime().ttlMs())
+                        .setKey(key)
+                        .setLease(set.lease())
+                        .setTtlMs(set.ttlMillis())
                         .setTotalBytes(set.value().size()))
                 .build();
     }

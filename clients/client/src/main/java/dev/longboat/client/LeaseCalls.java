@@ -1,6 +1,10 @@
 package dev.longboat.client;
 
-import dev.longboat.optimistic.KeyRenewal;
+import dev.longboat.api.Key;
+import dev.longboat.api.Lease;
+import dev.longboat.api.LeaseStatus;
+import dev.longboat.client.LongboatClient.LeaseKeys;
+import dev.longboat.client.LongboatClient.LeasePage;
 import dev.longboat.proto.v1.GetLeaseRequest;
 import dev.longboat.proto.v1.GrantLeaseRequest;
 import dev.longboat.proto.v1.ListLeasesRequest;
@@ -8,7 +12,6 @@ import dev.longboat.proto.v1.LongboatGrpc;
 import dev.longboat.proto.v1.RenewLeaseRequest;
 import dev.longboat.proto.v1.RevokeLeaseRequest;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 
@@ -37,18 +40,10 @@ final class LeaseCalls {
                 wire -> Duration.ofMillis(wire.getTtlMs()));
     }
 
-    static Optional<Duration> renewByKey(CallDriver calls, Key key) {
-        CallDriver newest = calls.reading(Freshness.NEWEST);
-        return KeyRenewal.renew(
-                () -> newest.run(UnaryCall.get(key, View.NEWEST, true))
-                        .map(pair -> pair.version().lease())
-                        .orElse(0L),
-                lease -> renewIfAlive(calls, lease));
-    }
-
-    private static Optional<Duration> renewIfAlive(CallDriver calls, long id) {
+    /// Runs a call about one lease, and returns empty if there is no such lease.
+    static <T> Optional<T> ifAlive(CallDriver calls, UnaryCall<?, ?, T> call) {
         try {
-            return Optional.of(calls.run(renew(id)));
+            return Optional.of(calls.run(call));
         } catch (LongboatException e) {
             if (RenewalDriver.isGone(e)) {
                 return Optional.empty();
@@ -90,18 +85,18 @@ final class LeaseCalls {
         return keys;
     }
 
-    static UnaryCall<?, ?, LeaseStatus> get(long id, Key keysAfter, int keysLimit) {
+    static UnaryCall<?, ?, LeaseKeys> get(long id, Optional<Key> keysAfter, int keysLimit) {
         return new UnaryCall<>(
                 LongboatGrpc.getGetLeaseMethod(),
                 Effect.READ,
                 GetLeaseRequest.newBuilder()
                         .setLease(id)
-                        .setKeysAfter(keysAfter.wire())
+                        .setKeysAfter(WireEncoder.key(keysAfter))
                         .setKeysLimit(keysLimit)
                         .build(),
-                wire -> status(
-                        wire.getLease(),
-                        wire.getKeysList().stream().map(Key::of).toList(),
+                wire -> new LeaseKeys(
+                        status(wire.getLease()),
+                        wire.getKeysList().stream().map(WireDecoder::key).toList(),
                         wire.getMore()));
     }
 
@@ -111,17 +106,12 @@ final class LeaseCalls {
                 Effect.READ,
                 ListLeasesRequest.newBuilder().setAfter(after).setLimit(limit).build(),
                 wire -> new LeasePage(
-                        wire.getLeasesList().stream()
-                                .map(each -> status(each, List.of(), false))
-                                .toList(),
-                        wire.getMore()));
+                        wire.getLeasesList().stream().map(LeaseCalls::status).toList(), wire.getMore()));
     }
 
-    private static LeaseStatus status(dev.longboat.proto.v1.LeaseStatus wire, List<Key> keys, boolean more) {
+    private static LeaseStatus status(dev.longboat.proto.v1.LeaseStatus wire) {
         return new LeaseStatus(
                 new Lease(wire.getLease(), Duration.ofMillis(wire.getTtlMs()), wire.getRevision()),
-                Duration.ofMillis(wire.getRemainingMs()),
-                keys,
-                more);
+                Duration.ofMillis(wire.getRemainingMs()));
     }
 }

@@ -1,5 +1,33 @@
 package dev.longboat.client;
 
+import dev.longboat.api.Commit;
+import dev.longboat.api.Freshness;
+import dev.longboat.api.HistoryPage;
+import dev.longboat.api.HistoryQuery;
+import dev.longboat.api.KeptLease;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.Lease;
+import dev.longboat.api.LeaseStatus;
+import dev.longboat.api.Lifetime;
+import dev.longboat.api.Operation;
+import dev.longboat.api.OperationResult;
+import dev.longboat.api.RangeCursor;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.Revert;
+import dev.longboat.api.Reverted;
+import dev.longboat.api.Sweep;
+import dev.longboat.api.Transaction;
+import dev.longboat.api.Undo;
+import dev.longboat.api.UndoBatch;
+import dev.longboat.api.Undone;
+import dev.longboat.api.Value;
+import dev.longboat.api.View;
+import dev.longboat.api.Watch;
+import dev.longboat.api.WatchQuery;
+import dev.longboat.optimistic.AbstractStore;
 import dev.longboat.optimistic.Structures;
 import io.grpc.ManagedChannel;
 import io.netty.channel.EventLoopGroup;
@@ -11,6 +39,7 @@ import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -38,15 +67,18 @@ import org.jspecify.annotations.Nullable;
 /// deadline. Sessions, ranges, watches and kept leases go on at another node if theirs is lost.
 /// Gets and ranges are spread over all nodes ([Spreading]), and are linearizable unless the caller
 /// chooses another [Freshness].
-public final class LongboatClient implements AtomicOperations, AutoCloseable {
+///
+/// Inside a transaction, a call that writes keys or reads the newest ones either becomes part of
+/// it, or throws an `IllegalStateException` before anything is sent (K20).
+public final class LongboatClient extends AbstractStore {
     private final CallDriver calls;
-    final Structures<KeyValue> structures;
+    private final Structures structures;
     private final AsyncLongboatClient async;
-    private final Consumer<Structures<?>> closing;
+    private final Consumer<Structures> closing;
 
     /// @param owner the client of which this one is a view
-    private LongboatClient(CallDriver calls, @Nullable LongboatClient owner, Consumer<Structures<?>> closing) {
-        this.structures = owner == null ? new Structures<>(new ServerPort(this, calls)) : owner.structures;
+    private LongboatClient(CallDriver calls, @Nullable LongboatClient owner, Consumer<Structures> closing) {
+        this.structures = owner == null ? new Structures(new ServerPort(this, calls)) : owner.structures;
         this.calls = calls;
         this.async = new AsyncLongboatClient(calls);
         this.closing = closing;
@@ -117,6 +149,10 @@ public final class LongboatClient implements AtomicOperations, AutoCloseable {
         return new LongboatClient(calls.reading(freshness), this, held -> {});
     }
 
+    LongboatClient linearizable() {
+        return calls.options().freshness() instanceof Freshness.Newest ? this : reading(Freshness.NEWEST);
+    }
+
     /// Returns the calls with futures. They use the same connection.
     public AsyncLongboatClient async() {
         return async;
@@ -152,37 +188,22 @@ public final class LongboatClient implements AtomicOperations, AutoCloseable {
         return new SiteCalls(calls);
     }
 
-    /// Stores a value of any length. The write is durable when the method returns.
-    public KeyVersion put(Key key, Value value) {
-        return put(Operation.put(key, value)).written();
-    }
-
-    /// Stores a text as UTF-8. The write is durable when the method returns.
-    public KeyVersion put(String key, String value) {
-        return put(Key.of(key), Value.of(value));
-    }
-
     /// Stores bytes. The value is not copied, so it must not change before the method returns.
     public KeyVersion put(byte[] key, byte[] value) {
         return put(Key.of(key), Value.wrap(value));
     }
 
-    /// Stores a value with the options of `set`, such as a lifetime.
-    ///
-    /// A value longer than [ClientOptions#streamThresholdBytes] is sent in chunks and may have any
-    /// length. With [Operation.Put#returningPrevious] it is always sent in one message, which holds
-    /// at most 8 MiB.
-    ///
-    /// ```java
-    /// var put = Operation.put("greeting", "hello").living(Lifetime.of(Duration.ofHours(1)));
-    /// Optional<KeyValue> before = client.put(put.returningPrevious()).previous();
-    /// ```
     @Override
-    public OperationResult.Put put(Operation.Put set) {
-        if (set.value().size() > calls.options().streamThresholdBytes() && !set.returnPrevious()) {
+    protected OperationResult.Put putAlone(Operation.Put set) {
+        if (set.value().size() > calls.options().streamThresholdBytes()) {
             return calls.run(() -> CallDriver.await(LargeSet.start(calls, set), Effect.WRITE));
         }
         return calls.run(UnaryCall.set(set));
+    }
+
+    @Override
+    public KeyVersion putStream(Key key, InputStream source) throws IOException {
+        return putStream(key, source, -1, Progress.SILENT);
     }
 
     /// Stores everything that `source` returns until its end. The value is streamed and never held
@@ -207,17 +228,8 @@ public final class LongboatClient implements AtomicOperations, AutoCloseable {
     /// @throws IOException if the source fails; nothing is stored then
     public KeyVersion putStream(Key key, Lifetime lifetime, InputStream source, long bytesTotal, Progress progress)
             throws IOException {
+        calls.refuseInTransaction("a streamed put");
         return ValueUpload.store(calls, key, lifetime, source, bytesTotal, progress);
-    }
-
-    /// Reads the newest version of a key with its value. Returns empty if the key does not exist.
-    public Optional<KeyValue> get(Key key) {
-        return get(key, View.NEWEST);
-    }
-
-    /// Reads the newest version of a key with its value. Returns empty if the key does not exist.
-    public Optional<KeyValue> get(String key) {
-        return get(Key.of(key));
     }
 
     /// Reads the newest version of a key with its value. Returns empty if the key does not exist.
@@ -225,18 +237,15 @@ public final class LongboatClient implements AtomicOperations, AutoCloseable {
         return get(Key.of(key));
     }
 
-    /// Reads the version of a key that `view` sees, with its value. Returns empty if there is none.
-    ///
-    /// The whole value is held in memory, so a value above 2 GiB fails. Use [#getStream] for long
-    /// ones.
-    public Optional<KeyValue> get(Key key, View view) {
-        return LargeGet.whole(calls, view, calls.run(UnaryCall.get(key, view, false)));
+    @Override
+    protected Optional<KeyValue> getAlone(Key key, View view) {
+        return calls.run(UnaryCall.get(calls, key, view, false));
     }
 
     /// Reads the version of a key that `view` sees, without its value. Returns empty if there is
     /// none.
     public Optional<KeyVersion> version(Key key, View view) {
-        return calls.run(UnaryCall.get(key, view, true)).map(KeyValue::version);
+        return (joins(view) ? get(key, view) : calls.run(UnaryCall.get(calls, key, view, true))).map(KeyValue::version);
     }
 
     /// Writes the value of the key that `view` sees to `sink`. The value is streamed and never held
@@ -251,19 +260,33 @@ public final class LongboatClient implements AtomicOperations, AutoCloseable {
     /// @param progress is told how many bytes have been written; [Progress#SILENT] ignores it
     /// @throws IOException if the sink fails
     public Optional<KeyVersion> getStream(Key key, View view, OutputStream sink, Progress progress) throws IOException {
-        return new ValueDownload(calls, key, view, sink, progress).receive();
+        if (!joins(view)) {
+            return download(key, view, sink, progress);
+        }
+        Optional<KeyVersion> found = getStream(key, view, sink);
+        found.ifPresent(version -> progress.moved(version.valueBytes(), version.valueBytes()));
+        return found;
     }
 
-    /// Deletes a key. Its earlier versions stay readable at earlier revisions. Returns false if the
-    /// key did not exist.
-    public boolean delete(Key key) {
-        return delete(Operation.delete(key)).deleted();
+    @Override
+    protected Optional<KeyVersion> getStreamAlone(Key key, View view, OutputStream sink) throws IOException {
+        return download(key, view, sink, Progress.SILENT);
     }
 
-    /// Deletes a key. Its earlier versions stay readable at earlier revisions. Returns false if the
-    /// key did not exist.
-    public boolean delete(String key) {
-        return delete(Key.of(key));
+    private Optional<KeyVersion> download(Key key, View view, OutputStream sink, Progress progress) throws IOException {
+        try (ValueDownload download = new ValueDownload(calls, key, view)) {
+            return download.writeTo(sink, progress);
+        }
+    }
+
+    /// Whether a read is part of the calling thread's transaction.
+    private boolean joins(View view) {
+        return view.revision() == 0 && calls.transactor().isRunning();
+    }
+
+    @Override
+    protected boolean deleteAlone(Key key) {
+        return calls.run(UnaryCall.delete(key));
     }
 
     /// Deletes a key. Its earlier versions stay readable at earlier revisions. Returns false if the
@@ -272,64 +295,44 @@ public final class LongboatClient implements AtomicOperations, AutoCloseable {
         return delete(Key.of(key));
     }
 
-    /// Deletes a key. Its earlier versions stay readable at earlier revisions. The result can
-    /// include the value that was deleted, see [Operation.Delete#returningPrevious].
-    public OperationResult.Delete delete(Operation.Delete delete) {
-        return calls.run(UnaryCall.delete(delete));
-    }
-
-    /// Reads the pairs that a query selects. The cursor fetches them while the caller reads, so a
-    /// range may be larger than memory. The caller must close the cursor.
-    ///
-    /// ```java
-    /// try (RangeCursor pairs = client.range(RangeQuery.between("a", "b").limit(100))) {
-    ///     pairs.forEachRemaining(pair -> System.out.println(pair.key() + " " + pair.value()));
-    /// }
-    /// ```
-    public RangeCursor range(RangeQuery query) {
-        return new RangeCursor(calls, query);
-    }
-
-    /// Reads the pairs whose keys start with `prefix`. The cursor fetches them while the caller
-    /// reads. The caller must close the cursor.
-    public RangeCursor prefix(String prefix) {
-        return range(RangeQuery.prefix(prefix));
-    }
-
-    /// Returns the number of keys that a query selects. The limit of the query is ignored.
-    public long count(RangeQuery query) {
-        return calls.run(() -> RangeCount.read(calls, query));
-    }
-
-    /// Runs a transaction. The result says whether its conditions held, and what each operation
-    /// returned. [Transaction] has an example.
-    public Commit commit(Transaction transaction) {
-        return calls.run(UnaryCall.transact(transaction));
+    @Override
+    protected RangeCursor rangeAlone(RangeQuery query) {
+        return ServerCursor.begin(calls, query);
     }
 
     @Override
-    public <T> Transacted<T> transactAndReport(TransactionFunction<T> function) {
-        return new ServerBackend(calls).run(function);
+    protected long countAlone(RangeQuery query) {
+        return RangeCount.read(calls, query.selector(), query.view()).getCount();
     }
 
-    /// Stores up to 10,000 different keys at one revision, or none of them. The request holds at
-    /// most 8 MiB. The limit is 128 keys, as for [#commit], if a put asks for the previous value.
-    /// It may take ten times as long as [ClientOptions#deadline] says.
-    public Commit putAll(List<Operation.Put> puts) {
-        return commitInBulk(Transaction.of(puts.toArray(Operation[]::new)));
+    @Override
+    protected long revisionAlone() {
+        return RangeCount.revision(linearizable().calls);
     }
 
-    /// Like [#commit], for up to 25,000 conditions and 10,000 puts and deletes of single keys. The
-    /// other limits are those of [#putAll].
+    @Override
+    protected Commit commitAlone(Transaction transaction) {
+        return calls.run(UnaryCall.transact(calls, transaction));
+    }
+
+    @Override
+    public CompletableFuture<Commit> commitAsync(Transaction transaction) {
+        return async.commit(transaction);
+    }
+
+    /// Is the same as [#commit]. A transaction of more than 128 conditions and operations goes in
+    /// bulk, and may take ten times as long as [ClientOptions#deadline] says. It may then have
+    /// 25,000 conditions and 10,000 puts and deletes of single keys, and nothing else.
     public Commit commitInBulk(Transaction transaction) {
-        return calls.runLong(UnaryCall.transactInBulk(transaction));
+        return commit(transaction);
     }
 
     /// Watches keys, and reports every change that is made after this method has returned. For that
     /// it waits for the server, unless the query names a revision. The caller must close the watch.
     /// If it cannot begin, the first call of [Watch#hasNext()] throws the reason.
+    @Override
     public Watch watch(WatchQuery query) {
-        return Watch.begin(calls, query, null);
+        return ServerWatch.begin(calls, query, null);
     }
 
     /// Like [#watch], but waits for a server through any outage, also at its beginning. It still
@@ -340,23 +343,15 @@ public final class LongboatClient implements AtomicOperations, AutoCloseable {
 
     /// Like [#watchForever(WatchQuery)], and tells `outages` the first failure of each outage.
     public Watch watchForever(WatchQuery query, Consumer<LongboatException> outages) {
-        return Watch.begin(calls, query, outages);
+        return ServerWatch.begin(calls, query, outages);
     }
 
-    /// Reads one page of a key's history, newest event first. [HistoryQuery] shows how to read all
-    /// pages.
+    @Override
     public HistoryPage history(HistoryQuery query) {
-        return calls.run(HistoryCalls.history(query));
+        return calls.run(HistoryCalls.history(calls, query));
     }
 
-    /// Returns the revision that was the newest at the beginning of the second in which `time`
-    /// lies. If that revision can no longer be read, fails with the reason `REVISION_TRIMMED` or
-    /// `REVISION_LOST`. Use it to read the store as it was at that time:
-    ///
-    /// ```java
-    /// long revision = client.revisionAt(Instant.parse("2026-03-01T12:00:00Z"));
-    /// Optional<KeyValue> then = client.get(Key.of("config"), View.at(revision));
-    /// ```
+    @Override
     public long revisionAt(Instant time) {
         return calls.run(HistoryCalls.revisionAt(time));
     }
@@ -366,6 +361,7 @@ public final class LongboatClient implements AtomicOperations, AutoCloseable {
     /// @param revision the revision at which the version was written
     /// @return false if there was no such version
     public boolean erase(Key key, long revision) {
+        calls.refuseInTransaction("an erase");
         return calls.run(HistoryCalls.erase(key, revision));
     }
 
@@ -374,6 +370,7 @@ public final class LongboatClient implements AtomicOperations, AutoCloseable {
     ///
     /// @return the oldest revision that can be read now
     public long trimTo(long revision) {
+        calls.refuseInTransaction("a trim");
         return calls.run(HistoryCalls.trimTo(revision));
     }
 
@@ -382,104 +379,84 @@ public final class LongboatClient implements AtomicOperations, AutoCloseable {
     ///
     /// @return the revision of the store now
     public long advanceRevision(long revision) {
+        calls.refuseInTransaction("a move of the revision");
         return calls.run(HistoryCalls.advanceRevision(revision));
     }
 
     /// Tells the clients of the etcd API that the revisions before this one are compacted. Unlike
     /// [#trimTo], it leaves them readable for this client, as long as the server keeps them.
     public void compact(long revision) {
+        calls.refuseInTransaction("a compact");
         var unused = calls.run(HistoryCalls.compact(revision));
     }
 
     /// Runs one batch of a sweep. Use it instead of [#sweep] to show progress, to stop between
     /// batches, or to count the keys first.
     ///
-    /// ```java
-    /// var query = new SweepQuery(KeyRange.prefix("tmp/"), new Sweep.Delete(), false);
-    /// SweepQuery.Batch batch = client.sweepBatch(query, Key.of(""));
-    /// while (!batch.isLast()) {
-    ///     batch = client.sweepBatch(query, batch.next());
-    /// }
-    /// ```
-    ///
-    /// @param from where the batch begins: an empty key for the first batch, then
-    ///     [SweepQuery.Batch#next] of the previous one
-    public SweepQuery.Batch sweepBatch(SweepQuery query, Key from) {
+    /// @param from where the batch begins: empty for the first batch, then [SweepQuery.Batch#next]
+    ///     of the previous one
+    public SweepQuery.Batch sweepBatch(SweepQuery query, Optional<Key> from) {
+        calls.refuseInTransaction("a batch of a sweep");
         return calls.run(HistoryCalls.sweep(query, from));
     }
 
-    /// Deletes, purges or trims all keys of a range, batch by batch. If a batch fails, the batches
-    /// before it have taken effect.
-    ///
-    /// ```java
-    /// client.sweep(KeyRange.prefix("tmp/"), new Sweep.Delete());
-    /// ```
-    ///
-    /// @return the number of keys that were changed
-    public long sweep(KeyRange range, Sweep sweep) {
+    @Override
+    protected long sweepAlone(KeyRange range, Sweep sweep) {
         SweepQuery query = new SweepQuery(range, sweep, false);
         long keys = 0;
-        SweepQuery.Batch batch = sweepBatch(query, Key.of(""));
-        while (!batch.isLast()) {
+        Optional<Key> next = Optional.empty();
+        do {
+            SweepQuery.Batch batch = calls.run(HistoryCalls.sweep(query, next));
             keys += batch.keys();
-            batch = sweepBatch(query, batch.next());
-        }
-        return keys + batch.keys();
+            next = batch.next();
+        } while (next.isPresent());
+        return keys;
     }
 
-    /// Brings every key of a range back to what it was at a revision, all of them in one new
-    /// revision. Keys that did not exist then are deleted. [Reverted#revision] can be undone.
-    ///
-    /// ```java
-    /// long yesterday = client.revisionAt(Instant.now().minus(Duration.ofDays(1)));
-    /// client.revert(KeyRange.prefix("config/"), yesterday);
-    /// ```
-    public Reverted revert(KeyRange range, long revision) {
-        return revert(Revert.to(range, revision));
-    }
-
-    /// Brings keys back to what they were, all of them in one new revision. If there are too many
-    /// for the server's memory, the call is refused and nothing is changed. It may take ten times
-    /// as long as [ClientOptions#deadline] says.
-    ///
-    /// @throws LongboatException.Conflict if one of the keys has changed after
-    ///     [Revert#unchangedSince]
+    @Override
     public Reverted revert(Revert revert) {
-        return calls.runLong(RevertCalls.revert(revert, List.of()));
+        calls.refuseInTransaction("a revert");
+        return calls.runLong(RevertCalls.revert(revert));
     }
 
     /// Returns what a revert would do now, without doing it.
     ///
     /// @param itemsMax the most changes to list, up to 1,000; with 0, they are only counted
     public RevertPreview foreseeRevert(Revert revert, int itemsMax) {
-        return calls.runLong(RevertCalls.foresee(revert, List.of(), itemsMax));
+        calls.refuseInTransaction("the preview of a revert");
+        return calls.runLong(RevertCalls.foresee(calls, revert, itemsMax));
     }
 
-    /// Takes back what one revision did, in one new revision. Keys that somebody has changed since
-    /// are left alone, and the result names them. An undo can itself be undone.
+    @Override
     public Undone undo(long revision) {
+        calls.refuseInTransaction("an undo");
         return calls.runLong(RevertCalls.undo(revision));
     }
 
-    /// Takes back what several revisions did, in one new revision if the keys fit, and otherwise
-    /// batch by batch. If a batch fails, those before it have taken effect.
+    @Override
     public Undone undo(Undo undo) {
-        return survey().without(List.of()).undo(undo);
+        UndoBatch batch = undoBatch(undo);
+        Undone sum = batch.undone();
+        while (batch.next().isPresent()) {
+            batch = undoBatch(undo.from(batch.next().get()));
+            sum = sum.plus(batch.undone());
+        }
+        return sum;
     }
 
     /// Runs an undo for as many of the first keys as fit into one new revision.
     public UndoBatch undoBatch(Undo undo) {
-        return calls.runLong(RevertCalls.undoBatch(undo, List.of()));
+        calls.refuseInTransaction("an undo");
+        return calls.runLong(RevertCalls.undoBatch(undo));
     }
 
     /// Returns what an undo would do now, with up to `itemsMax` of its changes, at most 1,000.
     public UndoPreview foreseeUndo(Undo undo, int itemsMax) {
-        return calls.runLong(RevertCalls.foreseeUndo(undo, List.of(), itemsMax));
+        calls.refuseInTransaction("the preview of an undo");
+        return calls.runLong(RevertCalls.foreseeUndo(calls, undo, itemsMax));
     }
 
-    /// Grants a lease. It ends if it is not renewed for `ttl`. [Lease] has an example.
-    ///
-    /// @param ttl 1 ms to 9,000,000,000 s
+    @Override
     public Lease grant(Duration ttl) {
         return grant(0, ttl);
     }
@@ -489,36 +466,25 @@ public final class LongboatClient implements AtomicOperations, AutoCloseable {
     /// @param id  the id, from 1, which no other lease may have; 0 lets the server choose one
     /// @param ttl 1 ms to 9,000,000,000 s
     public Lease grant(long id, Duration ttl) {
+        calls.refuseInTransaction("the grant of a lease");
         return calls.run(LeaseCalls.grant(id, ttl));
     }
 
-    /// Grants a lease and renews it in the background until the caller closes it. Closing it
-    /// revokes the lease, so that its keys end.
-    ///
-    /// @param ttl how long the lease lives if this process dies or loses the server
+    @Override
     public KeptLease keepLease(Duration ttl) {
-        return keepLease(ttl, RenewalDriver::now);
+        return structures.keepLease(ttl);
     }
 
-    KeptLease keepLease(Duration ttl, Supplier<LeaseTimer.Moment> clock) {
-        return KeptLease.begin(this, calls, ttl, clock);
-    }
-
-    /// Renews a lease: it has its whole time to live again, which is returned. Fails with the
-    /// reason `LEASE_NOT_FOUND` if the lease has ended.
-    public Duration renew(long id) {
-        return calls.run(LeaseCalls.renew(id));
+    ServerLease keepLease(Duration ttl, Supplier<LeaseTimer.Moment> clock) {
+        return ServerLease.begin(calls, ttl, clock);
     }
 
     @Override
-    public Optional<Duration> renew(Key key) {
-        return LeaseCalls.renewByKey(calls, key);
+    public Optional<Duration> renew(long id) {
+        return LeaseCalls.ifAlive(calls, LeaseCalls.renew(id));
     }
 
-    /// Ends a lease and all keys that belong to it. Each revision ends at most 1,024 keys. If the
-    /// call fails, some of the keys may have ended already.
-    ///
-    /// @return the number of keys that this call has ended
+    @Override
     public long revoke(long id) {
         return revoke(id, unused -> {});
     }
@@ -527,20 +493,21 @@ public final class LongboatClient implements AtomicOperations, AutoCloseable {
     ///
     /// @param ended is told before each further batch how many keys have ended so far
     public long revoke(long id, LongConsumer ended) {
+        calls.refuseInTransaction("the revocation of a lease");
         return LeaseCalls.revokeAll(calls, id, ended);
     }
 
-    /// Returns the state of a lease, with a page of the keys that belong to it.
+    /// Returns the state of a lease with a page of its keys; empty if there is no such lease.
     ///
-    /// @param keysAfter only keys after this one are returned; an empty key starts at the first
+    /// @param keysAfter only keys after this one are returned; empty to start at the first
     /// @param keysLimit the most keys to return, up to 1,000; 0 returns none
-    public LeaseStatus lease(long id, Key keysAfter, int keysLimit) {
-        return calls.run(LeaseCalls.get(id, keysAfter, keysLimit));
+    public Optional<LeaseKeys> lease(long id, Optional<Key> keysAfter, int keysLimit) {
+        return LeaseCalls.ifAlive(calls, LeaseCalls.get(id, keysAfter, keysLimit));
     }
 
-    /// Returns the state of a lease, without its keys.
-    public LeaseStatus lease(long id) {
-        return lease(id, Key.of(""), 0);
+    @Override
+    public Optional<LeaseStatus> lease(long id) {
+        return lease(id, Optional.empty(), 0).map(LeaseKeys::status);
     }
 
     /// Returns a page of the server's leases, in the order of their ids.
@@ -559,6 +526,7 @@ public final class LongboatClient implements AtomicOperations, AutoCloseable {
 
     /// Like [#session()], with other limits.
     public Session session(SessionOptions options) {
+        calls.refuseInTransaction("a session");
         return new Session(calls, options);
     }
 
@@ -584,9 +552,36 @@ public final class LongboatClient implements AtomicOperations, AutoCloseable {
         return calls.run(UnaryCall.scrub(action, bytesPerSecond));
     }
 
-    /// Loses and releases its locks and jobs, and disconnects. Open calls and streams fail.
+    /// Loses and releases its locks, jobs and kept leases, and disconnects. Open calls and streams
+    /// fail.
     @Override
     public void close() {
         closing.accept(structures);
+    }
+
+    @Override
+    protected Structures structures() {
+        return structures;
+    }
+
+    /// The state of a lease, with one page of the keys that belong to it. Immutable.
+    ///
+    /// @param keys in key order
+    /// @param more whether more keys follow after these
+    public record LeaseKeys(LeaseStatus status, List<Key> keys, boolean more) {
+        public LeaseKeys {
+            keys = List.copyOf(keys);
+        }
+    }
+
+    /// One page of the server's leases, in the order of their ids. Their keys are not included.
+    /// Immutable.
+    ///
+    /// @param leases the leases of this page
+    /// @param more   whether there are leases with higher ids
+    public record LeasePage(List<LeaseStatus> leases, boolean more) {
+        public LeasePage {
+            leases = List.copyOf(leases);
+        }
     }
 }

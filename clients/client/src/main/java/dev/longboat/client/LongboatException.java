@@ -1,5 +1,7 @@
 package dev.longboat.client;
 
+import dev.longboat.api.Outcome;
+import dev.longboat.api.StoreException;
 import java.util.Map;
 
 /// A call failed. The subclass says what the caller can do about it. [#reason] and [#details] come
@@ -12,7 +14,7 @@ import java.util.Map;
 ///     // The write may have been applied: read the key before writing again.
 /// }
 /// ```
-public abstract sealed class LongboatException extends RuntimeException {
+public abstract sealed class LongboatException extends StoreException {
     private static final long serialVersionUID = 1L;
 
     private final String reason;
@@ -35,7 +37,29 @@ public abstract sealed class LongboatException extends RuntimeException {
         return details;
     }
 
-    /// Returns whether the call took effect although it failed.
+    @Override
+    public final Kind kind() {
+        return switch (reason) {
+            case "REVISION_TRIMMED", "REVISION_LOST", "VERSION_FORGOTTEN" -> Kind.FORGOTTEN;
+            case "STORE_FAILED", "CORRUPTION", "INTERNAL_ERROR", "COMPRESSION_MISSING" -> Kind.FAULT;
+            case "UPLOAD_CLOSED" -> Kind.INVALID;
+            default ->
+                switch (this) {
+                    case InvalidRequest unused -> Kind.INVALID;
+                    case Unavailable unused -> Kind.UNAVAILABLE;
+                    case DeadlineExceeded unused -> Kind.UNAVAILABLE;
+                    case OutcomeUnknown unused -> Failures.isCancellation(this) ? Kind.CLOSED : Kind.UNAVAILABLE;
+                    case AnswerLost unused -> Kind.FAULT;
+                    case ResourceExhausted unused -> Kind.EXHAUSTED;
+                    case Conflict unused -> Kind.CONFLICT;
+                    case NotPermitted unused -> Kind.NOT_PERMITTED;
+                    case ServerFault unused -> Kind.FAULT;
+                    case Cancelled unused -> Kind.CLOSED;
+                };
+        };
+    }
+
+    @Override
     public final Outcome outcome() {
         if (this instanceof AnswerLost) {
             return Outcome.APPLIED;

@@ -1,11 +1,13 @@
 package dev.longboat.client;
 
+import dev.longboat.api.FileUse;
 import dev.longboat.proto.v1.AdminGrpc;
 import dev.longboat.proto.v1.FilesRequest;
 import dev.longboat.proto.v1.PulseRequest;
 import dev.longboat.proto.v1.SlowCallsRequest;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -87,5 +89,37 @@ public final class MonitorCalls {
                                 file.getGarbageBytes(),
                                 file.getMerging()))
                         .toList()));
+    }
+
+    /// What the server did in one second. Immutable.
+    ///
+    /// @param time   when the second ended
+    /// @param reads  the reads of that second
+    /// @param writes the writes of that second
+    public record PulseSample(Instant time, Rate reads, Rate writes) {
+        /// How many calls there were, and how long they took. The times are 0 if there were none.
+        ///
+        /// @param count the number of calls
+        /// @param p50   half of them took no longer than this
+        /// @param p99   99 % of them took no longer than this
+        public record Rate(long count, Duration p50, Duration p99) {}
+    }
+
+    /// A call that took the server long. Immutable.
+    ///
+    /// @param operation what was asked for, such as `set` or `find revision`
+    /// @param key       the key, as text for people; empty when the call has none
+    /// @param user      who called; empty when it is not known
+    /// @param started   when the call began
+    /// @param total     how long it took
+    /// @param stages    where the time went: `queue`, until it was its turn; `commit`, until its
+    ///     change was durable; `read`, reading values and rows; `send`, until the caller had taken
+    ///     the answer. A newer server may know others
+    public record SlowCall(
+            String operation, String key, String user, Instant started, Duration total, Map<String, Duration> stages) {
+        /// Copies the map and keeps its order.
+        public SlowCall {
+            stages = Collections.unmodifiableMap(new LinkedHashMap<>(stages));
+        }
     }
 }

@@ -4,10 +4,12 @@ import dev.longboat.proto.v1.ClusterGrpc;
 import dev.longboat.proto.v1.DescribeNodeRequest;
 import dev.longboat.proto.v1.NodeState;
 import io.grpc.CallOptions;
+import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -38,6 +40,10 @@ final class NodeLink {
     private final Endpoint endpoint;
     private final Supplier<ManagedChannel> connect;
     private final Runnable wakeMonitor;
+
+    /// How long a connection may take to be made, which is how long a call waits for it.
+    private final long connectMsMax;
+
     private final Set<RoutedCall<?, ?>> calls = ConcurrentHashMap.newKeySet();
     private final NodeLoad load = new NodeLoad();
 
@@ -67,7 +73,11 @@ final class NodeLink {
     private long mayLeadUntilMs;
     private long failedMs = -1;
 
-    NodeLink(Endpoint endpoint, Supplier<ManagedChannel> connect, Runnable wakeMonitor) {
+    /// When the last question ended, by [NodeMonitorDriver#nanos].
+    private long learntNanos;
+
+    NodeLink(Endpoint endpoint, Supplier<ManagedChannel> connect, Runnable wakeMonitor, Duration patience) {
+        this.connectMsMax = Math.max(SILENCE_MS_MAX, patience.toMillis());
         this.endpoint = endpoint;
         this.connect = connect;
         this.wakeMonitor = wakeMonitor;
@@ -153,6 +163,11 @@ final class NodeLink {
         return health == NodeHealth.UNKNOWN || nowMs < mayLeadUntilMs;
     }
 
+    /// Returns whether the node counts as unreachable only for a failure before this moment.
+    boolean hasFailedBefore(long nanos) {
+        return health == NodeHealth.UNREACHABLE && learntNanos - nanos < 0;
+    }
+
     /// Takes in what has happened since the last look.
     void review(long nowMs) {
         if (heard) {
@@ -173,8 +188,12 @@ final class NodeLink {
     }
 
     private void learn(Question over, long nowMs) {
+        learntNanos = over.endedNanos;
         NodeState state = over.answer;
-        if (state == null) {
+        if (state == null && Failures.isOfFormerCertificate(over.thrown)) {
+            health = NodeHealth.UNKNOWN; // Calls wait for the answer on the next connection.
+            return;
+        } else if (state == null) {
             failure = Failures.of(over.thrown, Effect.READ, false, channel);
             health = failure instanceof LongboatException.Unavailable ? NodeHealth.UNREACHABLE : NodeHealth.REFUSES;
             return;
@@ -200,7 +219,6 @@ final class NodeLink {
         askedMs = nowMs;
         quietSinceMs = nowMs;
         question = new Question();
-        channel.resetConnectBackoff();
         ClientCalls.asyncUnaryCall(
                 channel.newCall(ClusterGrpc.getDescribeMethod(), CallOptions.DEFAULT),
                 DescribeNodeRequest.getDefaultInstance(),
@@ -220,7 +238,8 @@ final class NodeLink {
     /// @param best the node in the best health
     void release(long nowMs, NodeLink best) {
         boolean isBesideLeader = best.health == NodeHealth.LEADS && hasCalls();
-        long patienceMs = isBesideLeader ? SILENCE_MS_BESIDE_LEADER : SILENCE_MS_MAX;
+        boolean isConnecting = !hasCalls() && channel.getState(false) == ConnectivityState.CONNECTING;
+        long patienceMs = isBesideLeader ? SILENCE_MS_BESIDE_LEADER : isConnecting ? connectMsMax : SILENCE_MS_MAX;
         if (!(isBesideLeader && health.answers() && claimsLead && term < best.term)) {
             deposedMs = -1;
         } else if (deposedMs < 0) {
@@ -236,6 +255,11 @@ final class NodeLink {
         } else if (health == NodeHealth.NOT_READY && best.health.takesCalls()) {
             calls.forEach(call -> call.endIfWatch(trouble()));
         }
+    }
+
+    /// Says why the node has not taken a call that began at this moment.
+    String trouble(long sinceNanos) {
+        return hasFailedBefore(sinceNanos) ? endpoint + ": no answer" : trouble();
     }
 
     /// Says why the node takes no calls.
@@ -260,6 +284,7 @@ final class NodeLink {
         private final long askedNanos = NodeMonitorDriver.nanos();
         private @Nullable NodeState answer;
         private Throwable thrown = Status.INTERNAL.withDescription("no answer").asException();
+        private long endedNanos;
         private volatile boolean isOver;
 
         @Override
@@ -276,6 +301,7 @@ final class NodeLink {
 
         @Override
         public void onCompleted() {
+            endedNanos = NodeMonitorDriver.nanos();
             isOver = true;
             wakeMonitor.run();
         }

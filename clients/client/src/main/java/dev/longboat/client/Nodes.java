@@ -36,7 +36,7 @@ final class Nodes extends ManagedChannel {
     /// Sends a call to the endpoint at this place in the list, however that node is.
     static final CallOptions.Key<Integer> ENDPOINT = CallOptions.Key.createWithDefault("endpoint", CHOSEN);
 
-    private record Waiting(RoutedCall<?, ?> call, Deadline patience) {}
+    private record Waiting(RoutedCall<?, ?> call, Deadline patience, long sinceNanos) {}
 
     private final NodeMonitorDriver monitor = new NodeMonitorDriver(this);
     private final Queue<Waiting> waiting = new ConcurrentLinkedQueue<>();
@@ -55,7 +55,7 @@ final class Nodes extends ManagedChannel {
 
     private Nodes(List<Endpoint> endpoints, Function<Endpoint, ManagedChannel> channels, ClientOptions options) {
         Function<Endpoint, NodeLink> connect =
-                endpoint -> new NodeLink(endpoint, () -> channels.apply(endpoint), monitor::wake);
+                endpoint -> new NodeLink(endpoint, () -> channels.apply(endpoint), monitor::wake, options.deadline());
         this.links = endpoints.stream().map(connect).toList();
         this.discovered = new DiscoveredNodes(links, connect, monitor::wake, options);
         this.spread = new ReadBalancer(links, discovered);
@@ -105,7 +105,10 @@ final class Nodes extends ManagedChannel {
             call.sendTo(node);
             return;
         }
-        waiting.add(new Waiting(call, call.patience(Deadline.after(patience.toNanos(), TimeUnit.NANOSECONDS))));
+        waiting.add(new Waiting(
+                call,
+                call.patience(Deadline.after(patience.toNanos(), TimeUnit.NANOSECONDS)),
+                NodeMonitorDriver.nanos()));
         monitor.wake();
         if (closed) {
             failWaiting();
@@ -137,7 +140,9 @@ final class Nodes extends ManagedChannel {
         for (NodeLink link : links) {
             link.release(nowMs, best);
             if (!leads || link.health() == NodeHealth.LEADS || link.hasCalls() || spread.isInUse(nowMs)) {
-                link.ask(nowMs, periodMs);
+                link.ask(
+                        nowMs,
+                        waiting.stream().anyMatch(each -> link.hasFailedBefore(each.sinceNanos())) ? 0 : periodMs);
             } else {
                 link.forget();
             }
@@ -161,11 +166,12 @@ final class Nodes extends ManagedChannel {
     /// Sends a waiting call or ends it, and returns false if it must go on waiting.
     private boolean settle(Waiting each, NodeLink best, boolean willDo) {
         if (each.patience().isExpired()) {
-            each.call().fail(noNode());
+            each.call().fail(noNode(each.sinceNanos()));
         } else if (willDo || (each.call().needsNoLeader() && best.health().answers() && !isAnyUnknown())) {
             each.call().sendTo(best);
-        } else if (best.health() == NodeHealth.UNREACHABLE) {
-            each.call().fail(noNode());
+        } else if (best.health() == NodeHealth.UNREACHABLE
+                && links.stream().noneMatch(link -> link.hasFailedBefore(each.sinceNanos()))) {
+            each.call().fail(noNode(each.sinceNanos()));
         } else {
             return false;
         }
@@ -176,8 +182,8 @@ final class Nodes extends ManagedChannel {
         return links.stream().anyMatch(link -> link.health() == NodeHealth.UNKNOWN);
     }
 
-    private Status noNode() {
-        String troubles = links.stream().map(NodeLink::trouble).collect(Collectors.joining("; "));
+    private Status noNode(long sinceNanos) {
+        String troubles = links.stream().map(link -> link.trouble(sinceNanos)).collect(Collectors.joining("; "));
         boolean anyAnswers = links.stream().anyMatch(link -> link.health().answers());
         Optional<LongboatException> unsafe =
                 links.stream().flatMap(link -> link.encryptionFault().stream()).findFirst();

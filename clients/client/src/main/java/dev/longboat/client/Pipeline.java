@@ -1,6 +1,7 @@
 package dev.longboat.client;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.longboat.api.Outcome;
 import dev.longboat.proto.v1.LongboatGrpc;
 import dev.longboat.proto.v1.SessionRequest;
 import dev.longboat.proto.v1.SessionResponse;

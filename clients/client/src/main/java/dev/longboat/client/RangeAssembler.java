@@ -1,6 +1,9 @@
 package dev.longboat.client;
 
 import com.google.protobuf.ByteString;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.Value;
 import dev.longboat.proto.v1.RangeChunk;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
@@ -8,13 +11,15 @@ import org.jspecify.annotations.Nullable;
 /// Puts the pairs of a range together from the chunks of the stream. A long value may be split over
 /// several chunks. Confined to the cursor's thread.
 final class RangeAssembler {
+    private final CallDriver calls;
     private final boolean keysOnly;
     private final ArrayDeque<KeyValue> whole = new ArrayDeque<>();
     private @Nullable KeyVersion split;
     private byte[] splitValue = new byte[0];
     private int splitBytes;
 
-    RangeAssembler(boolean keysOnly) {
+    RangeAssembler(CallDriver calls, boolean keysOnly) {
+        this.calls = calls;
         this.keysOnly = keysOnly;
     }
 
@@ -46,10 +51,9 @@ final class RangeAssembler {
 
     private void begin(dev.longboat.proto.v1.KeyValue pair) {
         KeyVersion version = WireDecoder.version(pair.getVersion());
-        if (keysOnly || pair.getValueOmitted()) {
-            whole.add(new KeyValue(version, Value.EMPTY, true));
-        } else if (pair.getValue().size() == version.valueBytes()) {
-            whole.add(new KeyValue(version, Value.of(pair.getValue()), false));
+        boolean isOmitted = keysOnly || pair.getValueOmitted();
+        if (isOmitted || pair.getValue().size() == version.valueBytes()) {
+            whole.add(WireDecoder.pair(calls, version, pair.getValue(), isOmitted));
         } else {
             split = version;
             splitValue = new byte[Math.toIntExact(version.valueBytes())];
@@ -66,7 +70,7 @@ final class RangeAssembler {
         more.copyTo(splitValue, splitBytes);
         splitBytes += more.size();
         if (splitBytes == splitValue.length) {
-            whole.add(new KeyValue(version, Value.wrap(splitValue), false));
+            whole.add(new KeyValue(version, Value.wrap(splitValue)));
             split = null;
             splitValue = new byte[0];
         }

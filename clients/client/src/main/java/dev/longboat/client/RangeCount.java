@@ -1,7 +1,11 @@
 package dev.longboat.client;
 
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.View;
 import dev.longboat.proto.v1.LongboatGrpc;
 import dev.longboat.proto.v1.RangeChunk;
+import dev.longboat.proto.v1.RangeEnd;
+import dev.longboat.proto.v1.RangeRequest;
 import io.grpc.Status.Code;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
@@ -9,25 +13,38 @@ import java.util.Iterator;
 
 /// Asks the server how many keys a query selects. Immutable.
 final class RangeCount {
+    /// Whoever may read any key may count these, and so learn the store's revision.
+    static final KeyRange NO_KEYS = KeyRange.between(new byte[1], new byte[1]);
+
     private RangeCount() {}
 
-    static long read(CallDriver calls, RangeQuery query) {
+    /// Returns the end of the answer, which has the count and the revision.
+    static RangeEnd read(CallDriver calls, KeyRange keys, View view) {
+        return calls.run(() ->
+                once(calls, WireEncoder.range(keys, view).setCountOnly(true).build()));
+    }
+
+    private static RangeEnd once(CallDriver calls, RangeRequest request) {
         SendTracer tracer = new SendTracer();
         try {
             Iterator<RangeChunk> chunks = ClientCalls.blockingServerStreamingCall(
                     calls.channel(),
                     LongboatGrpc.getRangeMethod(),
                     CallDriver.callOptions(calls.deadline(), tracer).withOption(ReadBalancer.IS_LONG, true),
-                    WireEncoder.count(query));
+                    request);
             while (chunks.hasNext()) {
                 RangeChunk chunk = chunks.next();
                 if (chunk.hasEnd()) {
-                    return chunk.getEnd().getCount();
+                    return chunk.getEnd();
                 }
             }
         } catch (StatusRuntimeException e) {
             throw calls.failure(e, Effect.READ, tracer.sent());
         }
         throw Failures.local(Code.UNAVAILABLE, "the count ended before it was whole", Effect.READ, true);
+    }
+
+    static long revision(CallDriver calls) {
+        return read(calls, NO_KEYS, View.NEWEST).getRevision();
     }
 }

@@ -1,5 +1,6 @@
 package dev.longboat.client;
 
+import dev.longboat.api.Lease;
 import dev.longboat.client.LeaseTimer.Moment;
 import dev.longboat.proto.v1.ErrorReason;
 import io.grpc.Status.Code;

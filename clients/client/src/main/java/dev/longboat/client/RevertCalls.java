@@ -1,6 +1,11 @@
 package dev.longboat.client;
 
-import com.google.protobuf.ByteString;
+import dev.longboat.api.Revert;
+import dev.longboat.api.Reverted;
+import dev.longboat.api.Revisions;
+import dev.longboat.api.Undo;
+import dev.longboat.api.UndoBatch;
+import dev.longboat.api.Undone;
 import dev.longboat.proto.v1.LongboatGrpc;
 import dev.longboat.proto.v1.RevertItem;
 import dev.longboat.proto.v1.RevertRequest;
@@ -8,44 +13,36 @@ import dev.longboat.proto.v1.RevertResponse;
 import dev.longboat.proto.v1.UndoBatchRequest;
 import dev.longboat.proto.v1.UndoRequest;
 import dev.longboat.proto.v1.UndoResponse;
-import java.util.List;
-import java.util.Optional;
 
 /// Builds the calls that bring keys back to what they were. Immutable.
 final class RevertCalls {
     private RevertCalls() {}
 
-    static UnaryCall<?, ?, Reverted> revert(Revert revert, List<ByteString> skipped) {
+    static UnaryCall<?, ?, Reverted> revert(Revert revert) {
         return new UnaryCall<>(
-                LongboatGrpc.getRevertMethod(),
-                Effect.WRITE,
-                request(revert).addAllSkipPrefixes(skipped).build(),
-                RevertCalls::reverted);
+                LongboatGrpc.getRevertMethod(), Effect.WRITE, request(revert).build(), RevertCalls::reverted);
     }
 
-    static UnaryCall<?, ?, RevertPreview> foresee(Revert revert, List<ByteString> skipped, int itemsMax) {
+    static UnaryCall<?, ?, RevertPreview> foresee(CallDriver calls, Revert revert, int itemsMax) {
         return new UnaryCall<>(
                 LongboatGrpc.getRevertMethod(),
                 Effect.READ,
-                request(revert)
-                        .addAllSkipPrefixes(skipped)
-                        .setDryRun(true)
-                        .setItemsLimit(itemsMax)
-                        .build(),
+                request(revert).setDryRun(true).setItemsLimit(itemsMax).build(),
                 wire -> new RevertPreview(
                         reverted(wire),
-                        wire.getItemsList().stream().map(RevertCalls::item).toList()));
+                        wire.getItemsList().stream()
+                                .map(each -> item(calls, each))
+                                .toList()));
     }
 
     private static RevertRequest.Builder request(Revert revert) {
         RevertRequest.Builder request = RevertRequest.newBuilder()
                 .setRevision(revert.revision())
                 .setKeepNewer(revert.keepsNewer())
-                .setUnchangedSince(revert.unchangedSince());
-        return switch (revert.keys()) {
-            case KeyRange.Prefix(Key prefix) -> request.setPrefix(prefix.wire());
-            case KeyRange.Between between -> request.setRange(WireEncoder.between(between));
-        };
+                .setUnchangedSince(revert.unchangedSince())
+                .addAllSkipPrefixes(WireEncoder.keys(revert.leftOut()));
+        WireEncoder.select(revert.keys(), request::setPrefix, request::setRange);
+        return request;
     }
 
     private static Reverted reverted(RevertResponse wire) {
@@ -56,13 +53,13 @@ final class RevertCalls {
                 wire.getDeleted(),
                 wire.getUnchanged(),
                 wire.getUnknown(),
-                wire.getUnknownKeysList().stream().map(Key::of).toList());
+                wire.getUnknownKeysList().stream().map(WireDecoder::key).toList());
     }
 
-    private static RevertPreview.Item item(RevertItem wire) {
+    private static RevertPreview.Item item(CallDriver calls, RevertItem wire) {
         return new RevertPreview.Item(
-                wire.hasNow() ? Optional.of(WireDecoder.pair(wire.getNow())) : Optional.empty(),
-                wire.hasAfter() ? Optional.of(WireDecoder.pair(wire.getAfter())) : Optional.empty());
+                WireDecoder.pair(calls, wire.hasNow(), wire.getNow()),
+                WireDecoder.pair(calls, wire.hasAfter(), wire.getAfter()));
     }
 
     static UnaryCall<?, ?, Undone> undo(long revision) {
@@ -73,33 +70,30 @@ final class RevertCalls {
                 RevertCalls::undone);
     }
 
-    static UnaryCall<?, ?, UndoBatch> undoBatch(Undo undo, List<ByteString> skipped) {
+    static UnaryCall<?, ?, UndoBatch> undoBatch(Undo undo) {
         return new UnaryCall<>(
                 LongboatGrpc.getUndoBatchMethod(),
                 Effect.WRITE,
-                undoRequest(undo).addAllSkipPrefixes(skipped).build(),
-                wire -> new UndoBatch(
-                        undone(wire.getUndone()),
-                        Optional.of(Key.of(wire.getNext())).filter(next -> next.size() > 0)));
+                undoRequest(undo).build(),
+                wire -> new UndoBatch(undone(wire.getUndone()), WireDecoder.optionalKey(wire.getNext())));
     }
 
-    static UnaryCall<?, ?, UndoPreview> foreseeUndo(Undo undo, List<ByteString> skipped, int itemsMax) {
+    static UnaryCall<?, ?, UndoPreview> foreseeUndo(CallDriver calls, Undo undo, int itemsMax) {
         return new UnaryCall<>(
                 LongboatGrpc.getUndoBatchMethod(),
                 Effect.READ,
-                undoRequest(undo)
-                        .addAllSkipPrefixes(skipped)
-                        .setDryRun(true)
-                        .setItemsLimit(itemsMax)
-                        .build(),
+                undoRequest(undo).setDryRun(true).setItemsLimit(itemsMax).build(),
                 wire -> new UndoPreview(
                         undone(wire.getUndone()),
-                        wire.getItemsList().stream().map(RevertCalls::item).toList()));
+                        wire.getItemsList().stream()
+                                .map(each -> item(calls, each))
+                                .toList()));
     }
 
     private static UndoBatchRequest.Builder undoRequest(Undo undo) {
-        KeyRange.Between keys = new KeyRange.Between(KeyBounds.from(undo.keys()), KeyBounds.to(undo.keys()));
-        UndoBatchRequest.Builder request = UndoBatchRequest.newBuilder().setRange(WireEncoder.between(keys));
+        UndoBatchRequest.Builder request = UndoBatchRequest.newBuilder()
+                .setRange(WireEncoder.between(undo.keys()))
+                .addAllSkipPrefixes(WireEncoder.keys(undo.leftOut()));
         for (Revisions.Span span : undo.revisions().spans()) {
             request.addRevisionsBuilder().setFirst(span.first()).setLast(span.last());
         }
@@ -112,6 +106,6 @@ final class RevertCalls {
                 wire.getKeys(),
                 wire.getUnchanged(),
                 wire.getLeft(),
-                wire.getLeftKeysList().stream().map(Key::of).toList());
+                wire.getLeftKeysList().stream().map(WireDecoder::key).toList());
     }
 }

@@ -1,5 +1,8 @@
 package dev.longboat.client;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.Reverted;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,8 +16,8 @@ public record RevertPreview(Reverted counts, List<Item> items) {
         items = List.copyOf(items);
     }
 
-    /// A key that would change. At least one of the versions is there. Values above 8 KiB are left
-    /// out.
+    /// A key that would change. At least one of the versions is there. Values above 8 KiB are
+    /// fetched when they are read.
     ///
     /// @param now   the version that the key has now; if it is empty, the key would exist again
     /// @param after the old version, whose value the key would have again; if it is empty, the key

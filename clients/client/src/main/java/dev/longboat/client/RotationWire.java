@@ -1,5 +1,6 @@
 package dev.longboat.client;
 
+import dev.longboat.client.ClusterCalls.CaRotation;
 import dev.longboat.proto.v1.ChangedCredential;
 import dev.longboat.proto.v1.NodeRotation;
 import dev.longboat.proto.v1.RotateCaResponse;

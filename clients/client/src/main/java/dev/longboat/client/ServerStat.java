@@ -1,5 +1,6 @@
 package dev.longboat.client;
 
+import dev.longboat.client.ClusterCalls.NodeState;
 import java.time.Duration;
 import java.time.Instant;
 

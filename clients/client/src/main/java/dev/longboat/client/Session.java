@@ -1,5 +1,14 @@
 package dev.longboat.client;
 
+import dev.longboat.api.Commit;
+import dev.longboat.api.Freshness;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.Operation;
+import dev.longboat.api.OperationResult;
+import dev.longboat.api.Transaction;
+import dev.longboat.api.Value;
+import dev.longboat.api.View;
 import dev.longboat.proto.v1.SessionRequest;
 import dev.longboat.proto.v1.SessionResponse;
 import dev.longboat.proto.v1.StatRequest;
@@ -47,8 +56,9 @@ public final class Session implements AutoCloseable {
     /// Stores a value with the options of `set`, such as a lifetime. The request must fit one
     /// message, which holds at most 8 MiB.
     public CompletableFuture<OperationResult.Put> put(Operation.Put set) {
+        calls.refuseInTransaction("a put in a session");
         return send(
-                SessionRequest.newBuilder().setSet(WireEncoder.set(set)),
+                SessionRequest.newBuilder().setSet(WireEncoder.set(set, false)),
                 Effect.WRITE,
                 set.key().size() + set.value().size(),
                 response -> WireDecoder.set(response.getSet()));
@@ -60,39 +70,49 @@ public final class Session implements AutoCloseable {
     }
 
     /// Reads the newest version of a key with its value. The result is empty if the key does not
-    /// exist. A value above 8 MiB is left out, see [KeyValue#valueOmitted].
+    /// exist. A value above 8 MiB is fetched when it is read, which blocks.
     public CompletableFuture<Optional<KeyValue>> get(Key key) {
         return get(key, View.NEWEST);
     }
 
     /// Reads the version of a key that `view` sees, with its value. The result is empty if there is
-    /// none. A value above 8 MiB is left out, see [KeyValue#valueOmitted].
+    /// none. A value above 8 MiB is fetched when it is read, which blocks.
     public CompletableFuture<Optional<KeyValue>> get(Key key, View view) {
+        if (view.revision() == 0) {
+            calls.refuseInTransaction("a get in a session");
+        }
         return send(
                 SessionRequest.newBuilder().setGet(WireEncoder.get(key, view, false)),
                 Effect.READ,
                 key.size(),
-                response -> WireDecoder.get(response.getGet()));
+                response -> WireDecoder.get(calls, response.getGet()));
     }
 
     /// Deletes a key. Its earlier versions stay readable at earlier revisions.
     public CompletableFuture<OperationResult.Delete> delete(Key key) {
+        calls.refuseInTransaction("a delete in a session");
         return send(
-                SessionRequest.newBuilder().setDelete(WireEncoder.delete(Operation.delete(key))),
+                SessionRequest.newBuilder().setDelete(WireEncoder.delete(key, false)),
                 Effect.WRITE,
                 key.size(),
-                response -> WireDecoder.delete(response.getDelete()));
+                response -> new OperationResult.Delete(response.getDelete().getDeleted() ? 1 : 0));
     }
 
     /// Runs a transaction. The result says whether its conditions held, and what each operation
     /// returned.
     public CompletableFuture<Commit> commit(Transaction transaction) {
-        dev.longboat.proto.v1.Transaction wire = WireEncoder.transaction(transaction);
+        calls.refuseInTransaction("a commit in a session");
+        dev.longboat.proto.v1.Transaction wire;
+        try {
+            wire = TransactionWire.encode(transaction);
+        } catch (LongboatException refusal) {
+            return CompletableFuture.failedFuture(refusal);
+        }
         return send(
                 SessionRequest.newBuilder().setTransact(wire),
                 Effect.WRITE,
                 wire.getSerializedSize(),
-                response -> WireDecoder.transaction(response.getTransact()));
+                response -> TransactionWire.decode(calls, transaction, response.getTransact()));
     }
 
     /// Returns the server's version and statistics.
@@ -127,10 +147,9 @@ public final class Session implements AutoCloseable {
 
     private <T> CompletableFuture<T> send(
             SessionRequest.Builder request, Effect effect, long bytes, Function<SessionResponse, T> decoder) {
-        Function<SessionResponse, T> noting = WrittenKeys.noted(calls, request, decoder);
         LongboatException refused = admit(bytes, effect);
         return refused == null
-                ? pipeline.send(request, effect, bytes, noting)
+                ? pipeline.send(request, effect, bytes, decoder)
                 : CompletableFuture.failedFuture(refused);
     }
 

@@ -1,5 +1,10 @@
 package dev.longboat.client;
 
+import dev.longboat.client.SiteCalls.Conflict;
+import dev.longboat.client.SiteCalls.ConflictPage;
+import dev.longboat.client.SiteCalls.KeySharing;
+import dev.longboat.client.SiteCalls.SiteLink;
+import dev.longboat.client.SiteCalls.SiteStatus;
 import dev.longboat.proto.v1.ConflictsResponse;
 import dev.longboat.proto.v1.KeyDescription;
 import dev.longboat.proto.v1.OtherSite;
@@ -77,7 +82,7 @@ final class SiteWire {
 
     private static Conflict conflict(dev.longboat.proto.v1.Conflict wire) {
         return new Conflict(
-                Key.of(wire.getKey()),
+                WireDecoder.key(wire.getKey()),
                 wire.getOrdinal(),
                 wire.getRivalsList().stream().map(SiteWire::rival).toList(),
                 wire.getReplaced());
@@ -85,6 +90,10 @@ final class SiteWire {
 
     private static Conflict.Rival rival(Rival wire) {
         return new Conflict.Rival(
-                wire.getSite(), wire.getStampMs(), wire.getAuthor(), Value.of(wire.getValue()), wire.getValueBytes());
+                wire.getSite(),
+                wire.getStampMs(),
+                wire.getAuthor(),
+                new ReceivedValue(wire.getValue()),
+                wire.getValueBytes());
     }
 }

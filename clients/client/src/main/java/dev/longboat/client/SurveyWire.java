@@ -1,8 +1,18 @@
 package dev.longboat.client;
 
+import dev.longboat.api.Activity;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.LargeChange;
+import dev.longboat.api.PrefixHorizon;
+import dev.longboat.api.Tally;
+import dev.longboat.client.SurveyCalls.FolderEntry;
+import dev.longboat.client.SurveyCalls.FolderPage;
 import dev.longboat.proto.v1.Folder;
 import dev.longboat.proto.v1.FoldersResponse;
+import dev.longboat.proto.v1.ListHorizonsResponse;
 import dev.longboat.proto.v1.TimelineResponse;
+import java.time.Duration;
+import java.util.Optional;
 
 /// Converts the answers about many keys into the caller's types. Immutable.
 final class SurveyWire {
@@ -22,26 +32,27 @@ final class SurveyWire {
                 wire.getRevision(),
                 wire.getStampMs(),
                 wire.getAuthor(),
-                new KeyRange.Prefix(Key.of(wire.getPrefix())),
+                KeyRange.prefix(wire.getPrefix().toByteArray()),
                 wire.getPuts(),
                 wire.getDeletes());
     }
 
-    static FolderPage page(FoldersResponse wire) {
+    static FolderPage page(CallDriver calls, FoldersResponse wire) {
         return new FolderPage(
                 wire.getRevision(),
                 tally(wire.getHolds()),
-                wire.getEntriesList().stream().map(SurveyWire::entry).toList(),
-                Key.of(wire.getNext()));
+                wire.getEntriesList().stream().map(each -> entry(calls, each)).toList(),
+                WireDecoder.optionalKey(wire.getNext()));
     }
 
-    private static FolderEntry entry(dev.longboat.proto.v1.FolderEntry wire) {
+    private static FolderEntry entry(CallDriver calls, dev.longboat.proto.v1.FolderEntry wire) {
         return switch (wire.getKindCase()) {
             case FOLDER -> {
                 Folder folder = wire.getFolder();
-                yield new FolderEntry.Folder(Key.of(folder.getPrefix()), tally(folder.getHolds()), folder.getDiffers());
+                yield new FolderEntry.Folder(
+                        WireDecoder.key(folder.getPrefix()), tally(folder.getHolds()), folder.getDiffers());
             }
-            case KEY -> new FolderEntry.Leaf(HistoryCalls.event(wire.getKey()), since(wire.getSince()));
+            case KEY -> new FolderEntry.Leaf(HistoryCalls.event(calls, wire.getKey()), since(wire.getSince()));
             case KIND_NOT_SET -> throw WireDecoder.notUnderstood("an entry of a folder");
         };
     }
@@ -58,5 +69,12 @@ final class SurveyWire {
 
     private static Tally tally(dev.longboat.proto.v1.Tally wire) {
         return new Tally(wire.getKeys(), wire.getValueBytes(), !wire.getEstimated());
+    }
+
+    static PrefixHorizon horizon(ListHorizonsResponse.Entry wire) {
+        return new PrefixHorizon(
+                WireDecoder.key(wire.getPrefix()),
+                Optional.of(Duration.ofMillis(wire.getAgeMs())).filter(Duration::isPositive),
+                wire.getOldestRevision());
     }
 }

@@ -1,5 +1,10 @@
 package dev.longboat.client;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.Sweep;
+import java.util.Optional;
+
 /// Selects the keys of a sweep and says what it does to them, for [LongboatClient#sweepBatch].
 /// Immutable.
 ///
@@ -12,11 +17,6 @@ public record SweepQuery(KeyRange keys, Sweep sweep, boolean dryRun) {
     /// @param keys     the number of keys that were changed
     /// @param revision the revision of the change, or the store's newest revision if nothing
     ///     changed
-    /// @param next     where the next batch begins; an empty key means that this was the last batch
-    public record Batch(long keys, long revision, Key next) {
-        /// Returns whether this was the last batch of the sweep.
-        public boolean isLast() {
-            return next.size() == 0;
-        }
-    }
+    /// @param next     where the next batch begins; empty if this was the last batch
+    public record Batch(long keys, long revision, Optional<Key> next) {}
 }

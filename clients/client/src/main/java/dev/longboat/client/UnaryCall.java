@@ -1,6 +1,14 @@
 package dev.longboat.client;
 
+import dev.longboat.api.Commit;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.Operation;
+import dev.longboat.api.OperationResult;
+import dev.longboat.api.Transaction;
+import dev.longboat.api.View;
 import dev.longboat.proto.v1.AdminGrpc;
+import dev.longboat.proto.v1.DeleteResponse;
 import dev.longboat.proto.v1.LongboatGrpc;
 import dev.longboat.proto.v1.ScrubRequest;
 import dev.longboat.proto.v1.StatRequest;
@@ -16,33 +24,32 @@ import java.util.function.Function;
 /// @param decoder converts the server's answer into the caller's type
 record UnaryCall<Q, R, T>(MethodDescriptor<Q, R> method, Effect effect, Q request, Function<R, T> decoder) {
     static UnaryCall<?, ?, OperationResult.Put> set(Operation.Put set) {
-        return new UnaryCall<>(LongboatGrpc.getSetMethod(), Effect.WRITE, WireEncoder.set(set), WireDecoder::set);
-    }
-
-    static UnaryCall<?, ?, Optional<KeyValue>> get(Key key, View view, boolean keysOnly) {
         return new UnaryCall<>(
-                LongboatGrpc.getGetMethod(), Effect.READ, WireEncoder.get(key, view, keysOnly), WireDecoder::get);
+                LongboatGrpc.getSetMethod(), Effect.WRITE, WireEncoder.set(set, false), WireDecoder::set);
     }
 
-    static UnaryCall<?, ?, OperationResult.Delete> delete(Operation.Delete delete) {
+    static UnaryCall<?, ?, Optional<KeyValue>> get(CallDriver calls, Key key, View view, boolean keysOnly) {
         return new UnaryCall<>(
-                LongboatGrpc.getDeleteMethod(), Effect.WRITE, WireEncoder.delete(delete), WireDecoder::delete);
+                LongboatGrpc.getGetMethod(),
+                Effect.READ,
+                WireEncoder.get(key, view, keysOnly),
+                wire -> WireDecoder.get(calls, wire));
     }
 
-    static UnaryCall<?, ?, Commit> transact(Transaction transaction) {
+    static UnaryCall<?, ?, Boolean> delete(Key key) {
+        return new UnaryCall<>(
+                LongboatGrpc.getDeleteMethod(),
+                Effect.WRITE,
+                WireEncoder.delete(key, false),
+                DeleteResponse::getDeleted);
+    }
+
+    static UnaryCall<?, ?, Commit> transact(CallDriver calls, Transaction transaction) {
         return new UnaryCall<>(
                 LongboatGrpc.getTransactMethod(),
                 Effect.WRITE,
-                WireEncoder.transaction(transaction),
-                WireDecoder::transaction);
-    }
-
-    static UnaryCall<?, ?, Commit> transactInBulk(Transaction transaction) {
-        return new UnaryCall<>(
-                LongboatGrpc.getTransactMethod(),
-                Effect.WRITE,
-                WireEncoder.transaction(transaction).toBuilder().setBulk(true).build(),
-                WireDecoder::transaction);
+                TransactionWire.encode(transaction),
+                wire -> TransactionWire.decode(calls, transaction, wire));
     }
 
     static UnaryCall<?, ?, ServerStat> stat() {
@@ -56,5 +63,10 @@ record UnaryCall<Q, R, T>(MethodDescriptor<Q, R> method, Effect effect, Q reques
                 .setBytesPerSecond(bytesPerSecond)
                 .build();
         return new UnaryCall<>(AdminGrpc.getScrubMethod(), Effect.READ, request, WireDecoder::scrub);
+    }
+
+    /// Whether this is a transaction in bulk, which may take longer than other calls.
+    boolean isBulk() {
+        return request instanceof dev.longboat.proto.v1.Transaction transaction && transaction.getBulk();
     }
 }

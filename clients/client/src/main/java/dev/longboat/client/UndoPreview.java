@@ -1,5 +1,7 @@
 package dev.longboat.client;
 
+import dev.longboat.api.Undo;
+import dev.longboat.api.Undone;
 import java.util.List;
 
 /// What an [Undo] would do. Immutable.

@@ -2,6 +2,10 @@ package dev.longboat.client;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.Lifetime;
+import dev.longboat.api.OperationResult;
 import dev.longboat.proto.v1.LongboatGrpc;
 import dev.longboat.proto.v1.SetResponse;
 import dev.longboat.proto.v1.SetStreamHead;
@@ -44,7 +48,6 @@ final class ValueUpload {
     static KeyVersion store(
             CallDriver calls, Key key, Lifetime lifetime, InputStream source, long bytesTotal, Progress progress)
             throws IOException {
-        WrittenKeys.note(calls, key);
         Deadline patience = calls.deadline();
         for (int attempt = 1; ; attempt++) {
             ValueUpload upload = new ValueUpload(calls, progress);
@@ -135,7 +138,7 @@ final class ValueUpload {
 
     private static SetStreamRequest head(Key key, Lifetime lifetime, long bytesTotal) {
         SetStreamHead.Builder head = SetStreamHead.newBuilder()
-                .setKey(key.wire())
+                .setKey(WireEncoder.key(key))
                 .setLease(lifetime.lease())
                 .setTtlMs(lifetime.ttlMs());
         if (bytesTotal >= 0) {

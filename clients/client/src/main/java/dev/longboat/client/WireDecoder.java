@@ -1,25 +1,32 @@
 package dev.longboat.client;
 
-import dev.longboat.proto.v1.DeleteResponse;
+import com.google.protobuf.ByteString;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.OperationResult;
 import dev.longboat.proto.v1.GetResponse;
-import dev.longboat.proto.v1.RangeResult;
 import dev.longboat.proto.v1.ScrubFinding;
 import dev.longboat.proto.v1.ScrubResponse;
 import dev.longboat.proto.v1.SetResponse;
 import dev.longboat.proto.v1.StatResponse;
-import dev.longboat.proto.v1.TransactResponse;
 import io.grpc.Status.Code;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Optional;
 
 /// Converts messages of the server into the caller's types. Immutable.
 final class WireDecoder {
+    /// What comes before the bytes of a key in its stored form.
+    private static final byte[] BEFORE_KEYS = KeyRange.all().storedFrom();
+
     private WireDecoder() {}
 
     static KeyVersion version(dev.longboat.proto.v1.KeyVersion wire) {
         return new KeyVersion(
-                Key.of(wire.getKey()),
+                key(wire.getKey()),
                 wire.getRevision(),
                 wire.getSubRevision(),
                 wire.getCreateRevision(),
@@ -31,53 +38,39 @@ final class WireDecoder {
                 wire.getValueBytes());
     }
 
-    static KeyValue pair(dev.longboat.proto.v1.KeyValue wire) {
-        return new KeyValue(version(wire.getVersion()), Value.of(wire.getValue()), wire.getValueOmitted());
+    static Key key(ByteString wire) {
+        byte[] stored = Arrays.copyOf(BEFORE_KEYS, wire.size() + 1);
+        wire.copyTo(stored, 1);
+        return Key.ofStored(stored);
+    }
+
+    /// Returns nothing for no bytes.
+    static Optional<Key> optionalKey(ByteString wire) {
+        return wire.isEmpty() ? Optional.empty() : Optional.of(key(wire));
+    }
+
+    static KeyValue pair(CallDriver calls, KeyVersion version, ByteString value, boolean isOmitted) {
+        return new KeyValue(
+                version,
+                isOmitted && version.valueBytes() > 0 ? new OmittedValue(calls, version) : new ReceivedValue(value));
+    }
+
+    static KeyValue pair(CallDriver calls, dev.longboat.proto.v1.KeyValue wire) {
+        return pair(calls, version(wire.getVersion()), wire.getValue(), wire.getValueOmitted());
+    }
+
+    static Optional<KeyValue> pair(CallDriver calls, boolean isSet, dev.longboat.proto.v1.KeyValue wire) {
+        return isSet ? Optional.of(pair(calls, wire)) : Optional.empty();
     }
 
     static OperationResult.Put set(SetResponse wire) {
-        return new OperationResult.Put(
-                version(wire.getWritten()),
-                wire.hasPrevious() ? Optional.of(pair(wire.getPrevious())) : Optional.empty());
+        return new OperationResult.Put(version(wire.getWritten()));
     }
 
-    static Optional<KeyValue> get(GetResponse wire) {
+    static Optional<KeyValue> get(CallDriver calls, GetResponse wire) {
         return wire.hasVersion()
-                ? Optional.of(
-                        new KeyValue(version(wire.getVersion()), Value.of(wire.getValue()), wire.getValueOmitted()))
+                ? Optional.of(pair(calls, version(wire.getVersion()), wire.getValue(), wire.getValueOmitted()))
                 : Optional.empty();
-    }
-
-    static OperationResult.Delete delete(DeleteResponse wire) {
-        return new OperationResult.Delete(
-                wire.getDeleted(),
-                wire.getRevision(),
-                wire.hasPrevious() ? Optional.of(pair(wire.getPrevious())) : Optional.empty());
-    }
-
-    static Commit transaction(TransactResponse wire) {
-        return new Commit(
-                wire.getSucceeded(),
-                wire.getRevision(),
-                wire.getResultsList().stream().map(WireDecoder::result).toList());
-    }
-
-    private static OperationResult result(dev.longboat.proto.v1.OperationResult wire) {
-        return switch (wire.getKindCase()) {
-            case SET -> set(wire.getSet());
-            case DELETE -> delete(wire.getDelete());
-            case DELETE_RANGE ->
-                new OperationResult.DeleteRange(wire.getDeleteRange().getDeleted());
-            case GET -> new OperationResult.Get(get(wire.getGet()));
-            case RANGE -> range(wire.getRange());
-            case TRANSACTION -> new OperationResult.Nested(transaction(wire.getTransaction()));
-            case KIND_NOT_SET -> throw Failures.answerLost("the server sent a result that is not understood");
-        };
-    }
-
-    private static OperationResult.Range range(RangeResult wire) {
-        return new OperationResult.Range(
-                wire.getPairsList().stream().map(WireDecoder::pair).toList(), wire.getMore());
     }
 
     static ServerStat stat(StatResponse wire) {

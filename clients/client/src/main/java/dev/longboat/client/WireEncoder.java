@@ -1,64 +1,99 @@
 package dev.longboat.client;
 
-import dev.longboat.proto.v1.DeleteRangeRequest;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.NewValue;
+import dev.longboat.api.Operation;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.View;
+import dev.longboat.api.WatchQuery;
 import dev.longboat.proto.v1.DeleteRequest;
+import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.proto.v1.GetRequest;
 import dev.longboat.proto.v1.RangeRequest;
 import dev.longboat.proto.v1.ReadView;
 import dev.longboat.proto.v1.SetRequest;
 import dev.longboat.proto.v1.WatchRequest;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 
-/// Converts the caller's types into messages for the server. Immutable.
+/// Converts the caller's types into messages for the server. Keys and values are not copied.
+/// Immutable.
 final class WireEncoder {
+    private static final KeyRange REACHABLE = KeyRange.all();
+
     private WireEncoder() {}
 
-    static SetRequest set(Operation.Put set) {
+    static ByteString key(Key key) {
+        if (!REACHABLE.contains(key)) {
+            throw foreign();
+        }
+        return UnsafeByteOperations.unsafeWrap(key.stored(), 1, key.size());
+    }
+
+    /// Returns no bytes if there is no key.
+    static ByteString key(Optional<Key> key) {
+        return key.map(WireEncoder::key).orElse(ByteString.EMPTY);
+    }
+
+    static List<ByteString> keys(List<Key> keys) {
+        return keys.stream().map(WireEncoder::key).toList();
+    }
+
+    private static LongboatException foreign() {
+        return Failures.invalid(ErrorReason.SELECTOR_MISSING, "a client reaches only the keyspace of programs");
+    }
+
+    static ByteString value(Operation.Put put) {
+        if (put.value() instanceof NewValue.Bytes(byte[] bytes)) {
+            return UnsafeByteOperations.unsafeWrap(bytes);
+        }
+        throw Failures.invalid(ErrorReason.UPLOAD_CLOSED, "the value was uploaded to another store");
+    }
+
+    static SetRequest set(Operation.Put set, boolean keepsPrevious) {
         return SetRequest.newBuilder()
-                .setKey(set.key().wire())
-                .setValue(set.value().wire())
-                .setLease(set.lifetime().lease())
-                .setTtlMs(set.lifetime().ttlMs())
-                .setReturnPrevious(set.returnPrevious())
+                .setKey(key(set.key()))
+                .setValue(value(set))
+                .setLease(set.lease())
+                .setTtlMs(set.ttlMillis())
+                .setReturnPrevious(keepsPrevious)
                 .build();
     }
 
     static GetRequest get(Key key, View view, boolean keysOnly) {
-        GetRequest.Builder get = GetRequest.newBuilder().setKey(key.wire()).setKeysOnly(keysOnly);
-        if (!view.equals(View.NEWEST)) {
+        GetRequest.Builder get = GetRequest.newBuilder().setKey(key(key)).setKeysOnly(keysOnly);
+        if (!view.isNewest()) {
             get.setView(view(view));
         }
         return get.build();
     }
 
-    static DeleteRequest delete(Operation.Delete delete) {
+    static DeleteRequest delete(Key key, boolean keepsPrevious) {
         return DeleteRequest.newBuilder()
-                .setKey(delete.key().wire())
-                .setReturnPrevious(delete.returnPrevious())
+                .setKey(key(key))
+                .setReturnPrevious(keepsPrevious)
                 .build();
     }
 
     /// Returns the request for a range. It may ask for whole values of any length, because the
     /// stream can split them.
     static RangeRequest range(RangeQuery query) {
-        return rangeBuilder(query).setInlineBytesMax(query.valueBytesMax()).build();
-    }
-
-    static RangeRequest count(RangeQuery query) {
-        return rangeBuilder(query).setLimit(0).setCountOnly(true).build();
-    }
-
-    private static RangeRequest.Builder rangeBuilder(RangeQuery query) {
-        RangeRequest.Builder range = RangeRequest.newBuilder()
+        return range(query.selector(), query.view())
                 .setLimit(query.limit())
                 .setReverse(query.reverse())
-                .setKeysOnly(query.keysOnly());
-        if (!query.view().equals(View.NEWEST)) {
-            range.setView(view(query.view()));
-        }
-        return switch (query.selector()) {
-            case KeyRange.Prefix(Key prefix) -> range.setPrefix(prefix.wire());
-            case KeyRange.Between between -> range.setRange(between(between));
-        };
+                .setKeysOnly(query.keysOnly())
+                .setInlineBytesMax(query.valueBytesMax())
+                .build();
+    }
+
+    static RangeRequest.Builder range(KeyRange keys, View view) {
+        RangeRequest.Builder range = RangeRequest.newBuilder();
+        select(keys, range::setPrefix, range::setRange);
+        return view.isNewest() ? range : range.setView(view(view));
     }
 
     static WatchRequest watch(WatchQuery query, long progressMs) {
@@ -69,10 +104,8 @@ final class WireEncoder {
                 .setNoDeletes(!query.deletes())
                 .setKeysOnly(query.keysOnly())
                 .setProgressMs(progressMs);
-        return switch (query.keys()) {
-            case KeyRange.Prefix(Key prefix) -> wire.setPrefix(prefix.wire()).build();
-            case KeyRange.Between between -> wire.setRange(between(between)).build();
-        };
+        select(query.keys(), wire::setPrefix, wire::setRange);
+        return wire.build();
     }
 
     static ReadView view(View view) {
@@ -84,77 +117,26 @@ final class WireEncoder {
         };
     }
 
-    static dev.longboat.proto.v1.KeyRange between(KeyRange.Between between) {
+    /// Sets one of the two selectors of a request: the prefix if the keys are one.
+    static void select(KeyRange keys, Consumer<ByteString> prefix, Consumer<dev.longboat.proto.v1.KeyRange> range) {
+        if (keys.isPrefix() && REACHABLE.contains(keys)) {
+            prefix.accept(UnsafeByteOperations.unsafeWrap(keys.first()));
+        } else {
+            range.accept(between(keys));
+        }
+    }
+
+    static dev.longboat.proto.v1.KeyRange between(KeyRange keys) {
+        if (!REACHABLE.contains(keys)) {
+            throw foreign();
+        }
+        // On the wire an end without bytes is no end, so such a range without keys gets a fixed
+        // form. Others keep their ends, which a refusal may name.
+        KeyRange sent =
+                keys.isEmpty() && keys.end().filter(end -> end.length > 0).isEmpty() ? RangeCount.NO_KEYS : keys;
         return dev.longboat.proto.v1.KeyRange.newBuilder()
-                .setFrom(between.from().wire())
-                .setTo(between.to().wire())
+                .setFrom(UnsafeByteOperations.unsafeWrap(sent.first()))
+                .setTo(sent.end().map(UnsafeByteOperations::unsafeWrap).orElse(ByteString.EMPTY))
                 .build();
-    }
-
-    static dev.longboat.proto.v1.Transaction transaction(Transaction transaction) {
-        var wire = dev.longboat.proto.v1.Transaction.newBuilder();
-        transaction.conditions().forEach(condition -> wire.addConditions(condition(condition)));
-        transaction.then().forEach(operation -> wire.addThen(operation(operation)));
-        transaction.otherwise().forEach(operation -> wire.addOtherwise(operation(operation)));
-        return wire.build();
-    }
-
-    private static dev.longboat.proto.v1.Condition condition(Condition condition) {
-        var wire = dev.longboat.proto.v1.Condition.newBuilder()
-                .setKey(condition.key().wire())
-                .setComparison(comparison(condition.is()));
-        return switch (condition.operand()) {
-            case Condition.Exists(boolean exists) -> wire.setExists(exists).build();
-            case Condition.Version(long version) -> wire.setVersion(version).build();
-            case Condition.CreateRevision(long revision) ->
-                wire.setCreateRevision(revision).build();
-            case Condition.Revision(long revision) -> wire.setRevision(revision).build();
-            case Condition.Ordinal(long ordinal) -> wire.setOrdinal(ordinal).build();
-            case Condition.Lease(long lease) -> wire.setLease(lease).build();
-            case Condition.WrittenBy(String author) -> wire.setAuthor(author).build();
-            case Condition.ValueIs(Value value) -> wire.setValue(value.wire()).build();
-        };
-    }
-
-    private static dev.longboat.proto.v1.Condition.Comparison comparison(Condition.Is is) {
-        return switch (is) {
-            case EQUAL -> dev.longboat.proto.v1.Condition.Comparison.EQUAL;
-            case NOT_EQUAL -> dev.longboat.proto.v1.Condition.Comparison.NOT_EQUAL;
-            case LESS -> dev.longboat.proto.v1.Condition.Comparison.LESS;
-            case GREATER -> dev.longboat.proto.v1.Condition.Comparison.GREATER;
-        };
-    }
-
-    private static dev.longboat.proto.v1.Operation operation(Operation operation) {
-        var wire = dev.longboat.proto.v1.Operation.newBuilder();
-        return switch (operation) {
-            case Operation.Put set -> wire.setSet(set(set)).build();
-            case Operation.Delete delete -> wire.setDelete(delete(delete)).build();
-            case Operation.DeleteRange(KeyRange selector) ->
-                wire.setDeleteRange(deleteRange(selector)).build();
-            case Operation.Get(Key key) ->
-                wire.setGet(get(key, View.NEWEST, false)).build();
-            case Operation.Range(RangeQuery query) ->
-                wire.setRange(rangeInTransaction(query)).build();
-            case Operation.Nested(Transaction nested) ->
-                wire.setTransaction(transaction(nested)).build();
-        };
-    }
-
-    /// Returns the request for a range within a transaction. If the query does not limit the length
-    /// of values, neither does the request, and the server leaves out what does not fit its answer.
-    private static RangeRequest rangeInTransaction(RangeQuery query) {
-        RangeRequest.Builder wire = rangeBuilder(query);
-        return query.valueBytesMax() == Integer.MAX_VALUE
-                ? wire.build()
-                : wire.setInlineBytesMax(query.valueBytesMax()).build();
-    }
-
-    private static DeleteRangeRequest deleteRange(KeyRange selector) {
-        DeleteRangeRequest.Builder wire = DeleteRangeRequest.newBuilder();
-        return switch (selector) {
-            case KeyRange.Prefix(Key prefix) -> wire.setPrefix(prefix.wire()).build();
-            case KeyRange.Between between -> wire.setRange(between(between)).build();
-        };
     }
 }

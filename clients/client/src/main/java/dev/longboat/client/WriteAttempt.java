@@ -1,5 +1,7 @@
 package dev.longboat.client;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.Outcome;
 import dev.longboat.proto.v1.DeleteRequest;
 import dev.longboat.proto.v1.LongboatGrpc;
 import dev.longboat.proto.v1.SessionRequest;
@@ -89,7 +91,8 @@ final class WriteAttempt {
         if (!calls.hasSeveralNodes()) {
             return Optional.empty();
         }
-        return Optional.of(identify(SetRequest.newBuilder().setKey(key.wire()).build()))
+        return Optional.of(identify(
+                        SetRequest.newBuilder().setKey(WireEncoder.key(key)).build()))
                 .filter(SetRequest::hasWriteId)
                 .map(set -> SetStreamRequest.newBuilder()
                         .setWriteId(set.getWriteId())
@@ -178,7 +181,7 @@ final class WriteAttempt {
                 answer.completeExceptionally(ofWrite);
             } else if (endpoint == Nodes.CHOSEN
                     && (Failures.mayRepeat(failure) || failure instanceof LongboatException.DeadlineExceeded)) {
-                calls.reconnectLater(Math.min(calls.delayMs(attempt), PAUSE_MS_MAX), () -> ask(endpoint, attempt + 1));
+                CallDriver.later(Math.min(calls.delayMs(attempt), PAUSE_MS_MAX), () -> ask(endpoint, attempt + 1));
             } else {
                 ask(endpoint + 1, 1);
             }

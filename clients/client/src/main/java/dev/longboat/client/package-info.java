@@ -1,18 +1,13 @@
 /// The Java client: blocking calls, the same calls with futures, streams and sessions.
 ///
-/// **Nouns.** A [LongboatClient] is a connection to one server or to the nodes of a cluster, and an
-/// [AsyncLongboatClient] makes the same calls but returns futures. A [Key] and a [Value] are bytes.
-/// A [KeyVersion] describes one version of a key, and a [KeyValue] adds its value. A [RangeCursor]
-/// reads the pairs that a [RangeQuery] selects. A [Watch] reports what happens to keys. A
-/// [Transaction] is built from [Condition]s and [Operation]s. A [Session] keeps many operations in
-/// flight. [AccessCalls] manage users, roles and tokens, [SurveyCalls] look at many keys at once,
+/// **Nouns.** A [LongboatClient] is the `TypedStore` of one server or of the nodes of a cluster,
+/// and an [AsyncLongboatClient] returns futures. A [Session] keeps many operations in flight.
+/// [AccessCalls] manage users, roles and tokens, [SurveyCalls] look at many keys at once,
 /// [MonitorCalls] report what the server does, [ClusterCalls] manage the nodes, and [SiteCalls]
-/// distant sites. [TlsSettings] say which servers the client trusts. A [Freshness] says how
-/// old a read may be, and [Spreading] whether reads go to all nodes. Every failed call throws a
-/// [LongboatException].
+/// distant sites. [TlsSettings] say which servers the client trusts, and [Spreading] whether reads
+/// go to all nodes. A call that fails at the server throws a [LongboatException].
 ///
-/// **Files.** Certificates that the caller names are read for each new connection, by a network
-/// thread.
+/// **Files.** A network thread reads the caller's certificates for each new connection.
 ///
 /// **Threads.** A blocking call needs no threads except the caller's and those of the network.
 /// Futures are completed on a network thread, so actions that depend on them must not block it.
@@ -24,7 +19,7 @@
 ///
 /// **Invariants.**
 /// - K1. A write is sent again only if it certainly changed nothing. Only the lease of a
-///   [KeptLease] may be granted or revoked twice, which does no harm.
+///   `KeptLease` may be granted or revoked twice, which does no harm.
 /// - K2. A write that may have been applied, but was not answered, fails as
 ///   [LongboatException.OutcomeUnknown].
 /// - K3. A range that is resumed after a broken connection continues at the revision at which it
@@ -54,6 +49,10 @@
 ///   leaves the session for a call of its own only if it has certainly had no effect.
 /// - K18. In a cluster, a put, delete or transaction whose answer is lost gets that answer from
 ///   another node, or is sent again once a node has said that it will never be applied.
+/// - K19. A call waits for a connection that is being made, up to its deadline, and reports no
+///   failure of an attempt that had ended before the call began.
+/// - K20. Inside a transaction, a call that writes keys or reads the newest ones is part of it, or
+///   is refused before anything is sent.
 @NullMarked
 package dev.longboat.client;
 

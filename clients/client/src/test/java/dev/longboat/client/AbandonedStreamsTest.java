@@ -4,6 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.RangeCursor;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.View;
+import dev.longboat.api.Watch;
+import dev.longboat.api.WatchQuery;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -73,15 +79,16 @@ final class AbandonedStreamsTest {
         try {
             server.breakAfter();
             server.answer(PAIR + " end { revision: 7 }");
-            assertThat(new RangeCursor(calls, RangeQuery.prefix("")).stream()).hasSize(1);
+            assertThat(ServerCursor.begin(calls, RangeQuery.prefix("")).stream())
+                    .hasSize(1);
             for (String head : List.of("head { revision: 7 }", "head { revision: 7 version { key: 'k' } }")) {
                 server.answer(head);
-                new ValueDownload(calls, KEY, View.NEWEST, OutputStream.nullOutputStream(), Progress.SILENT).receive();
+                new ValueDownload(calls, KEY, View.NEWEST).writeTo(OutputStream.nullOutputStream(), Progress.SILENT);
             }
             assertThat(streams.isEmpty()).isTrue();
 
             server.hangAfter();
-            new Watch(calls, WatchQuery.key("k"), null).close();
+            new ServerWatch(calls, WatchQuery.key("k"), null).close();
             await().until(streams::isEmpty);
         } finally {
             channel.shutdownNow();
@@ -123,7 +130,7 @@ final class AbandonedStreamsTest {
                 .build();
         server.breakAfter("revision: 7");
         server.hangAfter();
-        try (Watch watch = new Watch(
+        try (Watch watch = new ServerWatch(
                 new CallDriver(channel, Faults.quick(), false, new OpenStreams()), WatchQuery.key("k"), null)) {
             watch.next();
             begun.set(watch);
@@ -176,7 +183,7 @@ final class AbandonedStreamsTest {
 
     @Test
     void getOfALongValue_endsWithItsFuture() throws InterruptedException {
-        server.answer("version { key: 'k' } value_omitted: true");
+        server.answer("version { key: 'k' value_bytes: 2 } value_omitted: true");
         server.hangAfter();
         CompletableFuture<?> value = server.connect(Faults.quick().deadline(Duration.ofHours(1)))
                 .async()

@@ -3,6 +3,16 @@ package dev.longboat.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.RangeCursor;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.Value;
+import dev.longboat.client.AccessCalls.CreatedToken;
+import dev.longboat.client.AccessCalls.Login;
+import dev.longboat.client.AccessCalls.Token;
+import dev.longboat.client.AccessCalls.User;
+import dev.longboat.client.AccessCalls.WhoAmI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -3,8 +3,27 @@ package dev.longboat.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longboat.api.Commit;
+import dev.longboat.api.Freshness;
+import dev.longboat.api.HistoryQuery;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyEvent;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.Operation;
+import dev.longboat.api.OperationResult;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.Revert;
+import dev.longboat.api.Sweep;
+import dev.longboat.api.Transaction;
+import dev.longboat.api.Value;
+import dev.longboat.api.Watch;
+import dev.longboat.api.WatchBatch;
+import dev.longboat.api.WatchQuery;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -52,7 +71,7 @@ final class AnswersTest {
         server.answer("keys: 2");
         assertThatThrownBy(() -> client.sweep(KEYS, new Sweep.Delete()))
                 .isInstanceOf(LongboatException.OutcomeUnknown.class);
-        assertThat(client.sweepBatch(new SweepQuery(KEYS, new Sweep.Delete(), true), KEY)
+        assertThat(client.sweepBatch(new SweepQuery(KEYS, new Sweep.Delete(), true), Optional.of(KEY))
                         .keys())
                 .isEqualTo(2);
     }
@@ -103,5 +122,78 @@ final class AnswersTest {
         server.answer("");
         client.reading(Freshness.OWN_WRITES).get(KEY);
         return server.freshness();
+    }
+
+    @Test
+    void rangeDelete_whoseValuesDoNotFitTheAnswer_stillHasAllPreviousVersions() {
+        server.answer("""
+                succeeded: true revision: 9
+                results { range {
+                  pairs { version { key: 'k1' value_bytes: 1 } value_omitted: true }
+                  pairs { version { key: 'k2' value_bytes: 5 } value_omitted: true } } }
+                results { range { pairs { version { key: 'k1' value_bytes: 1 } value: 'v' } more: true } }
+                results { delete_range { deleted: 2 } }""");
+
+        Commit commit = client.commit(Transaction.of(new Operation.Delete(KEYS)).keepingPrevious());
+
+        assertThat(((OperationResult.Delete) commit.results().getFirst()).previous())
+                .map(pair -> pair.key() + "=" + pair.value())
+                .containsExactly("k1=v", "k2=(5 bytes)");
+    }
+
+    @Test
+    void rangeDelete_whoseVersionsDoNotFitTheAnswer_saysThatItWasCommitted() {
+        server.answer("""
+                succeeded: true revision: 9
+                results { range { pairs { version { key: 'k1' } value_omitted: true } more: true } }
+                results { range { more: true } }
+                results { delete_range { deleted: 2 } }""");
+
+        assertThatThrownBy(() ->
+                        client.commit(Transaction.of(new Operation.Delete(KEYS)).keepingPrevious()))
+                .isInstanceOf(LongboatException.AnswerLost.class)
+                .hasMessageContaining("was committed and has deleted 2 keys of a range, but only 1 of their");
+    }
+
+    @Test
+    void watch_ofAClosedClient_isRefusedAtOnce() {
+        client.close();
+
+        assertThatThrownBy(() -> client.watch(WatchQuery.of(KEYS).from(7)))
+                .isInstanceOf(LongboatException.Cancelled.class)
+                .hasMessage("the client is closed");
+    }
+
+    @Test
+    void watchWithATimeout_keepsThePartOfARevision_andGoesOnAfterABreak() {
+        String first = "events { revision: 8 version { key: 'k1' } } ";
+        server.breakAfter("revision: 7", first + "revision: 7 partial: true");
+        server.hangAfter(
+                first + "revision: 7 partial: true", "events { revision: 8 version { key: 'k2' } } revision: 8");
+        try (Watch watch = client.watch(WatchQuery.of(KEYS))) {
+            WatchBatch batch = watch.next(Duration.ZERO);
+            while (batch.events().isEmpty()) {
+                assertThat(batch.revision()).isEqualTo(7);
+                batch = watch.next(Duration.ZERO);
+            }
+            assertThat(batch.events()).map(event -> event.key().text()).containsExactly("k1", "k2");
+            assertThat(watch.revision()).isEqualTo(8);
+        }
+    }
+
+    @Test
+    void watchWithATimeout_doesNotWaitForItsNextAttempt() {
+        Duration day = Duration.ofDays(1);
+        server.breakAfter("revision: 7");
+        try (Watch watch = server.connect(Faults.quick().retryDelays(day, day)).watchForever(WatchQuery.of(KEYS))) {
+            assertThat(watch.next(Duration.ofMillis(50))).isEqualTo(new WatchBatch(List.of(), 7));
+        }
+    }
+
+    @Test
+    void transactionWhoseResultIsNotUnderstood_wasDone() {
+        server.answer("succeeded: true results {}");
+        assertThatThrownBy(() -> client.commit(Transaction.of(Operation.put("a", "one"))))
+                .isInstanceOf(LongboatException.AnswerLost.class);
     }
 }

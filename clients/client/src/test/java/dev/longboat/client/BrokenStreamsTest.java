@@ -3,6 +3,15 @@ package dev.longboat.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.RangeCursor;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.Value;
+import dev.longboat.api.View;
+import dev.longboat.api.Watch;
+import dev.longboat.api.WatchBatch;
+import dev.longboat.api.WatchQuery;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -98,19 +107,27 @@ final class BrokenStreamsTest {
     void longValueThatWasDeletedMeanwhile_isAbsent() {
         server.answer(OMITTED);
         server.answer("head {}");
-        assertThat(client.get(KEY)).isEmpty();
+        assertThat(client.async().get(KEY).join()).isEmpty();
     }
 
     @Test
     void longValueBeyondItsLengthOrAnArray_fails() {
-        server.answer(OMITTED);
-        server.hangAfter(HEAD, "chunk: 'abc'");
-        assertNotUnderstood(() -> client.get(KEY), "more of a value than there is");
-        server.answer(OMITTED);
-        server.hangAfter("head { version { value_bytes: 3000000000 } }");
-        assertThatThrownBy(() -> client.get(KEY))
-                .isInstanceOf(LongboatException.InvalidRequest.class)
-                .hasMessage("a value of 3000000000 bytes does not fit an array; stream it");
+        ThrowingCallable read = () -> client.get(KEY).orElseThrow().value().bytes();
+        ThrowingCallable collect = () -> CallDriver.await(client.async().get(KEY), Effect.READ);
+        for (ThrowingCallable call : List.of(read, collect)) {
+            server.answer(OMITTED);
+            server.hangAfter(HEAD, "chunk: 'abc'");
+            assertNotUnderstood(call, "more of a value than there is");
+        }
+        String huge = "version { key: 'k' value_bytes: 3000000000 }";
+        server.answer(huge + " value_omitted: true");
+        server.answer(huge + " value_omitted: true");
+        server.hangAfter("head { " + huge + " }");
+        for (ThrowingCallable call : List.of(read, collect)) {
+            assertThatThrownBy(call)
+                    .isInstanceOf(LongboatException.InvalidRequest.class)
+                    .hasMessage("a value of 3000000000 bytes does not fit an array; stream it");
+        }
     }
 
     @Test

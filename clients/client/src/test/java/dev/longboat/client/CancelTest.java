@@ -2,6 +2,9 @@ package dev.longboat.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.Operation;
+import dev.longboat.api.Value;
 import dev.longboat.testkit.HangTimeout;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

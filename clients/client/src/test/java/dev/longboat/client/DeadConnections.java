@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -14,6 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class DeadConnections implements AutoCloseable {
     private final ServerSocket listener;
     private final int serverPort;
+    private final Duration delay;
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
     private final AtomicInteger accepted = new AtomicInteger();
 
@@ -21,8 +23,14 @@ final class DeadConnections implements AutoCloseable {
     private volatile int dead;
 
     DeadConnections(int serverPort) throws IOException {
+        this(0, serverPort, Duration.ZERO);
+    }
+
+    /// @param delay how long each new connection waits before it is passed on
+    DeadConnections(int port, int serverPort, Duration delay) throws IOException {
+        this.delay = delay;
         this.serverPort = serverPort;
-        this.listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+        this.listener = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
         Thread.ofVirtual().start(this::accept);
     }
 
@@ -44,13 +52,14 @@ final class DeadConnections implements AutoCloseable {
         try {
             while (true) {
                 Socket client = listener.accept();
+                Thread.sleep(delay);
                 Socket server = new Socket(InetAddress.getLoopbackAddress(), serverPort);
                 int number = accepted.incrementAndGet();
                 sockets.addAll(List.of(client, server));
                 Thread.ofVirtual().start(() -> pass(client, server, number));
                 Thread.ofVirtual().start(() -> pass(server, client, number));
             }
-        } catch (IOException _) {
+        } catch (IOException | InterruptedException _) {
             // The listener was closed.
         }
     }

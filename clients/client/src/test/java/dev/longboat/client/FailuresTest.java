@@ -2,11 +2,16 @@ package dev.longboat.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longboat.api.StoreException;
+import dev.longboat.proto.v1.ErrorReason;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
 import io.grpc.Metadata;
 import io.grpc.Status;
+import io.grpc.Status.Code;
 import java.io.IOException;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -80,5 +85,27 @@ final class FailuresTest {
                 .isInstanceOf(LongboatException.InvalidRequest.class);
         assertThat(told(Status.UNAVAILABLE.withDescription("HTTP status code 503")))
                 .isInstanceOf(LongboatException.Unavailable.class);
+    }
+
+    @Test
+    void kind_isThatOfAnEmbeddedStore() {
+        assertThat(Stream.of(
+                        told(Status.INVALID_ARGUMENT),
+                        told(Status.ABORTED),
+                        told(Refusal.of(Code.OUT_OF_RANGE, ErrorReason.REVISION_TRIMMED, "trimmed", Map.of())),
+                        told(Status.DEADLINE_EXCEEDED),
+                        told(Faults.diskFull()),
+                        told(Faults.denied()),
+                        told(Status.CANCELLED),
+                        told(Faults.storeFailed())))
+                .map(LongboatException::kind)
+                .containsExactly(StoreException.Kind.values());
+    }
+
+    @Test
+    void kindOfAnUnknownOutcome_saysWhoHasEndedTheCall() {
+        assertThat(Stream.of(Code.UNAVAILABLE, Code.CANCELLED))
+                .map(code -> Failures.local(code, "ended", Effect.WRITE, true).kind())
+                .containsExactly(StoreException.Kind.UNAVAILABLE, StoreException.Kind.CLOSED);
     }
 }

@@ -3,6 +3,13 @@ package dev.longboat.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longboat.api.Freshness;
+import dev.longboat.api.Key;
+import dev.longboat.api.Operation;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.Transaction;
+import dev.longboat.api.Value;
+import dev.longboat.api.View;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -84,7 +91,10 @@ class FreshnessTest {
     @Test
     void afterAFailureInASession_ownWritesAreReadAsTheNewest() {
         try (Session session = client.session()) {
-            assertThatThrownBy(session.put(Key.of(""), Value.EMPTY)::join).hasCauseInstanceOf(LongboatException.class);
+            assertThatThrownBy(
+                            session.commit(Transaction.of(Operation.put("twice", "1"), Operation.put("twice", "2")))
+                                    ::join)
+                    .hasCauseInstanceOf(LongboatException.class);
             assertThat(askedBy(own)).isEmpty();
         }
     }

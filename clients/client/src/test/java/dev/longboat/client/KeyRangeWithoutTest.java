@@ -2,7 +2,8 @@ package dev.longboat.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Arrays;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -12,38 +13,36 @@ import org.junit.jupiter.api.Test;
 final class KeyRangeWithoutTest {
     private final Random random = new Random(1);
 
-    private Key key(int lengthMin) {
+    private byte[] bytes(int lengthMin) {
         byte[] bytes = new byte[random.nextInt(lengthMin, 4)];
         for (int i = 0; i < bytes.length; i++) {
             bytes[i] = (byte) random.nextInt(-1, 2);
         }
-        return Key.of(bytes);
-    }
-
-    private static boolean has(KeyRange range, Key key) {
-        return switch (range) {
-            case KeyRange.Prefix(Key prefix) ->
-                key.size() >= prefix.size() && Arrays.equals(prefix.bytes(), Arrays.copyOf(key.bytes(), prefix.size()));
-            case KeyRange.Between(Key from, Key to) ->
-                from.compareTo(key) <= 0 && (to.size() == 0 || key.compareTo(to) < 0);
-        };
+        return bytes;
     }
 
     @Test
     void parts_haveEveryOtherKeyOnceAndInOrder() {
-        List<Key> keys =
-                Stream.generate(() -> key(1)).limit(500).distinct().sorted().toList();
+        List<Key> keys = Stream.generate(() -> Key.of(bytes(1)))
+                .limit(500)
+                .distinct()
+                .sorted()
+                .toList();
         for (int round = 0; round < 500; round++) {
-            KeyRange range = random.nextBoolean() ? new KeyRange.Prefix(key(0)) : new KeyRange.Between(key(0), key(0));
-            List<Key> prefixes = List.of(key(1), key(1));
+            KeyRange range = switch (round % 3) {
+                case 0 -> KeyRange.prefix(bytes(0));
+                case 1 -> KeyRange.from(bytes(0));
+                default -> KeyRange.between(bytes(0), bytes(1));
+            };
+            List<Key> prefixes = List.of(Key.of(bytes(1)), Key.of(bytes(1)));
 
             assertThat(range.without(prefixes).stream()
-                            .flatMap(part -> keys.stream().filter(key -> has(part, key)))
+                            .flatMap(part -> keys.stream().filter(part::contains))
                             .toList())
                     .as("%s without %s", range, prefixes)
                     .isEqualTo(keys.stream()
-                            .filter(key -> has(range, key)
-                                    && prefixes.stream().noneMatch(it -> has(new KeyRange.Prefix(it), key)))
+                            .filter(key ->
+                                    range.contains(key) && prefixes.stream().noneMatch(key::startsWith))
                             .toList());
         }
     }

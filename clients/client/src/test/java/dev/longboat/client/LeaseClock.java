@@ -39,8 +39,8 @@ final class LeaseClock {
     }
 
     /// Returns whether a lease would still be held after this time without a renewal.
-    boolean isHeldAfter(KeptLease kept, Duration time) {
+    boolean isHeldAfter(ServerLease kept, Duration time) {
         LeaseTimer.Moment now = now();
-        return kept.isHeld(new LeaseTimer.Moment(now.nanos() + time.toNanos(), now.wallMillis()));
+        return kept.renewals().isHeld(new LeaseTimer.Moment(now.nanos() + time.toNanos(), now.wallMillis()));
     }
 }

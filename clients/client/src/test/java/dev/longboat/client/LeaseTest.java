@@ -4,6 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.longboat.api.Condition;
+import dev.longboat.api.KeptLease;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.Lease;
+import dev.longboat.api.Lifetime;
+import dev.longboat.api.Operation;
+import dev.longboat.api.Transaction;
+import dev.longboat.api.Value;
+import dev.longboat.client.LongboatClient.LeaseKeys;
+import dev.longboat.client.LongboatClient.LeasePage;
 import dev.longboat.testkit.HangTimeout;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
@@ -58,25 +69,25 @@ class LeaseTest {
         set("b", Lifetime.ofLease(lease.id()));
         set("c", Lifetime.UNLIMITED);
 
-        assertThat(client.lease(lease.id()).remaining()).isEqualTo(HOUR.dividedBy(2));
-        LeaseStatus status = client.lease(lease.id(), Key.of("a"), 10);
+        assertThat(client.lease(lease.id()).orElseThrow().remaining()).isEqualTo(HOUR.dividedBy(2));
+        LeaseKeys status =
+                client.lease(lease.id(), Optional.of(Key.of("a")), 10).orElseThrow();
         assertThat(status.keys()).containsExactly(Key.of("b"));
-        assertThat(status.moreKeys()).isFalse();
-        assertThat(client.lease(lease.id(), Key.of(""), 1).moreKeys()).isTrue();
+        assertThat(status.more()).isFalse();
+        assertThat(client.lease(lease.id(), Optional.empty(), 1).orElseThrow().more())
+                .isTrue();
         LeasePage page = client.leases(0, 1);
         assertThat(page.leases())
                 .extracting(each -> each.lease().id())
                 .containsExactly(Math.min(7, page.leases().getFirst().lease().id()));
         assertThat(page.more()).isTrue();
-        assertThat(client.renew(lease.id())).isEqualTo(HOUR);
+        assertThat(client.renew(lease.id())).contains(HOUR);
 
         assertThat(client.revoke(lease.id())).isEqualTo(2);
         assertThat(client.get("a")).isEmpty();
         assertThat(client.get("c")).isPresent();
-        assertThatThrownBy(() -> client.renew(lease.id()))
-                .isInstanceOfSatisfying(
-                        LongboatException.class,
-                        refused -> assertThat(refused.reason()).isEqualTo("LEASE_NOT_FOUND"));
+        assertThat(client.renew(lease.id())).isEmpty();
+        assertThat(client.lease(lease.id())).isEmpty();
     }
 
     /// If a key has a lease of its own, the server in memory returns its time to live in
@@ -97,7 +108,7 @@ class LeaseTest {
 
     @Test
     void keptLease_isRenewedUntilItIsClosed_andThenRevoked() {
-        KeptLease kept = client.keepLease(HOUR, clock::now);
+        ServerLease kept = client.keepLease(HOUR, clock::now);
         set("a", kept.lifetime());
         for (int renewals = 0; renewals < 2; renewals++) {
             clock.advance(Duration.ofMinutes(40));
@@ -116,7 +127,7 @@ class LeaseTest {
     @Test
     void keptLease_isBelievedInNoLongerThanItWasGivenFor() {
         server.door().beforeLeaseAnswer = () -> clock.skip(Duration.ofMinutes(1));
-        try (KeptLease kept = client.keepLease(HOUR, clock::now)) {
+        try (ServerLease kept = client.keepLease(HOUR, clock::now)) {
             assertThat(clock.isHeldAfter(kept, Duration.ofMinutes(58))).isTrue();
             assertThat(clock.isHeldAfter(kept, Duration.ofMinutes(59))).isFalse();
 
@@ -130,7 +141,7 @@ class LeaseTest {
     void keptLease_whoseConnectionDiedSilently_isRenewedOnAnother() throws Exception {
         try (DeadConnections way = new DeadConnections(server.port());
                 LongboatClient far = TestClients.connect(way.endpoint());
-                KeptLease kept = far.keepLease(HOUR, clock::now)) {
+                ServerLease kept = far.keepLease(HOUR, clock::now)) {
             way.die();
             clock.advance(Duration.ofMinutes(20));
             clock.advance(Duration.ofMinutes(10));
@@ -141,11 +152,13 @@ class LeaseTest {
 
     @Test
     void keptLease_thatTheServerKnowsNoMore_isLost() throws Exception {
-        KeptLease kept = client.keepLease(HOUR, clock::now);
+        ServerLease kept = client.keepLease(HOUR, clock::now);
         client.revoke(kept.lease().id());
         clock.advance(Duration.ofMinutes(20));
-        assertThat(kept.lost().get(HangTimeout.SECONDS, TimeUnit.SECONDS).reason())
-                .isEqualTo("LEASE_NOT_FOUND");
+        assertThat(kept.lost().get(HangTimeout.SECONDS, TimeUnit.SECONDS))
+                .isInstanceOfSatisfying(
+                        LongboatException.class, why -> assertThat(why.reason()).isEqualTo("LEASE_NOT_FOUND"));
+        assertThat(kept.hasEnded()).isTrue();
         kept.close();
     }
 
@@ -159,7 +172,7 @@ class LeaseTest {
 
     @Test
     void keptLease_ofWhichNothingIsHeard_isLost() throws Exception {
-        KeptLease kept = client.keepLease(HOUR, clock::now);
+        ServerLease kept = client.keepLease(HOUR, clock::now);
         server.door().holdRenewals = true;
         clock.advance(Duration.ofMinutes(20));
         clock.advance(Duration.ofMinutes(40));
@@ -167,7 +180,8 @@ class LeaseTest {
                 .isInstanceOf(LongboatException.DeadlineExceeded.class);
         assertThat(kept.isHeld()).isFalse();
         kept.close();
-        assertThat(client.lease(kept.lease().id()).keys()).isEmpty();
+        assertThat(kept.hasEnded()).isFalse();
+        assertThat(client.lease(kept.lease().id())).isPresent();
     }
 
     @Test
@@ -251,5 +265,13 @@ class LeaseTest {
             assertThat(Thread.interrupted()).isTrue();
         }
         assertThat(client.get("lock")).isEmpty();
+    }
+
+    @Test
+    void keptLease_endsWithItsClient() {
+        try (LongboatClient other = TestClients.connect(server.endpoint())) {
+            set("a", other.keepLease(HOUR).lifetime());
+        }
+        assertThat(client.get("a")).isEmpty();
     }
 }

@@ -4,12 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.longboat.api.Commit;
+import dev.longboat.api.Condition;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.Operation;
+import dev.longboat.api.OperationResult;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.Transaction;
+import dev.longboat.api.Value;
+import dev.longboat.api.View;
+import dev.longboat.api.Watch;
+import dev.longboat.api.WatchQuery;
 import dev.longboat.testkit.HangTimeout;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -164,28 +177,10 @@ class LongboatClientTest {
     }
 
     @Test
-    void emptyKey_isRefusedWithTheServersReason() {
-        assertThatThrownBy(() -> client.put("", "x"))
-                .isInstanceOfSatisfying(
-                        LongboatException.InvalidRequest.class,
-                        refused -> assertThat(refused.reason()).isEqualTo("KEY_EMPTY"));
-    }
-
-    @Test
     void delete_saysWhetherThereWasSomething() {
         client.put("a", "one");
         assertThat(client.delete("a")).isTrue();
         assertThat(client.delete("a")).isFalse();
-    }
-
-    @Test
-    void previousValue_comesWhenAskedFor() {
-        client.put("a", "one");
-        OperationResult.Put set = client.put(Operation.put("a", "two").returningPrevious());
-        assertThat(set.previous().orElseThrow().value().text()).isEqualTo("one");
-        OperationResult.Delete delete = client.delete(Operation.delete("a").returningPrevious());
-        assertThat(delete.previous().orElseThrow().value().text()).isEqualTo("two");
-        assertThat(delete.deleted()).isTrue();
     }
 
     @Test
@@ -226,9 +221,9 @@ class LongboatClientTest {
                         Condition.on("a").ordinal(Condition.Is.GREATER, 0),
                         Condition.on("a").value(Condition.Is.NOT_EQUAL, Value.of("2")))
                 .then(
-                        new Operation.Range(RangeQuery.prefix("b/").limit(1)),
-                        new Operation.DeleteRange(KeyRange.prefix("b/")),
-                        Operation.delete("a").returningPrevious(),
+                        new Operation.Range(KeyRange.prefix("b/"), 1),
+                        new Operation.Delete(KeyRange.prefix("b/")),
+                        Operation.delete("a"),
                         new Operation.Nested(
                                 Transaction.when(Condition.on("b/1").exists()).then(Operation.put("c", "3")))));
         assertThat(result.succeeded()).isTrue();
@@ -236,11 +231,11 @@ class LongboatClientTest {
             assertThat(range.pairs()).hasSize(1);
             assertThat(range.more()).isTrue();
         });
-        assertThat(result.results().get(1)).isEqualTo(new OperationResult.DeleteRange(2));
+        assertThat(result.results().get(1)).isEqualTo(new OperationResult.Delete(2));
         assertThat(result.results().get(3))
                 .isInstanceOfSatisfying(
                         OperationResult.Nested.class,
-                        nested -> assertThat(nested.result().succeeded()).isTrue());
+                        nested -> assertThat(nested.succeeded()).isTrue());
         assertThat(client.get("c").orElseThrow().value().text()).isEqualTo("3");
     }
 
@@ -250,21 +245,6 @@ class LongboatClientTest {
         client.put("a", "two");
         Transaction ifSameKey = Transaction.when(Condition.on("a").createRevision(Condition.Is.EQUAL, created));
         assertThat(client.commit(ifSameKey).succeeded()).isTrue();
-    }
-
-    @Test
-    void rangeOfATransaction_leavesOutTheValuesThatItsQueryDoesNotWant() {
-        client.put("long", "x".repeat(101));
-        client.put("short", "x");
-
-        Commit result = client.commit(Transaction.of(
-                new Operation.Range(RangeQuery.prefix("").valueBytesMax(100)),
-                new Operation.Range(RangeQuery.prefix("").withoutValues())));
-
-        assertThat(result.results())
-                .map(range -> ((OperationResult.Range) range)
-                        .pairs().stream().map(KeyValue::valueOmitted).toList())
-                .containsExactly(List.of(true, false), List.of(true, true));
     }
 
     @Test
@@ -320,24 +300,6 @@ class LongboatClientTest {
     }
 
     @Test
-    void keys_areOrderedAsUnsignedBytes() {
-        Key high = Key.of(new byte[] {(byte) 0x80});
-        assertThat(List.of(high, Key.of("a"), Key.of("")).stream().sorted().toList())
-                .containsExactly(Key.of(""), Key.of("a"), high);
-    }
-
-    @Test
-    void value_isWhatItWasMadeOf() {
-        byte[] bytes = "text".getBytes(StandardCharsets.UTF_8);
-        Value value = Value.of(bytes);
-        bytes[0] = 'x';
-        assertThat(value.text()).isEqualTo("text");
-        assertThat(value.isText()).isTrue();
-        assertThat(Value.wrap(new byte[] {(byte) 0xc3}).isText()).isFalse();
-        assertThat(value.buffer().isReadOnly()).isTrue();
-    }
-
-    @Test
     void answer_mayBeLongerThanGrpcAllowsByDefault() {
         client.put(Key.of("long"), Value.wrap(new byte[5 << 20]));
         assertThat(client.get("long").orElseThrow().value().size()).isEqualTo(5 << 20);
@@ -356,7 +318,7 @@ class LongboatClientTest {
         ClientOptions options = TestClients.OPTIONS.windowBytes(0x123456);
         try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 LongboatClient other = LongboatClient.connect("127.0.0.1:" + port.getLocalPort(), options);
-                RangeCursor _ = other.prefix("");
+                Watch _ = other.watch(WatchQuery.prefix("").from(1));
                 InputStream sent = port.accept().getInputStream()) {
             sent.skipNBytes(24);
             int settingsBytes = sent.readNBytes(9)[2];

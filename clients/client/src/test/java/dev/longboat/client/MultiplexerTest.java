@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.Operation;
+import dev.longboat.api.Transaction;
 import io.grpc.Context;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
@@ -80,7 +84,7 @@ final class MultiplexerTest {
     void longRequestsAndResponses_areUnary() {
         String value = "v".repeat(20_000);
         client.put("k", value);
-        client.put(Operation.put("other", "v").returningPrevious());
+        client.commit(Transaction.of(Operation.put("other", "v")).keepingPrevious());
         client.commit(Transaction.of(Operation.get(Key.of("k"))));
         assertThat(sessions.carried).hasValue(0);
         for (int i = 0; i < 3; i++) {

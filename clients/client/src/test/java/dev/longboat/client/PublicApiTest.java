@@ -3,6 +3,8 @@ package dev.longboat.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longboat.api.Condition;
+import dev.longboat.api.RangeCursor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -16,7 +18,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// The public signatures of the client name only its own types and those of the JDK (K6). The test
+/// The public signatures of the client name only types of Longboat and the JDK (K6). The test
 /// follows every public signature, starting from [LongboatClient] and [LongboatException].
 final class PublicApiTest {
     @Test
@@ -30,7 +32,7 @@ final class PublicApiTest {
                 continue;
             }
             named(type).forEach(name -> {
-                if (name.getPackageName().matches("dev\\.longboat\\.(client|concurrent)")) {
+                if (name.getPackageName().matches("dev\\.longboat\\.(api|client|concurrent)")) {
                     open.push(name);
                 } else if (!name.isPrimitive() && !name.getPackageName().startsWith("java.")) {
                     foreign.add(type.getSimpleName() + " names " + name.getName());
@@ -43,8 +45,7 @@ final class PublicApiTest {
 
     private static Stream<Class<?>> named(Class<?> type) {
         Stream<Executable> executables = Stream.concat(
-                Stream.<Executable>of(type.getDeclaredMethods()),
-                Stream.<Executable>of(type.getDeclaredConstructors()));
+                Stream.<Executable>of(type.getMethods()), Stream.<Executable>of(type.getDeclaredConstructors()));
         Stream<Class<?>> signatures = executables
                 .filter(executable -> Modifier.isPublic(executable.getModifiers()))
                 .flatMap(executable -> Stream.concat(
@@ -78,6 +79,5 @@ final class PublicApiTest {
         assertThatThrownBy(() -> options.windowBytes(1)).hasMessageContaining("windowBytes");
         assertThatThrownBy(() -> options.deadline(Duration.ZERO)).hasMessageContaining("deadline");
         assertThatThrownBy(() -> new SessionOptions(0, 1)).hasMessageContaining("operationsMax 0");
-        assertThatThrownBy(() -> View.at(-1)).hasMessageContaining("-1");
     }
 }

@@ -3,6 +3,12 @@ package dev.longboat.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.RangeCursor;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.Value;
+import dev.longboat.api.View;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,11 +88,9 @@ final class RangeCursorTest {
         fill("a");
         try (RangeCursor cursor = client.range(RangeQuery.prefix("a").withoutValues())) {
             KeyValue pair = cursor.next();
-            assertThat(pair.valueOmitted()).isTrue();
+            assertThat(pair.value().isLoaded()).isFalse();
             assertThat(pair.version().valueBytes()).isEqualTo("value of a".length());
-            assertThatThrownBy(pair::value)
-                    .isInstanceOf(IllegalStateException.class)
-                    .hasMessageContaining("10 bytes");
+            assertThat(pair.value().text()).isEqualTo("value of a");
         }
     }
 
@@ -96,7 +100,7 @@ final class RangeCursorTest {
         client.put("short", "x");
         RangeQuery query = RangeQuery.prefix("").valueBytesMax(100);
         try (Stream<KeyValue> pairs = client.range(query).stream()) {
-            assertThat(pairs.map(KeyValue::valueOmitted)).containsExactly(true, false);
+            assertThat(pairs.map(pair -> pair.value().isLoaded())).containsExactly(false, true);
         }
     }
 
@@ -265,10 +269,12 @@ final class RangeCursorTest {
     }
 
     @Test
-    void prefixOfHighBytes_hasNoEnd() {
-        Key high = Key.of(new byte[] {(byte) 0xff, (byte) 0xff});
-        assertThat(KeyBounds.to(new KeyRange.Prefix(high)).size()).isZero();
-        Key mixed = Key.of(new byte[] {'a', (byte) 0xff});
-        assertThat(KeyBounds.to(new KeyRange.Prefix(mixed))).isEqualTo(Key.of("b"));
+    void cursor_showsTheMomentOfItsOpening_andTellsItAtOnce() {
+        long revision = client.put("a", "one").revision();
+        try (RangeCursor cursor = client.prefix("")) {
+            client.put("b", "two");
+            assertThat(cursor.revision()).isEqualTo(revision);
+            assertThat(keys(cursor)).containsExactly("a");
+        }
     }
 }

@@ -4,10 +4,31 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longboat.api.Condition;
+import dev.longboat.api.Freshness;
+import dev.longboat.api.HistoryQuery;
+import dev.longboat.api.InvalidRequestException;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyEvent;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.Keyspace;
+import dev.longboat.api.Lifetime;
+import dev.longboat.api.Operation;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.Revert;
+import dev.longboat.api.Revisions;
+import dev.longboat.api.Sweep;
+import dev.longboat.api.Transaction;
+import dev.longboat.api.Undo;
+import dev.longboat.api.View;
+import dev.longboat.api.WatchQuery;
+import dev.longboat.client.SurveyCalls.FolderQuery;
 import java.io.InputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -16,8 +37,8 @@ import org.junit.jupiter.api.Test;
 final class RequestsTest {
     private static final Key KEY = Key.of("k");
     private static final KeyRange PREFIX = KeyRange.prefix("p");
-    private static final KeyRange BETWEEN = KeyRange.between("a", "b");
-    private static final String RANGE = "range { from: 'a' to: 'b' }";
+    private static final KeyRange BETWEEN = KeyRange.between("a", "c");
+    private static final String RANGE = "range { from: 'a' to: 'c' }";
 
     private final ScriptedServer server = new ScriptedServer();
     private final LongboatClient client = server.connect(Faults.quick());
@@ -42,13 +63,14 @@ final class RequestsTest {
         assertSends(() -> streaming.put(leased), "head { key: 'k' lease: 7 total_bytes: 2 }", "chunk: 'vw'");
         assertSends(() -> streaming.put(timed), "head { key: 'k' total_bytes: 2 ttl_ms: 8 }", "chunk: 'vw'");
         assertSends(
-                () -> streaming.put(timed.returningPrevious()), "key: 'k' value: 'vw' return_previous: true ttl_ms: 8");
+                () -> streaming.commit(Transaction.of(timed).keepingPrevious()),
+                "then { set { key: 'k' value: 'vw' return_previous: true ttl_ms: 8 } }");
         InputStream empty = InputStream.nullInputStream();
         assertSends(
-                () -> client.putStream(KEY, leased.lifetime(), empty, 0, Progress.SILENT),
+                () -> client.putStream(KEY, Lifetime.ofLease(7), empty, 0, Progress.SILENT),
                 "head { key: 'k' lease: 7 total_bytes: 0 }");
         assertSends(
-                () -> client.putStream(KEY, timed.lifetime(), empty, -1, Progress.SILENT),
+                () -> client.putStream(KEY, Lifetime.of(Duration.ofMillis(8)), empty, -1, Progress.SILENT),
                 "head { key: 'k' ttl_ms: 8 }");
     }
 
@@ -61,8 +83,8 @@ final class RequestsTest {
     @Test
     void transaction_sendsAuthorsAndRanges() {
         Transaction transaction = Transaction.when(Condition.on(KEY).author(Condition.Is.EQUAL, "ada"))
-                .then(new Operation.DeleteRange(BETWEEN))
-                .otherwise(new Operation.Range(RangeQuery.of(PREFIX)));
+                .then(new Operation.Delete(BETWEEN))
+                .otherwise(new Operation.Range(PREFIX, 0));
         assertSends(
                 () -> client.commit(transaction),
                 "conditions { key: 'k' comparison: EQUAL author: 'ada' } then { delete_range { " + RANGE
@@ -97,7 +119,7 @@ final class RequestsTest {
         assertSends(() -> client.sweep(BETWEEN, new Sweep.Purge()), RANGE + " purge: true");
         assertSends(() -> client.sweep(PREFIX, new Sweep.Keep(2)), "prefix: 'p' keep_newest: 2");
         assertSends(
-                () -> client.sweepBatch(new SweepQuery(PREFIX, new Sweep.Before(3), true), KEY),
+                () -> client.sweepBatch(new SweepQuery(PREFIX, new Sweep.Before(3), true), Optional.of(KEY)),
                 "prefix: 'p' before_revision: 3 from: 'k' dry_run: true");
     }
 
@@ -148,8 +170,7 @@ final class RequestsTest {
                 .isThrownBy(() -> RangeQuery.of(PREFIX).limit(-1));
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> RangeQuery.of(PREFIX).valueBytesMax(-1));
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> WatchQuery.of(PREFIX).from(-1));
+        assertThatThrownBy(() -> WatchQuery.of(PREFIX).from(-1)).isInstanceOf(InvalidRequestException.class);
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> HistoryQuery.of(KEY).limit(-1));
         assertThatIllegalArgumentException().isThrownBy(() -> new HistoryQuery(KEY, View.NEWEST, -1, 0, false));
@@ -157,9 +178,67 @@ final class RequestsTest {
     }
 
     @Test
-    void rangeOfOneKey_namesIt() {
-        assertThat(new KeyRange.Between(KEY, Key.of("k\0")).single()).contains(KEY);
-        assertThat(new KeyRange.Between(KEY, Key.of("l")).single()).isEmpty();
-        assertThat(new KeyRange.Between(Key.of(""), Key.of("\0")).single()).isEmpty();
+    void range_isSentAsAPrefixIfItIsOne_andNeverLosesItsEnd() {
+        assertSends(() -> client.count(RangeQuery.between("a", "b")), "prefix: 'a' count_only: true");
+        assertSends(() -> client.count(RangeQuery.of(KeyRange.from("a"))), "range { from: 'a' } count_only: true");
+        KeyRange none = KeyRange.ofStored(KEY.stored(), KeyRange.all().storedFrom());
+        assertSends(() -> client.sweep(none, new Sweep.Delete()), "range { from: '\\000' to: '\\000' } delete: true");
+    }
+
+    @Test
+    void revision_countsNoKeys_andIsNeverStale() {
+        assertSends(
+                client.reading(Freshness.atLeast(1))::revision, "range { from: '\\000' to: '\\000' } count_only: true");
+        assertThat(server.freshness()).isEmpty();
+    }
+
+    @Test
+    void prefixesThatAreLeftOut_goAlong() {
+        List<Key> leftOut = List.of(KEY);
+        assertSends(
+                () -> client.revert(Revert.to(PREFIX, 3).without(leftOut)),
+                "prefix: 'p' revision: 3 skip_prefixes: 'k'");
+        assertSends(
+                () -> client.undo(Undo.of(Revisions.of(3)).without(leftOut)),
+                "revisions { first: 3 last: 3 } range { } skip_prefixes: 'k'");
+        assertSends(
+                () -> client.survey().folder(FolderQuery.of("").at(3).without(leftOut)),
+                "revision: 3 skip_prefixes: 'k'");
+    }
+
+    @Test
+    void whatTheWireCannotSay_isRefusedBeforeAnythingIsSent() {
+        Operation put = Operation.put("k", "v");
+        List<Transaction> impossible = List.of(
+                Transaction.of(put).by("ada"),
+                Transaction.of(put, new Operation.Purge(PREFIX)),
+                Transaction.of(put).otherwise(new Operation.Nested(Transaction.of(new Operation.Grant(7, 1000)))),
+                Transaction.when(new Condition.Numeric(PREFIX, Condition.Field.STAMP, Condition.Is.LESS, 1))
+                        .then(put),
+                Transaction.of(Operation.delete(Key.of(Keyspace.ACCESS, "k"))),
+                Transaction.of(new Operation.Delete(KeyRange.prefix(Keyspace.ACCESS, ""))));
+        for (Transaction transaction : impossible) {
+            assertSends(() -> client.commit(transaction));
+            assertThatThrownBy(client.commitAsync(transaction)::join)
+                    .hasCauseInstanceOf(LongboatException.InvalidRequest.class);
+        }
+        assertThat(server.requests()).isEmpty();
+    }
+
+    @Test
+    void transaction_goesInBulk_ifThatIsNeededAndAllowed() {
+        Operation[] puts = IntStream.range(0, 128)
+                .mapToObj(i -> Operation.put("k" + i, "v"))
+                .toArray(Operation[]::new);
+        Transaction full = Transaction.of(puts);
+
+        assertThat(List.of(
+                        full,
+                        full.then(Operation.delete(KEY)),
+                        Transaction.when(Condition.on(KEY).exists()).then(puts),
+                        full.then(Operation.get(KEY)),
+                        full.then(Operation.delete(KEY)).keepingPrevious()))
+                .map(transaction -> TransactionWire.encode(transaction).getBulk())
+                .containsExactly(false, true, true, false, false);
     }
 }

@@ -3,7 +3,9 @@ package dev.longboat.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.longboat.proto.v1.TransactResponse;
+import dev.longboat.api.Key;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.Value;
 import dev.longboat.testkit.TestPorts;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -99,15 +101,6 @@ class RetryTest {
                 .isInstanceOf(LongboatException.AnswerLost.class);
         assertThat(server.calls()).isEqualTo(3);
         assertThat(server.store().revision()).isEqualTo(3);
-    }
-
-    @Test
-    void transactionWhoseResultIsNotUnderstood_wasDone() {
-        TransactResponse answer = TransactResponse.newBuilder()
-                .setSucceeded(true)
-                .addResults(dev.longboat.proto.v1.OperationResult.getDefaultInstance())
-                .build();
-        assertThatThrownBy(() -> WireDecoder.transaction(answer)).isInstanceOf(LongboatException.AnswerLost.class);
     }
 
     @Test

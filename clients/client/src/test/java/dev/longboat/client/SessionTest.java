@@ -3,6 +3,17 @@ package dev.longboat.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longboat.api.Condition;
+import dev.longboat.api.Key;
+import dev.longboat.api.Operation;
+import dev.longboat.api.OperationResult;
+import dev.longboat.api.RangeCursor;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.Transaction;
+import dev.longboat.api.Value;
+import dev.longboat.api.View;
+import dev.longboat.api.Watch;
+import dev.longboat.api.WatchQuery;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -54,7 +65,7 @@ final class SessionTest {
         try (Session session = client.session()) {
             long first =
                     session.put(Key.of("a"), Value.of("one")).join().written().revision();
-            session.put(Operation.put("a", "two").returningPrevious()).join();
+            session.put(Operation.put("a", "two")).join();
             assertThat(session.get(Key.of("a"), View.at(first))
                             .join()
                             .orElseThrow()
@@ -65,7 +76,7 @@ final class SessionTest {
                             .join()
                             .succeeded())
                     .isFalse();
-            assertThat(session.delete(Key.of("a")).join().deleted()).isTrue();
+            assertThat(session.delete(Key.of("a")).join().keys()).isEqualTo(1);
             assertThat(session.stat().join().revision()).isEqualTo(3);
         }
     }
@@ -84,7 +95,9 @@ final class SessionTest {
     @Test
     void operationThatFails_doesNotEndTheSession() {
         try (Session session = client.session()) {
-            assertThatThrownBy(() -> session.put(Key.of(""), Value.EMPTY).join())
+            assertThatThrownBy(() -> session.commit(
+                                    Transaction.of(Operation.put("twice", "1"), Operation.put("twice", "2")))
+                            .join())
                     .isInstanceOf(CompletionException.class)
                     .hasCauseInstanceOf(LongboatException.InvalidRequest.class);
             assertThat(session.get(Key.of("a")).join()).isEmpty();
@@ -110,7 +123,8 @@ final class SessionTest {
             assertThat(held).allMatch(CompletableFuture::isDone);
         }
         assertThat(server.door().sessionInFlightMax.get()).isEqualTo(3);
-        assertThat(server.store().get(Key.of("k3").wire(), dev.longboat.proto.v1.ReadView.getDefaultInstance()))
+        assertThat(server.store()
+                        .get(WireEncoder.key(Key.of("k3")), dev.longboat.proto.v1.ReadView.getDefaultInstance()))
                 .isEmpty();
     }
 

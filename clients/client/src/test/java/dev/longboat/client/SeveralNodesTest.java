@@ -5,6 +5,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
+import dev.longboat.api.KeptLease;
+import dev.longboat.api.Key;
+import dev.longboat.api.Operation;
+import dev.longboat.api.OperationResult;
+import dev.longboat.api.Outcome;
+import dev.longboat.api.Value;
+import dev.longboat.api.Watch;
+import dev.longboat.api.WatchEvent;
+import dev.longboat.api.WatchQuery;
+import dev.longboat.client.ClusterCalls.ClusterStatus;
+import dev.longboat.client.ClusterCalls.NodeState;
 import dev.longboat.proto.v1.LongboatGrpc;
 import dev.longboat.proto.v1.SetResponse;
 import dev.longboat.proto.v1.SetStreamHead;
@@ -121,7 +132,7 @@ class SeveralNodesTest {
                 new Metadata());
         call.request(2);
         call.sendMessage(SetStreamRequest.newBuilder()
-                .setHead(SetStreamHead.newBuilder().setKey(Key.of("k").wire()))
+                .setHead(SetStreamHead.newBuilder().setKey(WireEncoder.key(Key.of("k"))))
                 .build());
         call.halfClose();
         return new WeakReference<>(call);
@@ -277,7 +288,7 @@ class SeveralNodesTest {
     @Test
     void keptLease_isRenewedAtAnotherNode() {
         LeaseClock clock = new LeaseClock();
-        try (KeptLease kept = client.keepLease(Duration.ofDays(3), clock::now)) {
+        try (ServerLease kept = client.keepLease(Duration.ofDays(3), clock::now)) {
             killLeader();
             clock.advance(Duration.ofDays(1));
             while (third.calls() == 0) {

@@ -3,6 +3,11 @@ package dev.longboat.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.Value;
+import dev.longboat.client.SiteCalls.BroughtBack;
+import dev.longboat.client.SiteCalls.Conflict;
+import dev.longboat.client.SiteCalls.SiteStatus;
 import io.grpc.Status;
 import java.time.Duration;
 import java.util.OptionalLong;
@@ -51,7 +56,7 @@ final class SiteCallsTest {
     void conflicts_areOfAPrefixOrOfAKey() {
         server.sites().be("HEALTHY");
 
-        Conflict first = sites.conflicts(Key.of("pri")).conflicts().getFirst();
+        Conflict first = sites.conflicts(Key.of("pri").bytes()).conflicts().getFirst();
 
         assertThat(first.winner().beginning()).isEqualTo(Value.of("12"));
         assertThat(first.losers()).extracting(Conflict.Rival::site).containsExactly("oslo");

@@ -2,6 +2,10 @@ package dev.longboat.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longboat.api.Freshness;
+import dev.longboat.api.RangeCursor;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.client.ClusterCalls.NodeState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.StoreException;
+import dev.longboat.api.Value;
+import dev.longboat.api.View;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.FilterInputStream;
@@ -206,8 +211,8 @@ class StreamedValueTest {
     /// The sink has the beginning of a version that no longer exists.
     @Test
     void brokenDownload_whoseVersionWasRemovedMeanwhile_fails() {
-        List<Runnable> removals = List.of(() -> server.store().purge(key.wire()), () -> {
-            server.store().purge(key.wire());
+        List<Runnable> removals = List.of(() -> server.store().purge(WireEncoder.key(key)), () -> {
+            server.store().purge(WireEncoder.key(key));
             client.put(key, Value.wrap(noise(MIB + 1)));
         });
         for (Runnable removal : removals) {
@@ -220,8 +225,10 @@ class StreamedValueTest {
                 }
             };
             assertThatThrownBy(() -> client.getStream(key, View.NEWEST, sink, removing))
-                    .isInstanceOf(LongboatException.Conflict.class)
-                    .hasMessageContaining("was removed while it was read, after 786432 bytes");
+                    .isInstanceOfSatisfying(
+                            StoreException.class,
+                            gone -> assertThat(gone.kind()).isEqualTo(StoreException.Kind.FORGOTTEN))
+                    .hasMessageContaining("was removed, after 786432 bytes");
         }
     }
 

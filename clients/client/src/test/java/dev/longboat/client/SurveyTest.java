@@ -3,6 +3,21 @@ package dev.longboat.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longboat.api.Activity;
+import dev.longboat.api.FileUse;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.LargeChange;
+import dev.longboat.api.Operation;
+import dev.longboat.api.Revert;
+import dev.longboat.api.Reverted;
+import dev.longboat.api.Tally;
+import dev.longboat.api.Transaction;
+import dev.longboat.api.Undone;
+import dev.longboat.client.MonitorCalls.PulseSample;
+import dev.longboat.client.SurveyCalls.FolderEntry;
+import dev.longboat.client.SurveyCalls.FolderPage;
+import dev.longboat.client.SurveyCalls.FolderQuery;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -79,8 +94,8 @@ final class SurveyTest {
         FolderQuery query = FolderQuery.of("").at(then).limit(1);
         FolderPage page = client.survey().folder(query);
         entries.addAll(page.entries());
-        while (!page.isLast()) {
-            page = client.survey().folder(query.from(page.next()));
+        while (page.next().isPresent()) {
+            page = client.survey().folder(query.from(page.next().get()));
             entries.addAll(page.entries());
         }
         assertThat(page.revision()).isEqualTo(then);

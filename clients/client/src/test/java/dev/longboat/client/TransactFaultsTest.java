@@ -8,6 +8,7 @@ import io.grpc.Status.Code;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /// A transaction's function runs again only if nothing was written (OC3). The server breaks on
@@ -21,6 +22,12 @@ class TransactFaultsTest {
     void close() {
         client.close();
         server.close();
+    }
+
+    /// The server in memory begins at revision 0, which no transaction can pin.
+    @BeforeEach
+    void takeARevision() {
+        client.put("other", "v");
     }
 
     @Test

@@ -3,9 +3,17 @@ package dev.longboat.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longboat.api.Operation;
+import dev.longboat.api.StoreException;
+import dev.longboat.api.Transaction;
+import dev.longboat.api.Watch;
+import dev.longboat.api.WatchBatch;
+import dev.longboat.api.WatchEvent;
+import dev.longboat.api.WatchQuery;
 import dev.longboat.proto.v1.ErrorReason;
 import io.grpc.Status;
 import io.grpc.Status.Code;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -253,5 +261,26 @@ class WatchTest {
 
         Watch orphan = client.watchForever(WatchQuery.key("a"), unused -> client.close());
         assertThatThrownBy(orphan::hasNext).isInstanceOf(LongboatException.Cancelled.class);
+    }
+
+    @Test
+    void timeout_losesNoEvent_andTheRevisionIsWhatHasBeenReturned() {
+        long before = client.put("a", "one").revision();
+        Watch watch = client.watch(WatchQuery.prefix(""));
+        assertThat(watch.next(Duration.ofMillis(5))).isEqualTo(new WatchBatch(List.of(), before));
+
+        long written = client.put("a", "two").revision();
+        assertThat(watch.hasNext()).isTrue();
+        assertThat(watch.revision()).isEqualTo(before);
+        assertThat(watch.next(Duration.ofSeconds(Long.MAX_VALUE)).events())
+                .map(WatchEvent::revision)
+                .containsExactly(written);
+        assertThat(watch.revision()).isEqualTo(written);
+
+        watch.close();
+        assertThatThrownBy(() -> watch.next(Duration.ZERO))
+                .isInstanceOfSatisfying(
+                        StoreException.class,
+                        closed -> assertThat(closed.kind()).isEqualTo(StoreException.Kind.CLOSED));
     }
 }

@@ -1,11 +1,11 @@
 package dev.longboat.dist;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.Value;
 import dev.longboat.client.ClientOptions;
-import dev.longboat.client.Key;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.Multiplexing;
 import dev.longboat.client.Session;
-import dev.longboat.client.Value;
 import dev.longboat.console.ConsoleSites;
 import dev.longboat.server.node.EtcdTraining;
 import io.grpc.Grpc;

@@ -1,5 +1,7 @@
 package dev.longboat.mesh;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import java.util.List;
@@ -27,10 +29,13 @@ public record Share(List<String> prefixes) {
 
     /// Returns prefixes if one site may share them.
     ///
-    /// @throws IllegalArgumentException when they are too long
+    /// @throws IllegalArgumentException when they are too long, or have half a character
     static List<String> check(List<String> prefixes) {
         if (String.join(",", prefixes).length() > CHARS_MAX) {
             throw new IllegalArgumentException("the prefixes of a site have at most " + CHARS_MAX + " characters");
+        }
+        if (!prefixes.stream().allMatch(UTF_8.newEncoder()::canEncode)) {
+            throw new IllegalArgumentException("a prefix of a site has half of a surrogate pair");
         }
         return prefixes;
     }

@@ -1,6 +1,8 @@
 package dev.longboat.mesh;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.longboat.testkit.FuzzCorpus;
 import java.nio.file.Path;
@@ -25,5 +27,20 @@ final class MessageFuzzTest {
             outcomes.add(MessageFuzz.accepts(input));
         }
         assertThat(outcomes).contains(true, false);
+    }
+
+    @Test
+    void shareWithHalfACharacter_isRefused() {
+        String push = FuzzCorpus.at(Path.of("src/test/resources/fuzz/MESSAGE")).stream()
+                .filter(MessageFuzz::accepts)
+                .map(input -> new String(input, UTF_8))
+                .filter(text -> text.contains("\"share\":[\""))
+                .findFirst()
+                .orElseThrow();
+        byte[] half = push.replace("\"share\":[\"", "\"share\":[\"\\ud83d").getBytes(UTF_8);
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> MessageCodec.decode(half))
+                .withMessageContaining("half of a surrogate pair");
     }
 }

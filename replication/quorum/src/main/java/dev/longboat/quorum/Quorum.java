@@ -1,41 +1,58 @@
 package dev.longboat.quorum;
 
 import dev.longboat.api.Commit;
-import dev.longboat.api.Condition;
+import dev.longboat.api.HistoryPage;
+import dev.longboat.api.HistoryQuery;
+import dev.longboat.api.KeptLease;
 import dev.longboat.api.Key;
+import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyRange;
-import dev.longboat.api.NewValue;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.Lease;
+import dev.longboat.api.LeaseStatus;
 import dev.longboat.api.NotLeadingException;
-import dev.longboat.api.Operation;
-import dev.longboat.api.RevisionException;
+import dev.longboat.api.RangeCursor;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.Revert;
+import dev.longboat.api.Reverted;
 import dev.longboat.api.StoreClosedException;
+import dev.longboat.api.StoreException;
+import dev.longboat.api.Sweep;
+import dev.longboat.api.SweptBatch;
 import dev.longboat.api.Transaction;
-import dev.longboat.api.WatchBatch;
+import dev.longboat.api.Undo;
+import dev.longboat.api.Undone;
+import dev.longboat.api.View;
+import dev.longboat.api.Watch;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
-import dev.longboat.disk.Clock;
-import dev.longboat.engine.Snapshot;
+import dev.longboat.engine.Caller;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.engine.Watch;
+import dev.longboat.optimistic.AbstractStore;
+import dev.longboat.optimistic.Structures;
+import dev.longboat.optimistic.Transactor;
 import dev.longboat.peers.Entrance;
 import dev.longboat.peers.Member;
 import dev.longboat.peers.MemberOptions;
 import dev.longboat.peers.Plan;
 import dev.longboat.raft.Node;
-import java.io.Closeable;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InterruptedIOException;
-import java.nio.charset.StandardCharsets;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.locks.ReadWriteLock;
-import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
 
 /// One process's part of a store that several processes of an application hold together. It works
@@ -45,31 +62,36 @@ import java.util.function.Consumer;
 /// ```java
 /// String members = "a=localhost:7001,b=localhost:7002,c=localhost:7003";
 /// try (Quorum quorum = Quorum.open(directory, "a", members);
-///         Lock lead = quorum.lock("scheduler", Duration.ofSeconds(10))) {
+///         FencedLock lead = quorum.lock("scheduler", Duration.ofSeconds(10))) {
 ///     Operation plan = Operation.put("plan", "sail");
-///     quorum.store().commit(Transaction.when(lead.condition()).then(plan));
+///     quorum.commit(Transaction.when(lead.condition()).then(plan));
 /// }
 /// ```
-public final class Quorum implements Closeable {
+///
+/// A call that finds no leader for five seconds fails with a [NotLeadingException], but `lock`
+/// waits on. A lock with a time to live below ten seconds may be lost while the members elect a
+/// leader. A member that has been away for long gets a snapshot from the others; calls, maps,
+/// locks, queues, cursors and watches go on with it.
+public final class Quorum extends AbstractStore {
     private final Member member;
     private final Node node;
-    private final String name;
-    private final Clock clock = Clock.system();
+    private final MemberStores stores;
+    private final Transactor transactor;
+    private final Structures structures;
     private final QuorumDriver driver = new QuorumDriver();
-    private final Set<Lock> locks = ConcurrentHashMap.newKeySet();
     private final Set<Subscription> subscriptions = ConcurrentHashMap.newKeySet();
-
-    /// Attempts to take a lock share this, so that closing can wait for them.
-    private final ReadWriteLock attempts = new ReentrantReadWriteLock();
-
-    private volatile boolean isClosing;
 
     private Quorum(Member member, Node node, String name) {
         this.member = member;
         this.node = node;
-        this.name = name;
+        this.stores = new MemberStores(node);
+        this.transactor = node.transactor();
+        this.structures = new Structures(new QuorumPort(this, stores, transactor, name));
         node.observeWrites(done -> subscriptions.forEach(each -> each.noteWrite(done)));
-        var _ = node.ended().whenComplete((_, _) -> driver.end());
+        var _ = node.ended().whenComplete((_, _) -> {
+            driver.end();
+            structures.close(false);
+        });
     }
 
     /// Opens the part of this process, for members that all run on this machine. The first time,
@@ -102,11 +124,11 @@ public final class Quorum implements Closeable {
         }
     }
 
-    /// The store. A call that finds no leader for five seconds fails with a [NotLeadingException].
+    /// The store that this member has now, for what only a [Store] can do. Its calls join the
+    /// transactions of the quorum, and the other way round.
     ///
-    /// Ask for the store each time, and do not close it. A member that has been away for long gets
-    /// a snapshot from the others. The former store then refuses calls with a
-    /// [StoreClosedException].
+    /// Ask for the store each time, and do not close it. After the exchange for a snapshot, the
+    /// former store, its maps and its locks refuse calls with a [StoreClosedException].
     public Store store() {
         return node.store();
     }
@@ -122,90 +144,12 @@ public final class Quorum implements Closeable {
         return member.ended();
     }
 
-    /// Takes a lock, and waits for as long as somebody else has it or there is no leader. Whoever
-    /// is quickest gets it next. A lock is not reentrant.
-    ///
-    /// @param key exists while the lock is held, and has the name of this member as its value
-    /// @param ttl how long the lock outlives its holder. With less than ten seconds, it may be lost
-    ///     while the members elect a leader
-    /// @throws StoreClosedException when the quorum is closed or has ended
-    public Lock lock(String key, Duration ttl) throws InterruptedException {
-        while (!Thread.interrupted()) {
-            try {
-                long seen = store().revision();
-                Optional<Lock> lock = tryLock(key, ttl);
-                if (lock.isPresent()) {
-                    return lock.get();
-                }
-                awaitDelete(Key.of(key), seen);
-            } catch (NotLeadingException | StoreClosedException | RevisionException _) {
-                if (!driver.pause()) {
-                    throw new StoreClosedException("the quorum is closed");
-                }
-            }
-        }
-        throw new InterruptedException();
-    }
-
-    private void awaitDelete(Key key, long seen) {
-        try (Watch watch = store().watch(
-                                WatchQuery.of(KeyRange.only(key)).withoutPuts().from(seen + 1));
-                WatchBatch _ = watch.next()) {
-            // The key may be free now.
-        }
-    }
-
-    /// Like [#lock], but it tries only once.
-    ///
-    /// @return empty when somebody has the lock
-    /// @throws NotLeadingException when there is no leader. If the lock was taken nevertheless, it
-    ///     is free again after its time to live
-    /// @throws StoreClosedException when the quorum is being closed
-    public Optional<Lock> tryLock(String key, Duration ttl) {
-        attempts.readLock().lock();
-        try {
-            if (isClosing) {
-                throw new StoreClosedException("the quorum is closed");
-            }
-            return take(key, ttl);
-        } finally {
-            attempts.readLock().unlock();
-        }
-    }
-
-    private Optional<Lock> take(String key, Duration ttl) {
-        Store store = store();
-        long lease = store.drawLease();
-        long askedNanos = clock.monotonicNanos();
-        Commit commit = store.commit(Transaction.when(Condition.on(key).isAbsent())
-                .then(
-                        new Operation.Grant(lease, ttl.toMillis()),
-                        new Operation.Put(Key.of(key), NewValue.of(name.getBytes(StandardCharsets.UTF_8)), lease)));
-        if (!commit.succeeded()) {
-            return Optional.empty();
-        }
-        Lock lock = new Lock(node, clock, new Lock.Tenure(key, lease, commit.revision(), ttl), askedNanos);
-        locks.add(lock);
-        var _ = lock.lost().thenRun(() -> locks.remove(lock));
-        driver.start("quorum-lock", lock::keep);
-        return Optional.of(lock);
-    }
-
-    /// Returns the name of the member that has a lock now; empty when nobody has it. If the store
-    /// is being exchanged for a snapshot, this waits for the new one.
-    ///
-    /// @throws NotLeadingException when there is no leader
-    /// @throws StoreClosedException when the quorum is closed or has ended
+    /// Returns the name of the member that has a lock now; empty when nobody has it.
     public Optional<String> holder(String key) throws InterruptedException {
-        while (true) {
-            try {
-                return store().get(key).map(found -> found.value().text());
-            } catch (StoreClosedException e) {
-                if (!driver.pause()) {
-                    throw e;
-                }
-            }
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
         }
+        return get(key).map(found -> found.value().text());
     }
 
     /// Tells a listener of changes, on a thread of its own. A [Subscription] outlasts any outage.
@@ -214,39 +158,162 @@ public final class Quorum implements Closeable {
     ///     until it returns
     /// @throws NotLeadingException when the query begins now, and there is no leader
     public Subscription subscribe(WatchQuery query, Consumer<WatchEvent> listener) {
-        Subscription subscription =
-                new Subscription(node, driver, query.fromRevision() == 0 ? fromNow(query) : query, listener);
+        transactor.refuseInTransaction("a subscription");
+        WatchQuery rest = query.fromRevision() == 0 ? query.from(revision() + 1) : query;
+        Subscription subscription = new Subscription(node, driver, rest, listener);
         subscriptions.add(subscription);
         var _ = subscription.ended().whenComplete((_, _) -> subscriptions.remove(subscription));
         driver.start("quorum-watch", subscription::follow);
         return subscription;
     }
 
-    private WatchQuery fromNow(WatchQuery query) {
-        try (Snapshot now = store().snapshot()) {
-            return query.from(now.revision() + 1);
+    @Override
+    protected Structures structures() {
+        return structures;
+    }
+
+    @Override
+    protected Optional<KeyValue> getAlone(Key key, View view) {
+        return stores.call(store -> store.get(key, view).map(pair -> stores.lasting(store, pair)));
+    }
+
+    @Override
+    protected Optional<KeyVersion> getStreamAlone(Key key, View view, OutputStream sink) throws IOException {
+        return streamed(getAlone(key, view), sink);
+    }
+
+    @Override
+    protected RangeCursor rangeAlone(RangeQuery query) {
+        return new MemberCursor(stores, query);
+    }
+
+    @Override
+    protected long countAlone(RangeQuery query) {
+        return stores.call(store -> store.count(query));
+    }
+
+    @Override
+    protected long revisionAlone() {
+        return stores.await(Store::barrier);
+    }
+
+    @Override
+    protected Commit commitAlone(Transaction transaction) {
+        return stores.call(store -> stores.lasting(store, store.commit(transaction)));
+    }
+
+    @Override
+    protected long sweepAlone(KeyRange range, Sweep sweep) {
+        Caller caller = new Caller();
+        long keys = 0;
+        for (Optional<KeyRange> rest = Optional.of(range); rest.isPresent(); ) {
+            KeyRange part = rest.get();
+            SweptBatch batch =
+                    stores.await(store -> store.sweepBatchAsync(part, sweep, SweptBatch.KEYS_MAX, caller, "", _ -> {}));
+            keys += batch.keys();
+            rest = batch.rest();
         }
+        return keys;
+    }
+
+    /// An exchange of the store meanwhile fails it, because the stream cannot be read again.
+    @Override
+    public KeyVersion putStream(Key key, InputStream source) throws IOException {
+        try {
+            return stores.open().putStream(key, source);
+        } catch (StoreClosedException e) {
+            throw stores.shown(e);
+        }
+    }
+
+    /// An exchange of the store meanwhile fails it, because a repetition could overtake others.
+    @Override
+    public CompletableFuture<Commit> commitAsync(Transaction transaction) {
+        transactor.refuseInTransaction("a write that returns a future");
+        try {
+            Store store = stores.open();
+            return store.commitAsync(transaction)
+                    .exceptionallyCompose(e -> CompletableFuture.failedFuture(
+                            (e instanceof CompletionException ? e.getCause() : e) instanceof StoreClosedException closed
+                                    ? stores.shown(closed)
+                                    : e))
+                    .thenApply(commit -> stores.lasting(store, commit));
+        } catch (StoreException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    @Override
+    public Lease grant(Duration ttl) {
+        return stores.call(store -> store.grant(ttl));
+    }
+
+    @Override
+    public KeptLease keepLease(Duration ttl) {
+        return structures.keepLease(ttl);
+    }
+
+    @Override
+    public Optional<Duration> renew(long lease) {
+        return stores.call(store -> store.renew(lease));
+    }
+
+    @Override
+    public Optional<LeaseStatus> lease(long id) {
+        return stores.await(store -> store.leasesAsync(Math.max(id, 1) - 1, 1)).stream()
+                .filter(status -> status.lease().id() == id)
+                .findAny();
+    }
+
+    @Override
+    public long revoke(long lease) {
+        return stores.call(store -> store.revoke(lease));
+    }
+
+    @Override
+    public long revisionAt(Instant time) {
+        return stores.call(store -> store.revisionAt(time));
+    }
+
+    @Override
+    public HistoryPage history(HistoryQuery query) {
+        return stores.call(store -> {
+            HistoryPage page = store.history(query);
+            List<KeyEvent> events = page.events().stream()
+                    .map(event -> event instanceof KeyEvent.Put put
+                            ? new KeyEvent.Put(stores.lasting(store, put.pair()))
+                            : event)
+                    .toList();
+            return new HistoryPage(events, page.more());
+        });
+    }
+
+    @Override
+    public Watch watch(WatchQuery query) {
+        return MemberWatch.begin(stores, transactor, query);
+    }
+
+    @Override
+    public Undone undo(Undo undo) {
+        return inBatches(undo, rest -> stores.call(store -> store.undoBatch(rest, "")));
+    }
+
+    @Override
+    public Reverted revert(Revert revert) {
+        return stores.call(store -> store.revert(revert));
     }
 
     /// Releases the locks, hands over if this member leads the others, and closes it.
+    ///
+    /// @throws UncheckedIOException if the member cannot release its files
     @Override
-    public void close() throws IOException {
-        attempts.writeLock().lock();
-        try {
-            isClosing = true;
-        } finally {
-            attempts.writeLock().unlock();
-        }
-        releaseAll();
+    public void close() {
+        structures.close(true);
         member.retire().join();
-        member.close();
-    }
-
-    /// Releases the locks side by side, because each release may wait five seconds for a leader.
-    private void releaseAll() {
-        CompletableFuture.allOf(locks.stream()
-                        .map(lock -> CompletableFuture.runAsync(lock::close, work -> driver.start("quorum-lock", work)))
-                        .toArray(CompletableFuture<?>[]::new))
-                .join();
+        try {
+            member.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

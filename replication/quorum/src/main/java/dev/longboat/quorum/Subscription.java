@@ -3,11 +3,11 @@ package dev.longboat.quorum;
 import dev.longboat.api.Key;
 import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.StoreClosedException;
-import dev.longboat.api.WatchBatch;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.api.internal.PinnedBatch;
 import dev.longboat.engine.Store;
-import dev.longboat.engine.Watch;
+import dev.longboat.engine.StoreWatch;
 import dev.longboat.raft.Node;
 import java.time.Duration;
 import java.util.HashSet;
@@ -94,9 +94,9 @@ public final class Subscription implements AutoCloseable {
     private void followStore() throws InterruptedException {
         Store store = node.store();
         Optional<FailedCall> failed = Optional.empty();
-        try (Watch watch = store.watch(rest)) {
+        try (StoreWatch watch = store.watch(rest)) {
             while (!ended.isDone() && failed.isEmpty()) {
-                try (WatchBatch batch = watch.next(LOOK)) {
+                try (PinnedBatch batch = watch.poll(LOOK)) {
                     failed = tell(batch);
                 }
             }
@@ -111,7 +111,7 @@ public final class Subscription implements AutoCloseable {
     /// A call of the listener that has thrown.
     private record FailedCall(Key key, RuntimeException failure, ListenerWrites writes) {}
 
-    private Optional<FailedCall> tell(WatchBatch batch) {
+    private Optional<FailedCall> tell(PinnedBatch batch) {
         for (WatchEvent event : batch.events()) {
             moveTo(event.revision());
             if (!ended.isDone() && told.add(event.key())) {
@@ -152,8 +152,7 @@ public final class Subscription implements AutoCloseable {
             return;
         }
         if (!lackedLeader && store.equals(node.store())) {
-            throw new IllegalStateException(
-                    "the listener uses a closed store: ask the quorum for it each time", call.failure());
+            throw new IllegalStateException("the listener uses a closed store: call the quorum itself", call.failure());
         }
         if (call.writes().mayBeApplied(causes)) {
             LOGGER.log(

@@ -3,16 +3,30 @@ package dev.longboat.quorum;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longboat.api.Condition;
 import dev.longboat.api.Key;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.Lease;
+import dev.longboat.api.LeaseStatus;
+import dev.longboat.api.NewValue;
 import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.Operation;
+import dev.longboat.api.RangeCursor;
+import dev.longboat.api.RangeQuery;
 import dev.longboat.api.Retention;
 import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.StoreSettings;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.TrimSettings;
+import dev.longboat.api.Value;
+import dev.longboat.api.View;
+import dev.longboat.api.Watch;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.concurrent.Codec;
+import dev.longboat.concurrent.FencedLock;
+import dev.longboat.concurrent.StoreMap;
+import dev.longboat.concurrent.TypedStore;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.peers.Entrance;
@@ -71,7 +85,7 @@ final class QuorumTest {
     }
 
     @AfterEach
-    void close() throws IOException {
+    void close() {
         for (Quorum quorum : opened) {
             quorum.close();
         }
@@ -109,7 +123,7 @@ final class QuorumTest {
         Awaitility.await().ignoreExceptions().until(condition);
     }
 
-    private static boolean writes(Quorum quorum, Lock lock) {
+    private static boolean writes(Quorum quorum, FencedLock lock) {
         return quorum.store()
                 .commit(Transaction.when(lock.condition()).then(Operation.put("plan", "sail")))
                 .succeeded();
@@ -117,7 +131,7 @@ final class QuorumTest {
 
     /// QU1.
     @Test
-    void memberThatOpensWithOldOptions_changesNoSetting() throws IOException {
+    void memberThatOpensWithOldOptions_changesNoSetting() {
         List<Quorum> three = three();
         Store first = three.getFirst().store();
         await(() -> first.put("a", "1").revision() > 0);
@@ -140,21 +154,21 @@ final class QuorumTest {
     @Test
     void lock_goesToTheNextWhenItsQuorumIsClosed_andItsConditionFailsThen() throws Exception {
         List<Quorum> three = three();
-        Lock first = three.get(0).lock("lead", LONG);
-        Future<Lock> waiting = threads.submit(() -> three.get(1).lock("lead", LONG));
-        assertThat(three.get(2).tryLock("lead", LONG)).isEmpty();
+        FencedLock first = three.get(0).lock("lead", LONG);
+        Future<FencedLock> waiting = threads.submit(() -> three.get(1).lock("lead", LONG));
+        assertThat(three.get(2).tryLock("lead", Duration.ZERO, LONG)).isEmpty();
         assertThat(three.get(2).holder("lead")).contains("a");
         assertThat(writes(three.get(2), first)).isTrue();
         assertThat(waiting).isNotDone();
 
         three.get(0).close();
-        Lock second = waiting.get();
+        FencedLock second = waiting.get();
 
         assertThat(first.isHeld()).isFalse();
-        assertThat(second.fence()).isGreaterThan(first.fence());
+        assertThat(second.token()).isGreaterThan(first.token());
         assertThat(writes(three.get(2), first)).isFalse();
         assertThat(writes(three.get(2), second)).isTrue();
-        Future<Lock> inVain = threads.submit(() -> three.get(2).lock("lead", LONG));
+        Future<FencedLock> inVain = threads.submit(() -> three.get(2).lock("lead", LONG));
         three.get(2).close();
         assertThatThrownBy(inVain::get).hasCauseInstanceOf(StoreClosedException.class);
         assertThat(second.isHeld()).isTrue();
@@ -164,14 +178,14 @@ final class QuorumTest {
     @Test
     void lock_isLostWithTheMajority_andIsFreeWhenThatIsBack() throws Exception {
         List<Quorum> three = three();
-        Lock lock = three.get(0).lock("lead", Duration.ofSeconds(2));
+        FencedLock lock = three.get(0).lock("lead", Duration.ofSeconds(2));
 
         three.get(1).member().close();
         three.get(2).member().close();
         lock.lost().join();
 
         assertThat(lock.isHeld()).isFalse();
-        assertThat(open("b").lock("lead", LONG).fence()).isGreaterThan(lock.fence());
+        assertThat(open("b").lock("lead", LONG).token()).isGreaterThan(lock.token());
     }
 
     @Test
@@ -179,7 +193,7 @@ final class QuorumTest {
         List<Quorum> three = three();
         Quorum closing = three.get(0);
         List<String> keys = List.of("one", "two", "three", "four", "five", "six");
-        List<Future<Lock>> waiters = new ArrayList<>();
+        List<Future<FencedLock>> waiters = new ArrayList<>();
         for (String key : keys) {
             var _ = closing.lock(key, LONG);
             waiters.add(threads.submit(() -> closing.lock(key, LONG)));
@@ -188,7 +202,7 @@ final class QuorumTest {
         closing.close();
 
         assertThat(keys).allSatisfy(key -> assertThat(three.get(1).holder(key)).isEmpty());
-        for (Future<Lock> waiter : waiters) {
+        for (Future<FencedLock> waiter : waiters) {
             assertThatThrownBy(waiter::get).hasCauseInstanceOf(StoreClosedException.class);
         }
     }
@@ -219,12 +233,14 @@ final class QuorumTest {
 
     /// QU1.
     @Test
-    void lock_whoseKeyIsDeleted_isLostAtItsNextRenewal() {
+    void lock_whoseKeyIsDeleted_isLost() throws InterruptedException {
         List<Quorum> three = three();
-        Lock first = three.get(0).tryLock("lead", Duration.ofSeconds(10)).orElseThrow();
+        FencedLock first = three.get(0)
+                .tryLock("lead", Duration.ZERO, Duration.ofSeconds(10))
+                .orElseThrow();
 
         three.get(2).store().delete("lead");
-        Lock second = three.get(1).tryLock("lead", LONG).orElseThrow();
+        FencedLock second = three.get(1).tryLock("lead", Duration.ZERO, LONG).orElseThrow();
 
         Awaitility.await().until(first.lost()::isDone);
         assertThat(second.isHeld()).isTrue();
@@ -240,7 +256,7 @@ final class QuorumTest {
                 .filter(each -> each.member().here().getName().equals(name))
                 .findAny()
                 .orElseThrow();
-        Lock lock = leader.lock("lead", Duration.ofSeconds(3));
+        FencedLock lock = leader.lock("lead", Duration.ofSeconds(3));
 
         leader.store().put(Key.of("large"), new byte[20 << 20]);
 
@@ -250,9 +266,20 @@ final class QuorumTest {
     /// Opens the member c after it has missed some jobs. It is alone, so it keeps its old store.
     ///
     /// @param written is given the revisions of all jobs
-    private Quorum memberThatMustCopy(List<Long> written) throws IOException {
+    private Quorum memberThatMustCopy(List<Long> written) {
+        return memberThatMustCopy(written, _ -> {});
+    }
+
+    /// Without a leader, a member reads the past only if its last entry is in its tables.
+    private static void flush(Quorum member) {
+        var _ = member.store().space().vacuum().join();
+    }
+
+    /// @param beforeClosing is given the member c
+    private Quorum memberThatMustCopy(List<Long> written, Consumer<Quorum> beforeClosing) {
         List<Quorum> three = three();
         written.add(three.get(2).store().put("job/0", "").revision());
+        beforeClosing.accept(three.get(2));
         three.get(2).close();
         for (int i = 1; i < 30; i++) {
             written.add(three.get(0).store().put("job/" + i, "").revision());
@@ -275,6 +302,104 @@ final class QuorumTest {
                 .ignoreException(NotLeadingException.class)
                 .until(() -> late.holder("job/29").isPresent());
         assertThat(late.store()).isNotSameAs(old);
+    }
+
+    @Test
+    void whatWasOpenedBeforeAnExchange_goesOnAfterIt() throws Exception {
+        List<Long> written = new ArrayList<>();
+        Quorum late = memberThatMustCopy(written, QuorumTest::flush);
+        Store old = late.store();
+        StoreMap<String, String> jobs = late.map("job/", Codec.TEXT, Codec.TEXT);
+        Future<FencedLock> lead = threads.submit(() -> late.lock("lead", LONG));
+        List<Long> told = new ArrayList<>();
+        try (Watch watch = late.watch(WatchQuery.prefix("job/").from(1))) {
+            open("a");
+            while (told.size() < written.size()) {
+                watch.next().events().forEach(event -> told.add(event.revision()));
+            }
+        }
+
+        assertThat(told).isEqualTo(written);
+        assertThat(late.store()).isNotSameAs(old);
+        lead.get().requireHeld();
+        assertThat(jobs).hasSize(30);
+        assertThat(late.holder("lead")).contains("c");
+    }
+
+    @Test
+    void cursorAndValueOfTheFormerStore_areReadToTheirEnd() {
+        Value large = Value.of("sail".repeat(20_000));
+        List<Long> written = new ArrayList<>();
+        Quorum late = memberThatMustCopy(written, c -> {
+            List.of("doc/1", "doc/2", "doc/3").forEach(key -> c.put(Key.of(key), large));
+            flush(c);
+        });
+        Store old = late.store();
+        View then = View.at(written.getFirst() + 3);
+        try (RangeCursor docs = late.range(RangeQuery.prefix("doc/").in(then).withoutValues())) {
+            Value first = docs.next().value();
+            assertThat(first.isLoaded()).isFalse();
+
+            open("a");
+            await(() -> !late.store().equals(old) && late.member().here().getReady());
+
+            assertThat(first.text()).isEqualTo(large.text());
+            assertThat(docs.stream().map(pair -> pair.key().text())).containsExactly("doc/2", "doc/3");
+        }
+    }
+
+    /// Takes a lock by the transaction that a member of 1.5.0 sends.
+    private static boolean locksAsFormerRelease(Store store, long lease) {
+        return store.commit(Transaction.when(Condition.on("lead").isAbsent())
+                        .then(
+                                new Operation.Grant(lease, LONG.toMillis()),
+                                new Operation.Put(Key.of("lead"), NewValue.of(new byte[] {'a'}), lease)))
+                .succeeded();
+    }
+
+    /// QU1.
+    @Test
+    void lock_excludesAMemberOfTheFormerRelease_andTheOtherWayRound() throws Exception {
+        List<Quorum> three = three();
+        Store former = three.get(0).store();
+        long lease = former.drawLease();
+        assertThat(locksAsFormerRelease(former, lease)).isTrue();
+        assertThat(three.get(1).tryLock("lead", Duration.ZERO)).isEmpty();
+        assertThat(three.get(1).holder("lead")).contains("a");
+        Future<FencedLock> waiting = threads.submit(() -> three.get(1).lock("lead", LONG));
+
+        assertThat(former.revoke(lease)).isEqualTo(1);
+
+        try (FencedLock lock = waiting.get()) {
+            assertThat(locksAsFormerRelease(former, former.drawLease())).isFalse();
+            KeyValue held = former.get("lead").orElseThrow();
+            assertThat(held.value().text()).isEqualTo("b");
+            assertThat(held.version().createRevision()).isEqualTo(lock.token());
+        }
+        assertThat(locksAsFormerRelease(former, former.drawLease())).isTrue();
+    }
+
+    /// QU3.
+    @Test
+    void quorumAndItsStore_shareOneTransaction_andReadsAreFreshEverywhere() {
+        List<Quorum> three = three();
+        Quorum a = three.getFirst();
+        for (TypedStore outer : List.<TypedStore>of(a, a.store())) {
+            assertThatThrownBy(() -> outer.atomically(() -> {
+                        a.increment("n");
+                        assertThat(a.store().increment("n")).isEqualTo(2);
+                        throw new ArithmeticException();
+                    }))
+                    .isInstanceOf(ArithmeticException.class);
+        }
+        assertThat(a.get("n")).isEmpty();
+
+        Lease lease = a.grant(LONG);
+        long revision = a.put("n", "1").revision();
+        assertThat(three).allSatisfy(each -> {
+            assertThat(each.revision()).isEqualTo(revision);
+            assertThat(each.lease(lease.id()).map(LeaseStatus::lease)).contains(lease);
+        });
     }
 
     /// QU2.

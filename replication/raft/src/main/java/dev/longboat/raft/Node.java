@@ -14,6 +14,7 @@ import dev.longboat.engine.Features;
 import dev.longboat.engine.Replica;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreSeed;
+import dev.longboat.optimistic.Transactor;
 import dev.longboat.raft.internal.DamageReport;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -60,6 +61,7 @@ public final class Node implements AutoCloseable {
     private final boolean outlivesItsStore;
 
     private final Inbox inbox = new Inbox();
+    private final Transactor transactor = new Transactor();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private volatile RaftReplica raftReplica;
     private volatile NodeStatus status;
@@ -320,6 +322,13 @@ public final class Node implements AutoCloseable {
         writeObserver = observer;
     }
 
+    /// Returns what runs the transactions of all stores that this node has, one after the other. A
+    /// quorum needs it; programs have no use for it.
+    @SuppressWarnings("exports")
+    public Transactor transactor() {
+        return transactor;
+    }
+
     /// The features that the store uses. A node without one of them cannot hold it.
     public Features featuresInUse() {
         return raftReplica.featuresInUse();
@@ -540,6 +549,11 @@ public final class Node implements AutoCloseable {
         @Override
         public void beforeDamagedEndIsCut(String description) throws IOException {
             opener.mark(description);
+        }
+
+        @Override
+        public Transactor transactor() {
+            return transactor;
         }
 
         @Override

@@ -58,7 +58,7 @@ enum ClusterBug implements Property {
             Mutation.dropped("raft.ReadIndexQueue", "take", "Message$ReadIndexReply.index")),
     READ_RIDES_ON_AN_OLD_ANSWER(Mutation.dropped("raft.ReadIndexQueue", "nextQuestion", "MessageSender.draw")),
     READ_PASSES_NO_BARRIER(Mutation.dropped("engine.internal.read.ReadPath", "begin", "ReadBarrier.awaitCurrent")),
-    WATCH_GOES_BACK_AT_A_NODE_THAT_LAGS(Mutation.dropped("engine.Watch", "begin", "ReadBarrier.awaitRevision")),
+    WATCH_GOES_BACK_AT_A_NODE_THAT_LAGS(Mutation.dropped("engine.StoreWatch", "begin", "ReadBarrier.awaitRevision")),
     AGE_STANDS_STILL(Mutation.dropped("engine.ReplicaWriter", "isConfirmedWithin", "Clock.monotonicNanos")),
     AGE_COUNTS_FROM_A_BEAT_TOO_LATE(Mutation.replaced("raft.ReadIndexQueue", "pass", "Replica.caughtUp")),
     WANTED_REVISION_IS_OVERLOOKED(Mutation.dropped("engine.ReplicaWriter", "isFresh", "Freshness$AtLeast.revision")),

@@ -69,7 +69,7 @@ final class PrefixRules {
             } else if (samples.oneIn(3)) {
                 long then = Math.max(store.oldestRevision(), store.revision() - samples.below(30));
                 List<Key> forgotten = store.prefixHorizons().forgottenAt(FOLDER, then);
-                if (store.revert(Revert.to(FOLDER, then), forgotten, "").keys() > 0 && !forgotten.isEmpty()) {
+                if (store.revert(Revert.to(FOLDER, then).without(forgotten), "").keys() > 0 && !forgotten.isEmpty()) {
                     world.note("reverts without a prefix", forgotten);
                 }
             } else {

@@ -13,7 +13,7 @@ import dev.longboat.api.WatchQuery;
 import dev.longboat.engine.Snapshot;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.engine.Watch;
+import dev.longboat.engine.StoreWatch;
 import dev.longboat.raft.RepairState.Action;
 import dev.longboat.raft.RepairState.Fault;
 import java.io.IOException;
@@ -62,7 +62,7 @@ final class RepairStateTest {
             store.put(user, new byte[1]);
             long revision = store.put(key, new byte[1]).revision();
             AtomicBoolean isWoken = new AtomicBoolean();
-            try (Watch watch = store.watch(WatchQuery.prefix(""), () -> isWoken.set(true));
+            try (StoreWatch watch = store.watch(WatchQuery.prefix(""), () -> isWoken.set(true));
                     Snapshot earlier = store.snapshot()) {
                 trio.node(odd).noteDiffers(true);
                 trio.runUntil(isWoken::get);

@@ -54,12 +54,10 @@ final class TrimStateFeatureTest {
         assertThatThrownBy(() -> follower.revert(KeyRange.all(), 2))
                 .isInstanceOfSatisfying(
                         RevisionException.class, e -> assertThat(e.prefix()).contains(prefix));
-        assertThat(follower.undos()
-                        .without(List.of(prefix))
-                        .run(Undo.of(Revisions.of(4)), "")
+        assertThat(follower.undo(Undo.of(Revisions.of(4)).without(List.of(prefix)))
                         .keys())
                 .isEqualTo(1);
-        assertThat(follower.revert(Revert.to(KeyRange.all(), 2), List.of(prefix), "")
+        assertThat(follower.revert(Revert.to(KeyRange.all(), 2).without(List.of(prefix)), "")
                         .keys())
                 .isEqualTo(1);
         for (NodeId id : all) {

@@ -28,7 +28,7 @@ final class UndoSetTest {
             follower.put("b", "stays");
             long last = follower.put("a", "worse").revision();
 
-            Undone done = follower.undo(new Undo(Revisions.between(first, last), KeyRange.prefix("a")));
+            Undone done = follower.undo(Undo.of(Revisions.between(first, last)).within(KeyRange.prefix("a")));
 
             assertThat(done).isEqualTo(new Undone(last + 1, 1, 0, 0, List.of()));
             assertThat(trio.followers())

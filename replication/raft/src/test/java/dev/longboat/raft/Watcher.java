@@ -3,11 +3,11 @@ package dev.longboat.raft;
 import dev.longboat.api.CorruptionException;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
-import dev.longboat.api.WatchBatch;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.api.internal.PinnedBatch;
 import dev.longboat.engine.Store;
-import dev.longboat.engine.Watch;
+import dev.longboat.engine.StoreWatch;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
@@ -22,7 +22,7 @@ final class Watcher {
     private final World world;
     private final Ledger ledger;
     private @Nullable Store watched;
-    private @Nullable Watch watch;
+    private @Nullable StoreWatch watch;
     private long told = 1;
 
     Watcher(World world, Ledger ledger) {
@@ -35,7 +35,7 @@ final class Watcher {
         long oldest = Math.max(store.oldestRevision(), store.prefixHorizons().oldestRevision(KeyRange.all()));
         if (watch == null || !store.equals(watched) || told < oldest) {
             long from = Math.max(told, oldest) + 1;
-            Watch next = store.watch(WatchQuery.of(KeyRange.all()).from(from));
+            StoreWatch next = store.watch(WatchQuery.of(KeyRange.all()).from(from));
             if (watch != null) {
                 watch.close();
             }
@@ -44,7 +44,7 @@ final class Watcher {
             told = from - 1;
         }
         for (boolean more = true; more; ) {
-            try (WatchBatch batch = watch.poll()) {
+            try (PinnedBatch batch = watch.poll()) {
                 tell(batch);
                 more = batch.more();
             } catch (CorruptionException e) {
@@ -55,7 +55,7 @@ final class Watcher {
         world.require(told >= store.revision(), () -> "a watch stays at revision " + told);
     }
 
-    private void tell(WatchBatch batch) {
+    private void tell(PinnedBatch batch) {
         world.require(batch.revision() >= told, () -> "a watch goes back behind revision " + told);
         Deque<WatchEvent> events = new ArrayDeque<>(batch.events());
         while (told < batch.revision()) {

@@ -189,7 +189,7 @@ record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
                     history.wholeTransactions(RevertCalls.revisions(question).toString()));
             moment = whole.first() - 1;
             out = LeftOut.ifAsked(question, moment);
-            Undone counts = store.undos().without(out.prefixes()).foresee(new Undo(whole, keys), this::add);
+            Undone counts = store.undos().foresee(new Undo(whole, keys, out.prefixes()), this::add);
             left += counts.left();
             leftKeys.addAll(counts.leftKeys());
         }
@@ -199,8 +199,7 @@ record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
             moment = history.wholeMoment(asked.revision());
             out = LeftOut.ifAsked(question, moment);
             Reverted counts = store.foreseeRevert(
-                    new Revert(keys, moment, asked.keepsNewer(), 0),
-                    out.prefixes(),
+                    new Revert(keys, moment, asked.keepsNewer(), 0, out.prefixes()),
                     key -> add(key, exists(key, moment) ? moment : 0));
             left += counts.unknown();
             leftKeys.addAll(counts.unknownKeys());

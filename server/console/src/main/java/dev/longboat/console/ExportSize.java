@@ -49,11 +49,11 @@ record ExportSize(long revision, long keys, long valueBytes, long leased, long l
         return new ExportSize(snapshot.revision(), keys, valueBytes, leased, longestBytes);
     }
 
-    private static void checkLength(KeyVersion version) {
+    static void checkLength(KeyVersion version) {
         if (version.valueBytes() > Pair.VALUE_BYTES_MAX) {
             throw new RefusedException(Failure.of(
                     ErrorReason.VALUE_TOO_LARGE,
-                    "the value of " + version.key().text() + " is longer than " + Pair.VALUE_BYTES_MAX
+                    "the value of " + version.key() + " is longer than " + Pair.VALUE_BYTES_MAX
                             + " bytes, which no export takes; lbclient export leaves it out",
                     "bytes_max",
                     Pair.VALUE_BYTES_MAX));

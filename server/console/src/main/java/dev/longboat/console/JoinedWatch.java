@@ -4,11 +4,11 @@ import dev.longboat.access.GuardedStore;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.PrefixHorizons;
-import dev.longboat.api.WatchBatch;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.api.internal.PinnedBatch;
 import dev.longboat.calls.ConnectionBudget;
-import dev.longboat.engine.Watch;
+import dev.longboat.engine.StoreWatch;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -27,17 +27,17 @@ final class JoinedWatch implements AutoCloseable {
 
     /// One of the ranges. Confined to one thread at a time.
     private static final class Part implements AutoCloseable {
-        private final Watch watch;
+        private final StoreWatch watch;
         private final ConnectionBudget budget;
 
         /// The last events that the watch has reported, with their values. Their bytes are
         /// counted until all of them have been told.
-        private WatchBatch batch = new WatchBatch(List.of(), 0, true, () -> {});
+        private PinnedBatch batch = new PinnedBatch(List.of(), 0, true, () -> {});
 
         private long heldBytes;
         private int told;
 
-        Part(Watch watch, ConnectionBudget budget) {
+        Part(StoreWatch watch, ConnectionBudget budget) {
             this.watch = watch;
             this.budget = budget;
             watch.belongsTo(budget.caller());
@@ -64,7 +64,8 @@ final class JoinedWatch implements AutoCloseable {
                 letGo();
                 batch = watch.pollPart(budget.room() / 2 / parts);
                 long eventBytes = batch.events().stream()
-                        .mapToLong(event -> WatchBatch.EVENT_BYTES + event.key().size())
+                        .mapToLong(
+                                event -> PinnedBatch.EVENT_BYTES + event.key().size())
                         .sum();
                 hold(eventBytes + watch.bytesKept());
             }
@@ -72,7 +73,7 @@ final class JoinedWatch implements AutoCloseable {
 
         private void letGo() {
             batch.close();
-            batch = new WatchBatch(List.of(), batch.revision(), batch.more(), () -> {});
+            batch = new PinnedBatch(List.of(), batch.revision(), batch.more(), () -> {});
             told = 0;
             hold(watch.bytesKept());
         }
@@ -173,12 +174,12 @@ final class JoinedWatch implements AutoCloseable {
         return parts.stream().allMatch(Part::isTold);
     }
 
-    /// See [Watch#isInThePast()].
+    /// See [StoreWatch#isInThePast()].
     boolean isInThePast() {
         return parts.stream().anyMatch(part -> part.watch.isInThePast());
     }
 
-    /// See [Watch#isInTheWay()].
+    /// See [StoreWatch#isInTheWay()].
     boolean isInTheWay() {
         return parts.stream().anyMatch(part -> part.watch.isInTheWay());
     }

@@ -68,12 +68,12 @@ record KubeStorage(Question question, String prefix) implements Storage, Target 
     public long oldestRevision() {
         return Math.max(
                 question.store().oldestRevision(),
-                question.store().prefixHorizons().oldestRevision(KeyRange.between(prefix, prefix + '\0')));
+                question.store().prefixHorizons().oldestRevision(KeyRange.between(absolute(""), absolute("\0"))));
     }
 
     @Override
     public List<String> forgottenAt(long revision) {
-        return question.store().prefixHorizons().forgottenAt(KeyRange.prefix(prefix), revision).stream()
+        return question.store().prefixHorizons().forgottenAt(KeyRange.prefix(absolute("")), revision).stream()
                 .map(it -> new String(it.bytes(), UTF_8))
                 .toList();
     }
@@ -94,7 +94,7 @@ record KubeStorage(Question question, String prefix) implements Storage, Target 
 
     @Override
     public boolean mayRead(String folder) {
-        return question.store().principal().rights().allow(Right.READ, KeyRange.prefix(prefix + folder));
+        return question.store().principal().rights().allow(Right.READ, KeyRange.prefix(absolute(folder)));
     }
 
     @Override
@@ -106,7 +106,7 @@ record KubeStorage(Question question, String prefix) implements Storage, Target 
 
     @Override
     public Optional<Version> get(String key, long revision) {
-        return question.store().get(Key.of(prefix + key), View.at(revision)).map(pair -> version(pair, true));
+        return question.store().get(Key.of(absolute(key)), View.at(revision)).map(pair -> version(pair, true));
     }
 
     @Override
@@ -115,7 +115,7 @@ record KubeStorage(Question question, String prefix) implements Storage, Target 
     }
 
     private Stream<KeyValue> pairs(String folder, long revision) {
-        KeyRange keys = KeyRange.prefix(prefix + folder);
+        KeyRange keys = KeyRange.prefix(absolute(folder));
         question.store().requireReading(keys);
         GuardedSnapshot snapshot = question.store().snapshot(View.at(revision));
         KeyCursor cursor = new PartsCursor(snapshot.prefixHorizons().keptAt(keys, revision), snapshot::keys);
@@ -129,7 +129,7 @@ record KubeStorage(Question question, String prefix) implements Storage, Target 
     @Override
     public List<Version> historyPage(String key, long before, int limit) {
         try (GuardedSnapshot now = question.store().snapshot()) {
-            return now.history(Key.of(prefix + key), before, limit).stream()
+            return now.history(Key.of(absolute(key)), before, limit).stream()
                     .map(event -> change(event, true))
                     .toList();
         }
@@ -138,7 +138,7 @@ record KubeStorage(Question question, String prefix) implements Storage, Target 
     @Override
     public void forEachLastChange(String folder, Predicate<String> isWanted, Consumer<Version> visitor) {
         try (GuardedSnapshot now = question.store().snapshot();
-                EventCursor events = now.events(KeyRange.prefix(prefix + folder), 0)) {
+                EventCursor events = now.events(KeyRange.prefix(absolute(folder)), 0)) {
             for (; events.next(); events.skipKey()) {
                 Version last = change(events.current(), false);
                 if (isWanted.test(last.key())) {
@@ -154,7 +154,7 @@ record KubeStorage(Question question, String prefix) implements Storage, Target 
             String from, String to, long after, long until, BiConsumer<Optional<Version>, Version> visitor) {
         try (GuardedSnapshot end = question.store().snapshot(View.at(until))) {
             end.prefixHorizons()
-                    .keptAt(KeyRange.between(prefix + from, prefix + to), after)
+                    .keptAt(KeyRange.between(absolute(from), absolute(to)), after)
                     .forEach(part -> forEachWrite(end, part, after, visitor));
         }
     }
@@ -194,7 +194,7 @@ record KubeStorage(Question question, String prefix) implements Storage, Target 
         List<Condition> conditions = new ArrayList<>();
         List<Operation> puts = new ArrayList<>();
         for (Write write : writes) {
-            Key key = Key.of(prefix + write.key());
+            Key key = Key.of(absolute(write.key()));
             conditions.add(Condition.on(key).revision(Condition.Is.EQUAL, write.expectedRevision()));
             puts.add(new Operation.Put(key, NewValue.of(write.value())));
         }
@@ -203,6 +203,12 @@ record KubeStorage(Question question, String prefix) implements Storage, Target 
                         .succeeded()
                 ? Target.Outcome.COMMITTED
                 : Target.Outcome.CONFLICT;
+    }
+
+    /// A name from a question or from a stored object may have half a character. It becomes `?`,
+    /// which no name in Kubernetes has.
+    private byte[] absolute(String key) {
+        return (prefix + key).getBytes(UTF_8);
     }
 
     private String relative(Key key) {

@@ -46,7 +46,7 @@ record RevertCalls(CommitTimes times) {
     Object plan(Question question) {
         Revert revert = wish(question);
         LeftOut out = LeftOut.ifAsked(question, revert.revision());
-        Preview preview = Preview.of(question.store(), revert, out.prefixes(), ITEMS_MAX);
+        Preview preview = Preview.of(question.store(), revert.without(out.prefixes()), ITEMS_MAX);
         Reverted counts = preview.counts();
         ValueReading values = ValueReading.whole();
         Rows items = Rows.main();
@@ -102,7 +102,7 @@ record RevertCalls(CommitTimes times) {
         }
         Revert revert = wish(question);
         LeftOut out = LeftOut.ifAsked(question, revert.revision());
-        Reverted reverted = question.store().revert(revert, out.prefixes());
+        Reverted reverted = question.store().revert(revert.without(out.prefixes()));
         return new Done(
                 made(reverted.revision()),
                 reverted.keys(),
@@ -135,7 +135,7 @@ record RevertCalls(CommitTimes times) {
                 && question.bytes("prefix").isEmpty();
         Undone undone = isOneWhole
                 ? question.store().undo(revisions(question).first())
-                : question.store().undos().without(out.prefixes()).run(new Undo(revisions(question), question.keys()));
+                : question.store().undos().run(new Undo(revisions(question), question.keys(), out.prefixes()));
         return new Back(
                 made(undone.revision()), undone.keys(), undone.left(), Rows.names(undone.leftKeys()), out.shown());
     }
@@ -146,7 +146,7 @@ record RevertCalls(CommitTimes times) {
     static Object undoPlan(Question question) {
         LeftOut out = LeftOut.ifAsked(question, revisions(question).first() - 1);
         UndoPreview preview = UndoPreview.of(
-                question.store(), new Undo(revisions(question), question.keys()), out.prefixes(), ITEMS_MAX);
+                question.store(), new Undo(revisions(question), question.keys(), out.prefixes()), ITEMS_MAX);
         ValueReading values = ValueReading.whole();
         Rows items = Rows.main();
         boolean _ = preview.items().stream().map(item -> item(item, values)).allMatch(items::add);

@@ -1,5 +1,7 @@
 package dev.longboat.console;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.longboat.access.GuardedSnapshot;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.api.KeyCursor;
@@ -33,7 +35,12 @@ record ShownGap(String prefix, long after, Optional<Long> until, long fromMs, lo
                         ? new byte[0]
                         : keys.current().value().bytes();
                 CopyGap.decode(new Version(
-                                it.key().text(), it.revision(), it.createRevision(), it.ordinal(), it.stampMs(), line))
+                                new String(it.key().bytes(), UTF_8),
+                                it.revision(),
+                                it.createRevision(),
+                                it.ordinal(),
+                                it.stampMs(),
+                                line))
                         .filter(gap -> gap.until() > whole.oldestRevision())
                         .map(ShownGap::of)
                         .ifPresent(gaps::add);

@@ -120,7 +120,7 @@ final class ValueCalls {
 
     /// Returns the last part of a key, encoded as RFC 8187 wants it.
     private static String fileName(Key key) {
-        String text = key.text();
+        String text = new String(key.bytes(), UTF_8);
         String name = text.substring(text.lastIndexOf('/') + 1);
         String end = name.substring(Math.max(0, name.length() - FILE_NAME_MAX));
         return end.isEmpty()

@@ -1,11 +1,16 @@
 package dev.longboat.console;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.api.Key;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.Value;
+import dev.longboat.calls.RefusedException;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.formats.Pair;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -201,5 +206,44 @@ final class PlainRoutesTest {
                     "/entries", "search", "WÄHR", "ignore_case", 1, "in_values", 1, "at", then, "differs", differs);
             assertThat(found.document().findValuesAsString("key")).containsExactly("note");
         }
+    }
+
+    @Test
+    void gapOfACopyWithABinaryPrefix_isShown() {
+        Key gap = Key.of(".longboat/import/gap/1:\u00ff".getBytes(ISO_8859_1));
+        console.store.put(gap, Value.of("open since=5000"));
+        console.store.put(gap, Value.of("closed since=5000"));
+
+        assertThat(curl.get("/moment").number("/gaps/0/from_ms")).isEqualTo(5000);
+    }
+
+    /// Returns the answer to the undo of revision 3, or its refusal.
+    private String kubeUndo(String field, String text) {
+        byte[] json = "{\"burst\":3,\"%s\":\"%s\"}".formatted(field, text).getBytes(ISO_8859_1);
+        try {
+            return curl.send("POST", "/kube/undo", json).document().toString();
+        } catch (RefusedException e) {
+            return "refused: " + e.failure().reason();
+        }
+    }
+
+    @Test
+    void halfACharacterInAQuestionAboutKubernetes_isAnsweredLikeAQuestionMark() {
+        console.store.put("/registry/pods/a/b", "{}");
+        console.store.delete("/registry/pods/a/b");
+
+        for (String field : List.of("etcd_prefix", "namespace")) {
+            assertThat(kubeUndo(field, "\\ud83d")).isEqualTo(kubeUndo(field, "?"));
+        }
+    }
+
+    @Test
+    void exportOfATooLongValueWithABinaryKey_isRefused() {
+        Key key = Key.of(new byte[] {(byte) 0xff});
+        KeyVersion version = new KeyVersion(key, 2, 0, 2, 1, 1, 0, 0, "", Pair.VALUE_BYTES_MAX + 1L);
+
+        assertThatThrownBy(() -> ExportSize.checkLength(version))
+                .isInstanceOf(RefusedException.class)
+                .hasMessageContaining("the value of \\xff is longer");
     }
 }

@@ -98,4 +98,11 @@ final class ValueCallsTest {
         assertThat(list.document().path("rows").valueStream().map(row -> row.has("value_cut")))
                 .containsExactly(true, true, false);
     }
+
+    @Test
+    void downloadOfABinaryKey_isNamedWithAReplacement() {
+        console.store.put(Key.of(new byte[] {'a', (byte) 0xff}), new byte[] {1});
+        assertThat(page.get("/value/raw", "key_base64", "Yf8").header("Content-Disposition"))
+                .isEqualTo("attachment; filename*=UTF-8''a%EF%BF%BD");
+    }
 }

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.PrefixHorizons;
-import dev.longboat.api.WatchBatch;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.api.internal.PinnedBatch;
 import dev.longboat.calls.CallStatistics;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.engine.Watch;
+import dev.longboat.engine.StoreWatch;
 import dev.longboat.testkit.SimDisk;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -88,8 +88,9 @@ final class WatchCostTest {
         try (JoinedWatch many = JoinedWatch.open(
                 console.access.withoutCredentials(), ranges, 2, PrefixHorizons.NONE, page.connectionBudget())) {
             assertThat(many.next()).isPresent();
-            try (Watch other = console.store.watch(WatchQuery.of(KeyRange.all()).from(2));
-                    WatchBatch batch = other.poll()) {
+            try (StoreWatch other =
+                            console.store.watch(WatchQuery.of(KeyRange.all()).from(2));
+                    PinnedBatch batch = other.poll()) {
                 assertThat(batch.events()).hasSizeGreaterThan(15);
             }
         }

@@ -14,8 +14,8 @@ import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.Transaction;
-import dev.longboat.api.WatchBatch;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.api.internal.PinnedBatch;
 import dev.longboat.calls.CallResources;
 import dev.longboat.calls.Failure;
 import dev.longboat.calls.Failures;
@@ -25,7 +25,7 @@ import dev.longboat.calls.RefusedException;
 import dev.longboat.calls.Reply;
 import dev.longboat.calls.Responder;
 import dev.longboat.calls.Writing;
-import dev.longboat.engine.Watch;
+import dev.longboat.engine.StoreWatch;
 import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,7 +57,7 @@ final class Candidacy {
     private final Responder responder;
     private final Response response;
     private final Executor readers;
-    private final List<Watch> watches = new ArrayList<>();
+    private final List<StoreWatch> watches = new ArrayList<>();
     private final Runnable whenDraining = this::wake;
 
     /// Completes when there is a reason to look again.
@@ -162,9 +162,9 @@ final class Candidacy {
     /// Has the candidacy woken when a key changes after a revision.
     private void awaitEnd(GuardedStore store, Key key, long revision) {
         try {
-            Watch watch = store.watch(WatchQuery.of(KeyRange.only(key)).from(revision + 1), this::wake);
+            StoreWatch watch = store.watch(WatchQuery.of(KeyRange.only(key)).from(revision + 1), this::wake);
             watches.add(watch);
-            try (WatchBatch first = watch.poll()) {
+            try (PinnedBatch first = watch.poll()) {
                 if (first.more() || !first.events().isEmpty()) {
                     wake();
                 }
@@ -175,7 +175,7 @@ final class Candidacy {
     }
 
     private void closeWatches() {
-        watches.forEach(Watch::close);
+        watches.forEach(StoreWatch::close);
         watches.clear();
     }
 

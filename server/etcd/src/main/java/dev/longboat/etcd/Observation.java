@@ -5,12 +5,12 @@ import dev.longboat.access.GuardedStore;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.View;
-import dev.longboat.api.WatchBatch;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.api.internal.PinnedBatch;
 import dev.longboat.calls.Limits;
 import dev.longboat.calls.Reply;
-import dev.longboat.engine.Watch;
+import dev.longboat.engine.StoreWatch;
 import dev.longboat.etcdproto.LeaderResponse;
 import dev.longboat.grpc.method.ReplySource;
 import java.util.Optional;
@@ -24,7 +24,7 @@ final class Observation implements ReplySource {
     private final Candidates candidates;
     private final GuardedStore store;
     private final Runnable signal;
-    private final Watch watch;
+    private final StoreWatch watch;
 
     /// The revision at which the leader was last looked up, or is to be at first.
     private long known;
@@ -62,7 +62,7 @@ final class Observation implements ReplySource {
             return lookUp(known);
         }
         // So small a part has the events of one revision at most.
-        try (WatchBatch batch = watch.pollPart(1)) {
+        try (PinnedBatch batch = watch.pollPart(1)) {
             if (batch.more()) {
                 signal.run();
             }

@@ -3,11 +3,11 @@ package dev.longboat.etcd;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.RevisionException;
-import dev.longboat.api.WatchBatch;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.api.internal.PinnedBatch;
 import dev.longboat.calls.ConnectionBudget;
-import dev.longboat.engine.Watch;
+import dev.longboat.engine.StoreWatch;
 import dev.longboat.etcd.metrics.SizeRefusals;
 import dev.longboat.etcdproto.Event;
 import dev.longboat.etcdproto.WatchCreateRequest;
@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// One watcher of a [WatchStream]: it turns what a [Watch] reports into responses. It reads a
+/// One watcher of a [WatchStream]: it turns what a [StoreWatch] reports into responses. It reads a
 /// revision in parts, and keeps their events until the revision is whole or they fill a fragment.
 ///
 /// Confined to one thread at a time, except [#wake()] and [#isInTheWay()].
@@ -53,7 +53,7 @@ final class Watcher implements AutoCloseable {
     private long responseBytesMax;
 
     /// Null before it begins and after it has ended.
-    private volatile @Nullable Watch watch;
+    private volatile @Nullable StoreWatch watch;
 
     /// Events up to this revision have no `prev_kv`, because that is compacted.
     private long compacted;
@@ -102,7 +102,7 @@ final class Watcher implements AutoCloseable {
     void begin(GuardedStore store, ConnectionBudget budget) {
         responseBytesMax = Math.min(context.options().answerBytesMax(), budget.roomMax() / 2);
         try {
-            Watch begun = store.locally(() -> store.watch(query, this::wake));
+            StoreWatch begun = store.locally(() -> store.watch(query, this::wake));
             begun.belongsTo(budget.caller());
             watch = begun;
             compacted = beginsNow ? 0 : store.compactedRevision();
@@ -130,7 +130,7 @@ final class Watcher implements AutoCloseable {
 
     /// The memory that it takes beyond that, while it [#isBusy()].
     long keptBytes() {
-        Watch open = watch;
+        StoreWatch open = watch;
         return unsentHeapBytes() + (open == null ? 0 : open.bytesKept());
     }
 
@@ -172,7 +172,7 @@ final class Watcher implements AutoCloseable {
     /// Whether it can soon have sent everything up to the store's revision. It cannot if it is far
     /// behind, or begins in the future.
     boolean isNear(long revision) {
-        Watch open = watch;
+        StoreWatch open = watch;
         return open != null && !open.isInThePast() && query.fromRevision() <= revision + 1;
     }
 
@@ -182,7 +182,7 @@ final class Watcher implements AutoCloseable {
     }
 
     boolean isInTheWay() {
-        Watch open = watch;
+        StoreWatch open = watch;
         return open != null && open.isInTheWay();
     }
 
@@ -191,9 +191,9 @@ final class Watcher implements AutoCloseable {
     /// @param through the last revision to read
     /// @param partBytes about how much to read
     Optional<WatchResponse> next(GuardedStore store, long through, long partBytes) {
-        Watch open = watch;
+        StoreWatch open = watch;
         if (open != null && (unsent.isEmpty() || (partial && !fillsFragment()))) {
-            try (WatchBatch batch = open.pollPart(partBytes, through)) {
+            try (PinnedBatch batch = open.pollPart(partBytes, through)) {
                 take(batch);
                 if (batch.more()) {
                     wake();
@@ -213,7 +213,7 @@ final class Watcher implements AutoCloseable {
         return last;
     }
 
-    private void take(WatchBatch batch) {
+    private void take(PinnedBatch batch) {
         for (WatchEvent each : batch.events()) {
             if (each instanceof WatchEvent.Put put && put.now().version().revision() != put.revision()) {
                 // Clients would resume from the old revision that the version has.
@@ -329,7 +329,7 @@ final class Watcher implements AutoCloseable {
 
     @Override
     public void close() {
-        Watch open = watch;
+        StoreWatch open = watch;
         watch = null;
         if (open != null) {
             open.close();

@@ -1,5 +1,7 @@
 package dev.longboat.server;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyRange;
@@ -41,7 +43,7 @@ record RecoveredStore(UUID id, List<KeyRange> copied) {
                 Snapshot now = store.snapshot();
                 KeyCursor checkpoints = now.keys(KeyRange.prefix(CHECKPOINT), Order.ASCENDING)) {
             while (checkpoints.next()) {
-                if (!checkpoints.current().value().text().startsWith("stage=finished")) {
+                if (!new String(checkpoints.current().value().bytes(), UTF_8).startsWith("stage=finished")) {
                     byte[] key = checkpoints.current().key().bytes();
                     int prefixAt = Math.min(key.length, CHECKPOINT.length() + 1);
                     copied.add(KeyRange.prefix(Arrays.copyOfRange(key, prefixAt, key.length)));

@@ -1,14 +1,10 @@
 package dev.longboat.server;
 
-import dev.longboat.api.BackupException;
 import dev.longboat.api.CompressionException;
 import dev.longboat.api.CorruptionException;
 import dev.longboat.api.Finding;
 import dev.longboat.api.InvalidRequestException;
-import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.ResourceExhaustedException;
-import dev.longboat.api.RevisionException;
-import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.StoreFailedException;
 import dev.longboat.api.StoreFormatException;
@@ -285,7 +281,7 @@ final class ServerRun {
                 tell(e.getMessage() + ". Nothing was changed");
                 yield ExitCode.USAGE;
             }
-            case RevisionException _, StoreClosedException _, BackupException _, NotLeadingException _ -> throw e;
+            default -> throw e;
         };
     }
 

@@ -6,15 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
+import dev.longboat.api.Freshness;
 import dev.longboat.api.Key;
 import dev.longboat.api.Operation;
+import dev.longboat.api.RangeCursor;
 import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.VacuumStatus;
 import dev.longboat.api.Value;
-import dev.longboat.client.Freshness;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.RangeCursor;
 import dev.longboat.disk.SealedText;
 import dev.longboat.engine.Store;
 import dev.longboat.etcdproto.KVGrpc;

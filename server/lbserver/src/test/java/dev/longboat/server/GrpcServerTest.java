@@ -11,6 +11,8 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
 import dev.longboat.access.Access;
 import dev.longboat.api.Key;
+import dev.longboat.api.Operation;
+import dev.longboat.api.Transaction;
 import dev.longboat.calls.ByteBudget;
 import dev.longboat.calls.CallResources;
 import dev.longboat.calls.CallStatistics;
@@ -21,8 +23,6 @@ import dev.longboat.calls.StallTimeout;
 import dev.longboat.client.ClientOptions;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.Operation;
-import dev.longboat.client.Transaction;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
@@ -557,11 +557,11 @@ final class GrpcServerTest {
                 IntStream.range(0, 90).mapToObj(i -> i + "k".repeat(65_000)).toList();
         keys.forEach(key -> store.put(key, "old"));
         Transaction puts = Transaction.of(Stream.concat(Stream.of("long"), keys.stream())
-                .map(key -> Operation.put(key, "new").returningPrevious())
+                .map(key -> Operation.put(key, "new"))
                 .toArray(Operation[]::new));
         try (LongboatClient client =
                 LongboatClient.connect("127.0.0.1:" + port, ClientOptions.DEFAULTS.deadline(Duration.ofMinutes(1)))) {
-            assertThat(client.commit(puts).results()).hasSize(91);
+            assertThat(client.commit(puts.keepingPrevious()).results()).hasSize(91);
         }
     }
 

@@ -3,10 +3,10 @@ package dev.longboat.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longboat.api.KeyRange;
 import dev.longboat.calls.ConditionType;
+import dev.longboat.client.ClusterCalls.HealthCondition;
 import dev.longboat.client.Grant;
-import dev.longboat.client.HealthCondition;
-import dev.longboat.client.KeyRange;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
 import dev.longboat.client.Right;

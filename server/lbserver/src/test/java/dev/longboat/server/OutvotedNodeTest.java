@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
+import dev.longboat.api.Watch;
+import dev.longboat.api.WatchQuery;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.Watch;
-import dev.longboat.client.WatchQuery;
 import dev.longboat.etcdproto.KVGrpc;
 import dev.longboat.etcdproto.RangeRequest;
 import dev.longboat.etcdproto.WatchCreateRequest;

@@ -1,20 +1,20 @@
 package dev.longboat.server;
 
+import dev.longboat.api.Commit;
+import dev.longboat.api.Condition;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.Operation;
+import dev.longboat.api.OperationResult;
+import dev.longboat.api.RangeCursor;
+import dev.longboat.api.Transaction;
+import dev.longboat.api.Value;
 import dev.longboat.client.ClientOptions;
-import dev.longboat.client.Commit;
-import dev.longboat.client.Condition;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyValue;
-import dev.longboat.client.KeyVersion;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.Multiplexing;
-import dev.longboat.client.Operation;
-import dev.longboat.client.OperationResult;
-import dev.longboat.client.RangeCursor;
-import dev.longboat.client.RangeQuery;
 import dev.longboat.client.Session;
-import dev.longboat.client.Transaction;
-import dev.longboat.client.Value;
 import dev.longboat.testkit.StoreAnswer;
 import dev.longboat.testkit.StoreCall;
 import dev.longboat.testkit.StoreCall.Step;
@@ -76,7 +76,7 @@ final class RecordedService implements AutoCloseable {
         return switch (call.then().getFirst()) {
             case Step.Put put ->
                 set(Key.of(put.key()), wire(put.value())).thenApply(written -> told(written.revision()));
-            case Step.Delete delete -> delete(Key.of(delete.key())).thenApply(done -> told(done.revision()));
+            case Step.Delete delete -> delete(Key.of(delete.key())).thenApply(_ -> told(StoreAnswer.UNTOLD));
             case Step.Read read
             when HotKeys.isKey(read.prefix()) ->
                 get(Key.of(read.prefix()))
@@ -91,9 +91,9 @@ final class RecordedService implements AutoCloseable {
                 .orElseGet(() -> client.async().put(key, value));
     }
 
-    private CompletableFuture<OperationResult.Delete> delete(Key key) {
-        return session.map(each -> each.delete(key))
-                .orElseGet(() -> client.async().delete(Operation.delete(key)));
+    private CompletableFuture<Boolean> delete(Key key) {
+        return session.map(each -> each.delete(key).thenApply(done -> done.keys() > 0))
+                .orElseGet(() -> client.async().delete(key));
     }
 
     private CompletableFuture<Optional<KeyValue>> get(Key key) {
@@ -134,7 +134,7 @@ final class RecordedService implements AutoCloseable {
             case Step.Put put -> Operation.put(Key.of(put.key()), wire(put.value()));
             case Step.Delete delete -> Operation.delete(delete.key());
             case Step.Read read when HotKeys.isKey(read.prefix()) -> Operation.get(read.prefix());
-            case Step.Read read -> new Operation.Range(RangeQuery.prefix(read.prefix()));
+            case Step.Read read -> new Operation.Range(KeyRange.prefix(read.prefix()), 0);
         };
     }
 

@@ -6,10 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import dev.longboat.certs.Authority;
 import dev.longboat.certs.KeyedCertificate;
-import dev.longboat.client.CaRotation;
-import dev.longboat.client.CaRotation.CaStage;
+import dev.longboat.client.AccessCalls.CreatedToken;
 import dev.longboat.client.ClientOptions;
-import dev.longboat.client.CreatedToken;
+import dev.longboat.client.ClusterCalls.CaRotation;
+import dev.longboat.client.ClusterCalls.CaRotation.CaStage;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
 import dev.longboat.server.config.ConfigException;

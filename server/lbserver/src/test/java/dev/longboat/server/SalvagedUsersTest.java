@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.longboat.api.KeyRange;
 import dev.longboat.client.Grant;
-import dev.longboat.client.KeyRange;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.Right;
 import dev.longboat.client.Role;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
+import dev.longboat.api.Watch;
+import dev.longboat.api.WatchQuery;
 import dev.longboat.certs.Authority;
 import dev.longboat.certs.KeyedCertificate;
 import dev.longboat.client.ClientOptions;
@@ -12,8 +14,6 @@ import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
 import dev.longboat.client.Multiplexing;
 import dev.longboat.client.Spreading;
-import dev.longboat.client.Watch;
-import dev.longboat.client.WatchQuery;
 import dev.longboat.server.config.ConfigException;
 import dev.longboat.server.config.ConfigReading;
 import dev.longboat.server.config.Given;

@@ -2,11 +2,11 @@ package dev.longboat.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longboat.api.Watch;
+import dev.longboat.api.WatchEvent;
+import dev.longboat.api.WatchQuery;
 import dev.longboat.client.ClientOptions;
 import dev.longboat.client.LongboatClient;
-import dev.longboat.client.Watch;
-import dev.longboat.client.WatchEvent;
-import dev.longboat.client.WatchQuery;
 import dev.longboat.testkit.Effort;
 import dev.longboat.testkit.HangTimeout;
 import java.io.IOException;

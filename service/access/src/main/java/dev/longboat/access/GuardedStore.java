@@ -38,8 +38,8 @@ import dev.longboat.engine.Scrub;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreClock;
 import dev.longboat.engine.StoreSpace;
+import dev.longboat.engine.StoreWatch;
 import dev.longboat.engine.Upload;
-import dev.longboat.engine.Watch;
 import dev.longboat.engine.WriteId;
 import java.time.Duration;
 import java.time.Instant;
@@ -313,7 +313,7 @@ public final class GuardedStore {
     }
 
     /// See [Store#watch(WatchQuery, Runnable)].
-    public Watch watch(WatchQuery request, Runnable signal) {
+    public StoreWatch watch(WatchQuery request, Runnable signal) {
         require(Right.READ, request.keys());
         return store.watch(request, signal);
     }
@@ -357,25 +357,15 @@ public final class GuardedStore {
 
     /// See [Store#revert(Revert, String)].
     public Reverted revert(Revert revert) {
-        return revert(revert, List.of());
-    }
-
-    /// See [Store#revert(Revert, List, String)].
-    public Reverted revert(Revert revert, List<Key> leftOut) {
         require(Right.WRITE, revert.keys());
         filter.check(revert.keys());
-        return store.revert(revert, leftOut, principal.name());
+        return store.revert(revert, principal.name());
     }
 
     /// See [Store#foreseeRevert(Revert, Consumer)].
     public Reverted foreseeRevert(Revert revert, Consumer<Key> changed) {
-        return foreseeRevert(revert, List.of(), changed);
-    }
-
-    /// See [Store#foreseeRevert(Revert, List, Consumer)].
-    public Reverted foreseeRevert(Revert revert, List<Key> leftOut, Consumer<Key> changed) {
         require(Right.READ, revert.keys());
-        return store.foreseeRevert(revert, leftOut, changed);
+        return store.foreseeRevert(revert, changed);
     }
 
     /// See [Store#undo]. The principal must be allowed to write every key that the revision has
@@ -386,7 +376,7 @@ public final class GuardedStore {
         return new GuardedUndos(store, this, filter).undo(revision);
     }
 
-    /// See [Store#undos].
+    /// Returns the calls that take back several revisions, or some of their keys.
     public GuardedUndos undos() {
         requireSomewhere(Right.READ);
         return new GuardedUndos(store, this, filter);

@@ -8,8 +8,6 @@ import dev.longboat.api.Undo;
 import dev.longboat.api.UndoBatch;
 import dev.longboat.api.Undone;
 import dev.longboat.engine.Store;
-import dev.longboat.engine.Undos;
-import java.util.List;
 import java.util.function.ObjLongConsumer;
 
 /// Takes revisions back as one principal may. They need the right to every key that the revisions
@@ -21,44 +19,33 @@ public final class GuardedUndos {
     private static final int ROWS_MAX = 1_000_000;
 
     private final Store store;
-    private final Undos undos;
     private final GuardedStore guard;
     private final Principal principal;
     private final WriteFilter filter;
 
     GuardedUndos(Store store, GuardedStore guard, WriteFilter filter) {
-        this(store, store.undos(), guard, filter);
-    }
-
-    private GuardedUndos(Store store, Undos undos, GuardedStore guard, WriteFilter filter) {
         this.store = store;
-        this.undos = undos;
         this.guard = guard;
         this.principal = guard.principal();
         this.filter = filter;
     }
 
-    /// See [Undos#without].
-    public GuardedUndos without(List<Key> prefixes) {
-        return new GuardedUndos(store, undos.without(prefixes), guard, filter);
-    }
-
-    /// See [Undos#run].
+    /// See [Store#undo(Undo, String)].
     public Undone run(Undo undo) {
         require(Right.WRITE, undo);
-        return undos.run(undo, principal.name());
+        return store.undo(undo, principal.name());
     }
 
-    /// See [Undos#batch].
+    /// See [Store#undoBatch].
     public UndoBatch batch(Undo undo) {
         require(Right.WRITE, undo);
-        return undos.batch(undo, principal.name());
+        return store.undoBatch(undo, principal.name());
     }
 
-    /// See [Undos#foresee].
+    /// See [Store#foreseeUndo].
     public Undone foresee(Undo undo, ObjLongConsumer<Key> changed) {
         require(Right.READ, undo);
-        return undos.foresee(undo, changed);
+        return store.foreseeUndo(undo, changed);
     }
 
     Undone undo(long revision) {
@@ -71,9 +58,9 @@ public final class GuardedUndos {
     private void require(Right right, Undo undo) {
         guard.requireSomewhere(right);
         if (!principal.rights().allow(right, undo.keys())) {
-            undos.forEachKey(undo, ROWS_MAX, key -> require(right, undo.revisions(), key));
+            store.forEachUndoKey(undo, ROWS_MAX, key -> require(right, undo.revisions(), key));
         } else if (right == Right.WRITE && filter.refuses(undo.keys())) {
-            undos.forEachKey(undo, Long.MAX_VALUE, key -> filter.check(KeyRange.only(key)));
+            store.forEachUndoKey(undo, Long.MAX_VALUE, key -> filter.check(KeyRange.only(key)));
         }
     }
 

@@ -7,13 +7,13 @@ import dev.longboat.api.RevisionException;
 import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.View;
-import dev.longboat.api.WatchBatch;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.api.internal.PinnedBatch;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.Snapshot;
 import dev.longboat.engine.Store;
-import dev.longboat.engine.Watch;
+import dev.longboat.engine.StoreWatch;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,7 +45,7 @@ final class Register implements AutoCloseable {
     private final Map<Key, String> hashes = new ConcurrentHashMap<>();
 
     @GuardedBy("this")
-    private Watch watch;
+    private StoreWatch watch;
 
     /// The revision up to which everything is known.
     @GuardedBy("this")
@@ -84,7 +84,7 @@ final class Register implements AutoCloseable {
     }
 
     /// What is known at a revision, and the watch of the changes after it.
-    private record Start(UserStores known, long revision, Watch watch) {}
+    private record Start(UserStores known, long revision, StoreWatch watch) {}
 
     /// Reads everything, and begins to watch. A node that is catching up may trim the revision of
     /// the read before the watch has begun, and then reads again.
@@ -100,7 +100,7 @@ final class Register implements AutoCloseable {
         }
     }
 
-    private Watch watch(long after) {
+    private StoreWatch watch(long after) {
         return store.locally(() -> store.watch(WatchQuery.of(AccessKeys.WHO).from(after + 1), driver::wake));
     }
 
@@ -245,8 +245,8 @@ final class Register implements AutoCloseable {
             readAgain();
         }
         isBehind = true;
-        Watch following = watch;
-        try (WatchBatch batch = store.locally(following::poll)) {
+        StoreWatch following = watch;
+        try (PinnedBatch batch = store.locally(following::poll)) {
             boolean peopleChanged = false;
             for (WatchEvent event : batch.events()) {
                 if (!AccessKeys.TOKENS.contains(event.key())) {

@@ -279,15 +279,17 @@ final class Matrix {
                     store -> store.foreseeRevert(Revert.to(keys.keys(), store.revision()), _ -> {})));
             List<Key> leftOut = List.of(Key.of("b"));
             uses.add(new Use(
-                    "revert/2",
-                    keys + "",
+                    "revert/1",
+                    keys + " in part",
                     on(Right.WRITE, keys),
-                    store -> store.revert(Revert.to(keys.keys(), store.revision()), leftOut)));
+                    store -> store.revert(
+                            Revert.to(keys.keys(), store.revision()).without(leftOut))));
             uses.add(new Use(
-                    "foreseeRevert/3",
-                    keys + "",
+                    "foreseeRevert/2",
+                    keys + " in part",
                     on(Right.READ, keys),
-                    store -> store.foreseeRevert(Revert.to(keys.keys(), store.revision()), leftOut, _ -> {})));
+                    store -> store.foreseeRevert(
+                            Revert.to(keys.keys(), store.revision()).without(leftOut), _ -> {})));
         }
         // The newest revision has put these two keys: see MatrixTest.
         Predicate<GrantedSpans> both = on(Right.WRITE, Span.key("ba")).and(on(Right.WRITE, Span.key("c")));

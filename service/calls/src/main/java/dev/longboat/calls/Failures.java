@@ -1,11 +1,12 @@
 package dev.longboat.calls;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.longboat.access.DeniedException;
 import dev.longboat.access.OutOfTouchException;
 import dev.longboat.access.RefusedChangeException;
 import dev.longboat.access.UnauthenticatedException;
 import dev.longboat.access.UnreadChangeException;
-import dev.longboat.api.BackupException;
 import dev.longboat.api.CompressionException;
 import dev.longboat.api.CorruptionException;
 import dev.longboat.api.InvalidRequestException;
@@ -15,8 +16,6 @@ import dev.longboat.api.RevisionException;
 import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.StoreFailedException;
-import dev.longboat.api.StoreFormatException;
-import dev.longboat.api.StoreLockedException;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.proto.v1.ErrorReason;
 import java.util.Base64;
@@ -97,7 +96,7 @@ public final class Failures {
                 Failure failure = Failure.of(ErrorReason.NO_LEADER, String.valueOf(reason.getMessage()));
                 yield lost.perhapsDone() ? failure.perhapsApplied() : failure;
             }
-            case StoreFormatException _, StoreLockedException _, BackupException _ -> incident(failed);
+            default -> incident(failed);
         };
     }
 
@@ -134,7 +133,7 @@ public final class Failures {
                         limit,
                         revision.limit(),
                         "prefix",
-                        prefix.text()))
+                        new String(prefix.bytes(), UTF_8)))
                 .orElseGet(() -> Failure.of(reason, message, "revision", revision.asked(), limit, revision.limit()));
     }
 

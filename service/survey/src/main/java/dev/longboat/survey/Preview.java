@@ -55,14 +55,9 @@ public record Preview(Reverted counts, List<Item> items) {
     /// @throws dev.longboat.access.DeniedException when the principal may not read all of these
     ///     keys, since the revert would be refused too
     public static Preview of(GuardedStore store, Revert revert, int itemsMax) {
-        return of(store, revert, List.of(), itemsMax);
-    }
-
-    /// The same, without the keys of some prefixes.
-    public static Preview of(GuardedStore store, Revert revert, List<Key> skipped, int itemsMax) {
         try (Comparison comparison = Comparison.of(store, revert.revision())) {
             First changed = new First(itemsMax);
-            Reverted counts = store.foreseeRevert(revert, skipped, changed);
+            Reverted counts = store.foreseeRevert(revert, changed);
             List<Item> items = changed.keys.stream()
                     .map(key -> new Item(key, comparison.now().get(key), comparison.before(key)))
                     .filter(item -> item.now().isPresent() || item.after().isPresent()) // Others write meanwhile.

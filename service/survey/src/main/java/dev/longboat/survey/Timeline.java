@@ -11,10 +11,10 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.LargeChange;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.View;
-import dev.longboat.api.WatchBatch;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.api.internal.PinnedBatch;
 import dev.longboat.engine.Cancellation;
-import dev.longboat.engine.Watch;
+import dev.longboat.engine.StoreWatch;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -230,10 +230,10 @@ public record Timeline(GuardedStore store) {
     }
 
     private OptionalLong first(KeyRange range, long from, long to) {
-        try (Watch watch = store.watch(WatchQuery.of(range).from(from), () -> {})) {
+        try (StoreWatch watch = store.watch(WatchQuery.of(range).from(from), () -> {})) {
             while (true) {
                 Cancellation.check();
-                try (WatchBatch batch = watch.pollPart(1)) {
+                try (PinnedBatch batch = watch.pollPart(1)) {
                     if (!batch.events().isEmpty()) {
                         return OptionalLong.of(batch.events().getFirst().revision());
                     }

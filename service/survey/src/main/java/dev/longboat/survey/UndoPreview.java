@@ -21,10 +21,10 @@ public record UndoPreview(Undone counts, List<Preview.Item> items) {
     }
 
     /// Works it out without changing anything, like [Preview#of].
-    public static UndoPreview of(GuardedStore store, Undo undo, List<Key> skipped, int itemsMax) {
+    public static UndoPreview of(GuardedStore store, Undo undo, int itemsMax) {
         Preview.First first = new Preview.First(itemsMax);
         Map<Key, Long> revisions = new LinkedHashMap<>();
-        Undone counts = store.undos().without(skipped).foresee(undo, (key, revision) -> {
+        Undone counts = store.undos().foresee(undo, (key, revision) -> {
             first.accept(key);
             if (revisions.size() < first.keys().size()) {
                 revisions.put(key, revision);

@@ -13,4 +13,9 @@ public final class BackupException extends StoreException {
     public BackupException(String message, Throwable cause) {
         super(message, cause);
     }
+
+    @Override
+    public Kind kind() {
+        return Kind.INVALID;
+    }
 }

@@ -13,4 +13,9 @@ public final class CompressionException extends StoreException {
     public CompressionException(String message, Throwable cause) {
         super(message, cause);
     }
+
+    @Override
+    public Kind kind() {
+        return Kind.FAULT;
+    }
 }

@@ -1,6 +1,6 @@
 package dev.longboat.api;
 
-import java.nio.charset.StandardCharsets;
+import dev.longboat.api.internal.Utf8;
 import java.util.Objects;
 
 /// A condition that must hold for the `then` side of a transaction to be taken. A condition on a
@@ -101,9 +101,14 @@ public sealed interface Condition {
             return new Content(KeyRange.only(key), is, value);
         }
 
+        /// Compares the value, as unsigned bytes.
+        public Condition value(Is is, Value value) {
+            return value(is, value.bytes());
+        }
+
         /// Compares the value with a text in UTF-8, as unsigned bytes.
         public Condition text(Is is, String text) {
-            return value(is, text.getBytes(StandardCharsets.UTF_8));
+            return value(is, Utf8.encode(text));
         }
 
         /// Compares the author of the newest version; it is empty if nobody is known.

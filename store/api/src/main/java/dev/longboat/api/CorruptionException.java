@@ -8,4 +8,9 @@ public final class CorruptionException extends StoreException {
     public CorruptionException(String message, Throwable cause) {
         super(message, cause);
     }
+
+    @Override
+    public Kind kind() {
+        return Kind.FAULT;
+    }
 }

@@ -8,6 +8,23 @@ public sealed interface Freshness {
     /// What every read gets unless its caller says otherwise.
     Freshness NEWEST = new Newest();
 
+    /// Reads see what this client has written, and never go back behind what it has seen.
+    Freshness OWN_WRITES = new OwnWrites();
+
+    /// Allows reads to be at most this old.
+    static Freshness within(Duration age) {
+        return new Within(age);
+    }
+
+    /// Allows reads to be as old as this revision, such as one that another program has written.
+    static Freshness atLeast(long revision) {
+        return new AtLeast(revision);
+    }
+
+    /// The read sees everything up to the highest revision that its client has written or seen.
+    /// Without a client, it is as fresh as [Newest].
+    record OwnWrites() implements Freshness {}
+
     /// The read sees everything that was acknowledged before it began.
     record Newest() implements Freshness {}
 

@@ -27,6 +27,9 @@ record HeapValue(byte[] bytes) implements Value {
     }
 
     private byte[] piece(int number) {
+        if (bytes.length <= PIECE_BYTES) {
+            return bytes;
+        }
         int from = number * PIECE_BYTES;
         return Arrays.copyOfRange(bytes, from, from + Math.min(PIECE_BYTES, bytes.length - from));
     }

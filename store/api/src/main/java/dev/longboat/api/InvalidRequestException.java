@@ -80,4 +80,9 @@ public final class InvalidRequestException extends StoreException {
         /// The bytes of an uploaded value are gone, or were uploaded to another store.
         UPLOAD_CLOSED
     }
+
+    @Override
+    public Kind kind() {
+        return reason == Reason.CONFLICT ? Kind.CONFLICT : Kind.INVALID;
+    }
 }

@@ -1,6 +1,7 @@
 package dev.longboat.api;
 
-import java.nio.charset.StandardCharsets;
+import dev.longboat.api.internal.Utf8;
+import dev.longboat.api.internal.ValueContent;
 import java.util.Arrays;
 
 /// A key: 1 to 65,535 bytes in a [Keyspace], ordered as unsigned bytes. Immutable.
@@ -29,6 +30,7 @@ public final class Key implements Comparable<Key> {
     /// Returns the key whose bytes are this text in UTF-8.
     ///
     /// @throws InvalidRequestException when the text is empty, or longer than [#BYTES_MAX] bytes
+    /// @throws IllegalArgumentException when the text has half of a surrogate pair
     public static Key of(String text) {
         return of(Keyspace.DATA, text);
     }
@@ -37,7 +39,7 @@ public final class Key implements Comparable<Key> {
     ///
     /// @throws InvalidRequestException as for [#of(String)]
     public static Key of(Keyspace space, String text) {
-        return of(space, text.getBytes(StandardCharsets.UTF_8));
+        return of(space, Utf8.encode(text));
     }
 
     private static Key of(Keyspace space, byte[] bytes) {
@@ -87,10 +89,23 @@ public final class Key implements Comparable<Key> {
         return stored.length - 1;
     }
 
-    /// Returns the key read as UTF-8, with malformed parts replaced. This is for people, not for
-    /// programs.
+    /// Whether the bytes are UTF-8.
+    public boolean isText() {
+        return Utf8.decode(stored, 1).isPresent();
+    }
+
+    /// Returns the key as text. [#toString] shows any key.
+    ///
+    /// @throws IllegalArgumentException when the bytes are not UTF-8
     public String text() {
-        return new String(stored, 1, stored.length - 1, StandardCharsets.UTF_8);
+        return Utf8.decode(stored, 1)
+                .orElseThrow(() -> new IllegalArgumentException("the key " + this + " is not UTF-8; use bytes()"));
+    }
+
+    /// Whether the key begins with the bytes of another one.
+    public boolean startsWith(Key prefix) {
+        int length = prefix.stored.length;
+        return stored.length >= length && Arrays.equals(stored, 0, length, prefix.stored, 0, length);
     }
 
     @Override
@@ -113,8 +128,9 @@ public final class Key implements Comparable<Key> {
         return known;
     }
 
+    /// Returns the key for people: its text, or else printable ASCII and `\xNN` for other bytes.
     @Override
     public String toString() {
-        return text();
+        return Utf8.decode(stored, 1).orElseGet(() -> ValueContent.shown(bytes()));
     }
 }

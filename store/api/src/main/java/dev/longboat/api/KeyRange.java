@@ -1,5 +1,6 @@
 package dev.longboat.api;
 
+import dev.longboat.api.internal.Utf8;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -56,7 +57,7 @@ public final class KeyRange {
     /// Returns the range of the keys of a keyspace that begin with this text in UTF-8, or of all of
     /// its keys when the text is empty.
     public static KeyRange prefix(Keyspace space, String prefix) {
-        return prefix(space, prefix.getBytes(StandardCharsets.UTF_8));
+        return prefix(space, Utf8.encode(prefix));
     }
 
     private static KeyRange prefix(Keyspace space, byte[] prefix) {
@@ -66,13 +67,21 @@ public final class KeyRange {
 
     /// Returns the range of the keys at or after `from` and before `to`, both in UTF-8. An empty
     /// `from` stands for the first key.
+    ///
+    /// @throws IllegalArgumentException when `to` is empty, which could mean no keys or no end
     public static KeyRange between(String from, String to) {
-        return between(from.getBytes(StandardCharsets.UTF_8), to.getBytes(StandardCharsets.UTF_8));
+        return between(Utf8.encode(from), Utf8.encode(to));
     }
 
     /// Returns the range of the keys at or after `from` and before `to`. An empty `from` stands for
     /// the first key.
+    ///
+    /// @throws IllegalArgumentException when `to` is empty, which could mean no keys or no end
     public static KeyRange between(byte[] from, byte[] to) {
+        if (to.length == 0) {
+            throw new IllegalArgumentException(
+                    "the end of the range is empty; for one without an end, use KeyRange.from");
+        }
         byte space = Keyspace.DATA.id();
         return new KeyRange(place(space, from), place(space, to));
     }
@@ -80,6 +89,16 @@ public final class KeyRange {
     /// Returns the range of the keys at or after `from`, or of all keys when it is empty.
     public static KeyRange from(byte[] from) {
         return new KeyRange(place(Keyspace.DATA.id(), from), all().to);
+    }
+
+    /// Like [#from(byte\[\])], for a text in UTF-8.
+    public static KeyRange from(String from) {
+        return from(Utf8.encode(from));
+    }
+
+    /// Returns the part of the range before `key`, which must be in the range.
+    public KeyRange before(Key key) {
+        return new KeyRange(from, key.stored());
     }
 
     /// Returns the part of the range after `key`, which must be in the range.
@@ -158,6 +177,11 @@ public final class KeyRange {
     /// Whether no key can lie in the range.
     public boolean isEmpty() {
         return Arrays.compareUnsigned(from, to) >= 0;
+    }
+
+    /// Whether the range holds exactly the keys that begin with [#first()].
+    public boolean isPrefix() {
+        return Arrays.equals(to, endOfPrefix(from));
     }
 
     /// Returns the only key that the range can hold, or nothing when it can hold several or none.

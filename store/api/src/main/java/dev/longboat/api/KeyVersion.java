@@ -2,6 +2,9 @@ package dev.longboat.api;
 
 /// Describes one version of a key, without its value. Immutable.
 ///
+/// A version that a running transaction has written is *pending*. It gets its revisions, counts and
+/// stamp only at the commit, so asking it for them throws an `IllegalStateException`.
+///
 /// @param key the key
 /// @param revision the store's revision at which it was written, from 2; see `Store.revision`
 /// @param subRevision its place among the changes of its revision, from 0
@@ -23,4 +26,78 @@ public record KeyVersion(
         long stampMs,
         long lease,
         String author,
-        long valueBytes) {}
+        long valueBytes) {
+    /// Stands for the revision of what is not committed yet.
+    static final long PENDING = Long.MIN_VALUE;
+
+    /// Returns the version that a running transaction shows of its own put.
+    public static KeyVersion pending(Key key, Lifetime lifetime, long valueBytes) {
+        long lease = lifetime.lease() == 0 && lifetime.ttlMs() != 0 ? PENDING : lifetime.lease();
+        return new KeyVersion(key, PENDING, 0, 0, 0, 0, 0, lease, "", valueBytes);
+    }
+
+    /// Whether [#lease] is known. A pending put with a time to live gets its lease at the commit.
+    public boolean isLeaseKnown() {
+        return lease != PENDING;
+    }
+
+    @Override
+    public long lease() {
+        if (!isLeaseKnown()) {
+            throw uncommitted();
+        }
+        return lease;
+    }
+
+    /// Whether its transaction had not committed when this was returned.
+    public boolean isPending() {
+        return revision == PENDING;
+    }
+
+    @Override
+    public long revision() {
+        requireCommitted();
+        return revision;
+    }
+
+    @Override
+    public int subRevision() {
+        requireCommitted();
+        return subRevision;
+    }
+
+    @Override
+    public long createRevision() {
+        requireCommitted();
+        return createRevision;
+    }
+
+    @Override
+    public long version() {
+        requireCommitted();
+        return version;
+    }
+
+    @Override
+    public long ordinal() {
+        requireCommitted();
+        return ordinal;
+    }
+
+    @Override
+    public long stampMs() {
+        requireCommitted();
+        return stampMs;
+    }
+
+    private void requireCommitted() {
+        if (isPending()) {
+            throw uncommitted();
+        }
+    }
+
+    static IllegalStateException uncommitted() {
+        return new IllegalStateException("a write inside a transaction has no revision, version, stamp or new lease"
+                + " before the commit; transactAndReport returns the revision of the whole transaction");
+    }
+}

@@ -31,4 +31,14 @@ public final class NotLeadingException extends StoreException {
     public boolean perhapsDone() {
         return perhapsDone;
     }
+
+    @Override
+    public Kind kind() {
+        return Kind.UNAVAILABLE;
+    }
+
+    @Override
+    public Outcome outcome() {
+        return perhapsDone ? Outcome.UNKNOWN : Outcome.NOT_APPLIED;
+    }
 }

@@ -1,13 +1,15 @@
 package dev.longboat.api;
 
-import java.nio.charset.StandardCharsets;
+import dev.longboat.api.internal.Utf8;
 import java.util.Objects;
 
-/// One step of a [Transaction]. Immutable.
+/// One step of a [Transaction]. Every store takes [Put], [Delete], [Get], [Range], [Count] and
+/// [Nested]. A server, and a transaction that is part of a running one, refuse the others; use the
+/// store's own calls for those, such as `grant` and `sweep`. Immutable.
 public sealed interface Operation {
     /// Returns a put of a key and a value that are given as text and stored in UTF-8.
     static Put put(String key, String value) {
-        return new Put(Key.of(key), NewValue.of(value.getBytes(StandardCharsets.UTF_8)));
+        return new Put(Key.of(key), NewValue.of(Utf8.encode(value)));
     }
 
     /// Returns a put of a value, whose bytes are read now.

@@ -15,11 +15,12 @@ public sealed interface OperationResult {
     /// Returns this result with each [KeyValue] in it replaced.
     default OperationResult map(UnaryOperator<KeyValue> replacement) {
         return switch (this) {
-            case Put put -> new Put(put.written(), put.previous().map(replacement));
-            case Delete deleted -> new Delete(each(deleted.previous(), replacement));
+            case Put put -> new Put(put.written(), put.previous.map(replacement), put.hasPrevious);
+            case Delete deleted -> new Delete(deleted.keys, each(deleted.previous, replacement));
             case Removed removed -> new Removed(each(removed.previous(), replacement), removed.keys());
             case Revoke revoked -> new Revoke(each(revoked.previous(), replacement), revoked.ended());
-            case Grant _, Count _ -> this;
+            case Grant granted -> granted;
+            case Count count -> count;
             case Get read -> new Get(read.found().map(replacement));
             case Range read -> new Range(each(read.pairs(), replacement), read.more());
             case Nested nested ->
@@ -31,18 +32,60 @@ public sealed interface OperationResult {
         };
     }
 
+    private static IllegalStateException notAskedFor() {
+        return new IllegalStateException("previous values are returned only for Transaction.keepingPrevious()");
+    }
+
     /// The result of an [Operation.Put].
     ///
     /// @param written the version that the put made
     /// @param previous the newest version before the put, if the key existed
-    record Put(KeyVersion written, Optional<KeyValue> previous) implements OperationResult {}
+    /// @param hasPrevious whether `previous` is known; see [Transaction#keepingPrevious]
+    record Put(KeyVersion written, Optional<KeyValue> previous, boolean hasPrevious) implements OperationResult {
+        public Put(KeyVersion written, Optional<KeyValue> previous) {
+            this(written, previous, true);
+        }
+
+        /// Creates the result of a put whose caller has not asked for the previous version.
+        public Put(KeyVersion written) {
+            this(written, Optional.empty(), false);
+        }
+
+        /// @throws IllegalStateException unless [#hasPrevious]
+        @Override
+        public Optional<KeyValue> previous() {
+            if (!hasPrevious) {
+                throw notAskedFor();
+            }
+            return previous;
+        }
+    }
 
     /// The result of an [Operation.Delete].
     ///
-    /// @param previous the newest versions of the deleted keys, in key order
-    record Delete(List<KeyValue> previous) implements OperationResult {
+    /// @param keys how many keys were deleted
+    /// @param previous their newest versions, in key order; see [Transaction#keepingPrevious]
+    record Delete(long keys, List<KeyValue> previous) implements OperationResult {
         public Delete {
             previous = List.copyOf(previous);
+        }
+
+        public Delete(List<KeyValue> previous) {
+            this(previous.size(), previous);
+        }
+
+        /// Creates the result of a delete whose caller has not asked for the previous versions.
+        public Delete(long keys) {
+            this(keys, List.of());
+        }
+
+        /// @throws IllegalStateException if they were not asked for, and are not known
+        @Override
+        public List<KeyValue> previous() {
+            if (previous.size() != keys) {
+                throw notAskedFor();
+            }
+            return previous;
         }
     }
 

@@ -121,4 +121,9 @@ public final class ResourceExhaustedException extends StoreException {
     public long limit() {
         return limit;
     }
+
+    @Override
+    public Kind kind() {
+        return Kind.EXHAUSTED;
+    }
 }

@@ -129,4 +129,9 @@ public final class RevisionException extends StoreException {
     public long limit() {
         return limit;
     }
+
+    @Override
+    public Kind kind() {
+        return reason == Reason.FUTURE ? Kind.INVALID : Kind.FORGOTTEN;
+    }
 }

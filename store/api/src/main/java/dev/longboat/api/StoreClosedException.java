@@ -7,4 +7,9 @@ public final class StoreClosedException extends StoreException {
     public StoreClosedException(String message) {
         super(message);
     }
+
+    @Override
+    public Kind kind() {
+        return Kind.CLOSED;
+    }
 }

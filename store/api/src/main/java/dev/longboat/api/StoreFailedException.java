@@ -9,4 +9,14 @@ public final class StoreFailedException extends StoreException {
     public StoreFailedException(String message, Throwable cause) {
         super(message, cause);
     }
+
+    @Override
+    public Kind kind() {
+        return Kind.FAULT;
+    }
+
+    @Override
+    public Outcome outcome() {
+        return Outcome.UNKNOWN;
+    }
 }

@@ -8,4 +8,9 @@ public final class StoreFormatException extends StoreException {
     public StoreFormatException(String message, Throwable cause) {
         super(message, cause);
     }
+
+    @Override
+    public Kind kind() {
+        return Kind.FAULT;
+    }
 }

@@ -7,4 +7,9 @@ public final class StoreLockedException extends StoreException {
     public StoreLockedException(String message, Throwable cause) {
         super(message, cause);
     }
+
+    @Override
+    public Kind kind() {
+        return Kind.UNAVAILABLE;
+    }
 }

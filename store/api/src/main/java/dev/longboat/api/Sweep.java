@@ -40,8 +40,8 @@ public sealed interface Sweep {
     /// Returns the operation that does the same to these keys in one transaction.
     default Operation on(KeyRange keys) {
         return switch (this) {
-            case Delete _ -> new Operation.Delete(keys);
-            case Purge _ -> new Operation.Purge(keys);
+            case Delete unused -> new Operation.Delete(keys);
+            case Purge unused -> new Operation.Purge(keys);
             case Keep(int versions) -> new Operation.Trim(keys, versions);
             case Before(long revision) -> new Operation.TrimBefore(keys, revision);
         };

@@ -2,6 +2,7 @@ package dev.longboat.api;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Operations that happen together or not at all. The operations in `then` are done if all
 /// conditions hold, and those in `otherwise` if one does not.
@@ -80,8 +81,8 @@ public record Transaction(
     }
 
     /// Returns this transaction for a caller who will read the values that it replaces or removes.
-    /// These values take space until the results are garbage. A full store calls the garbage
-    /// collector to find that out.
+    /// A server sends them only then. In an embedded store, they take space until the results are
+    /// garbage. A full store calls the garbage collector to find that out.
     public Transaction keepingPrevious() {
         return new Transaction(conditions, then, otherwise, true, author, leaseRights);
     }
@@ -97,25 +98,29 @@ public record Transaction(
         return new Transaction(List.of(conditions), List.of(), List.of());
     }
 
-    /// Returns this transaction with these operations for the case that all conditions hold. They
-    /// **replace** earlier ones, also those of [#of], which logs a warning once. See [#andThen].
-    public Transaction then(Operation... operations) {
-        return doing(Branches.replaced(then, operations), otherwise);
-    }
-
     /// Returns this transaction with more operations for the case that all conditions hold.
-    public Transaction andThen(Operation... operations) {
-        return doing(Branches.appended(then, operations), otherwise);
+    public Transaction then(Operation... operations) {
+        return doing(appended(then, operations), otherwise);
     }
 
-    /// Returns this transaction with these operations for the case that a condition does not hold.
-    /// They **replace** earlier ones, which logs a warning once. See [#andOtherwise].
-    public Transaction otherwise(Operation... operations) {
-        return doing(then, Branches.replaced(otherwise, operations));
+    /// Is the same as [#then(Operation...)].
+    public Transaction andThen(Operation... operations) {
+        return then(operations);
     }
 
     /// Returns this transaction with more operations for the case that a condition does not hold.
+    public Transaction otherwise(Operation... operations) {
+        return doing(then, appended(otherwise, operations));
+    }
+
+    /// Is the same as [#otherwise(Operation...)].
     public Transaction andOtherwise(Operation... operations) {
-        return doing(then, Branches.appended(otherwise, operations));
+        return otherwise(operations);
+    }
+
+    private static List<Operation> appended(List<Operation> earlier, Operation... more) {
+        return earlier.isEmpty()
+                ? List.of(more)
+                : Stream.concat(earlier.stream(), Stream.of(more)).toList();
     }
 }

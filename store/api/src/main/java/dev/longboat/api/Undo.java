@@ -1,5 +1,8 @@
 package dev.longboat.api;
 
+import java.util.List;
+import java.util.stream.Stream;
+
 /// A request to take back what some revisions did. Each key that they wrote becomes what it was
 /// before the first of these writes, unless another revision has changed it since. Immutable.
 ///
@@ -9,15 +12,29 @@ package dev.longboat.api;
 ///
 /// @param revisions the revisions to take back
 /// @param keys other keys are neither changed nor counted
-public record Undo(Revisions revisions, KeyRange keys) {
+/// @param leftOut prefixes whose keys are neither changed nor counted either
+public record Undo(Revisions revisions, KeyRange keys, List<Key> leftOut) {
+    public Undo {
+        leftOut = List.copyOf(leftOut);
+    }
+
     /// Returns the request to take back these revisions for all keys.
     public static Undo of(Revisions revisions) {
-        return new Undo(revisions, KeyRange.prefix(""));
+        return new Undo(revisions, KeyRange.all(), List.of());
     }
 
     /// Returns this request for the keys of a range only.
     public Undo within(KeyRange range) {
-        return new Undo(revisions, range);
+        return new Undo(revisions, range, leftOut);
+    }
+
+    /// Returns this request without the keys under some prefixes, usually those whose retention has
+    /// forgotten the revisions. A transaction may then be taken back only in part.
+    public Undo without(List<Key> prefixes) {
+        return new Undo(
+                revisions,
+                keys,
+                Stream.concat(leftOut.stream(), prefixes.stream()).toList());
     }
 
     /// Returns what remains of this request after a batch, from its [UndoBatch#next] on.

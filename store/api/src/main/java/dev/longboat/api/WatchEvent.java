@@ -1,6 +1,7 @@
 package dev.longboat.api;
 
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /// What happened to a key at a revision. Immutable.
 public sealed interface WatchEvent {
@@ -13,6 +14,16 @@ public sealed interface WatchEvent {
     /// The version before the event. It is there only if the watch asked for it, the key existed,
     /// and the version can still be seen.
     Optional<KeyValue> previous();
+
+    /// Returns this event with each [KeyValue] in it replaced.
+    default WatchEvent map(UnaryOperator<KeyValue> replacement) {
+        Optional<KeyValue> before = previous().map(replacement);
+        return switch (this) {
+            case Put put -> new Put(put.revision(), replacement.apply(put.now()), before);
+            case Deleted end ->
+                new Deleted(end.revision(), end.key(), end.ordinal(), end.stampMs(), end.author(), before);
+        };
+    }
 
     /// The key got a value.
     ///

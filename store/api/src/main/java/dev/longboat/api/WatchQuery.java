@@ -12,7 +12,9 @@ package dev.longboat.api;
 /// @param previous whether each event has the version before it
 /// @param puts whether to report keys that got a value
 /// @param deletes whether to report keys that ended
-public record WatchQuery(KeyRange keys, long fromRevision, boolean previous, boolean puts, boolean deletes) {
+/// @param keysOnly whether no values are read ahead, because the caller needs none
+public record WatchQuery(
+        KeyRange keys, long fromRevision, boolean previous, boolean puts, boolean deletes, boolean keysOnly) {
     public WatchQuery {
         if (fromRevision < 0) {
             throw new InvalidRequestException(
@@ -21,9 +23,14 @@ public record WatchQuery(KeyRange keys, long fromRevision, boolean previous, boo
         }
     }
 
+    /// Creates a query whose values are read ahead.
+    public WatchQuery(KeyRange keys, long fromRevision, boolean previous, boolean puts, boolean deletes) {
+        this(keys, fromRevision, previous, puts, deletes, false);
+    }
+
     /// Returns a query for everything that happens to these keys from now on.
     public static WatchQuery of(KeyRange keys) {
-        return new WatchQuery(keys, 0, false, true, true);
+        return new WatchQuery(keys, 0, false, true, true, false);
     }
 
     /// Returns a query for everything that happens to one key from now on.
@@ -39,21 +46,26 @@ public record WatchQuery(KeyRange keys, long fromRevision, boolean previous, boo
 
     /// Returns this query, beginning with the changes of this revision.
     public WatchQuery from(long revision) {
-        return new WatchQuery(keys, revision, previous, puts, deletes);
+        return new WatchQuery(keys, revision, previous, puts, deletes, keysOnly);
     }
 
     /// Returns this query, with the previous version in each event.
     public WatchQuery withPrevious() {
-        return new WatchQuery(keys, fromRevision, true, puts, deletes);
+        return new WatchQuery(keys, fromRevision, true, puts, deletes, keysOnly);
     }
 
     /// Returns this query, without keys that got a value.
     public WatchQuery withoutPuts() {
-        return new WatchQuery(keys, fromRevision, previous, false, deletes);
+        return new WatchQuery(keys, fromRevision, previous, false, deletes, keysOnly);
     }
 
     /// Returns this query, without keys that ended.
     public WatchQuery withoutDeletes() {
-        return new WatchQuery(keys, fromRevision, previous, puts, false);
+        return new WatchQuery(keys, fromRevision, previous, puts, false, keysOnly);
+    }
+
+    /// Returns this query for a caller who needs no values.
+    public WatchQuery withoutValues() {
+        return new WatchQuery(keys, fromRevision, previous, puts, deletes, true);
     }
 }

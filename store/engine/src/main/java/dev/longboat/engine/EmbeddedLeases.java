@@ -2,28 +2,30 @@ package dev.longboat.engine;
 
 import dev.longboat.api.Commit;
 import dev.longboat.api.Lease;
+import dev.longboat.api.LeaseRights;
 import dev.longboat.api.LeaseStatus;
 import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.Transaction;
+import dev.longboat.optimistic.LeaseRenewalDriver;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /// Marks the leases whose holder lives in the store's own process, so that the next opening can end
-/// them. Immutable; holds no state.
+/// them. Immutable.
 ///
 /// The mark is a range of ids, which finds them among millions, and an author, which tells them
 /// from a lease that has such an id by chance. To earlier releases they are ordinary leases.
-final class EmbeddedLeases {
+record EmbeddedLeases(Store store) implements LeaseRenewalDriver.Lessor {
     private static final String AUTHOR = "embedded holder";
     private static final long FIRST_ID = 0x7fff_ff00_0000_0000L;
 
-    private EmbeddedLeases() {}
-
     /// Grants a lease, with the mark unless other stores will have it too.
-    static Lease grant(Store store, Duration ttl) {
+    @Override
+    public Lease grant(Duration ttl) {
         if (isShared(store)) {
             return store.grant(ttl);
         }
@@ -36,12 +38,17 @@ final class EmbeddedLeases {
         return ((OperationResult.Grant) commit.results().getFirst()).lease();
     }
 
+    @Override
+    public CompletableFuture<Optional<Duration>> renew(long lease) {
+        return store.renewAsync(lease, LeaseRights.ALL);
+    }
+
     /// Ends the marked leases of a store that has just been opened, and returns the store.
     static Store revokeAll(Store store) {
         for (LeaseStatus each : store.leases(FIRST_ID - 1, Integer.MAX_VALUE)) {
             try {
                 if (each.lease().author().equals(AUTHOR) && !isShared(store)) {
-                    revoke(store, each.lease().id());
+                    new EmbeddedLeases(store).revoke(each.lease().id());
                 }
             } catch (StoreException _) {
                 // A full or damaged store must open all the same. The lease ends when it is due.
@@ -52,7 +59,8 @@ final class EmbeddedLeases {
 
     /// Ends a lease of this process or of the last one. That does not count as a write, because a
     /// restored store ends the lease too.
-    static void revoke(Store store, long lease) {
+    @Override
+    public void revoke(long lease) {
         CompletableFuture<Commit> done = new CompletableFuture<>();
         store.parts.lessor().ends().expect(done);
         try {

@@ -10,11 +10,11 @@ import java.util.concurrent.ConcurrentHashMap;
 /// The next range does that, because a thread of its own could come after the store's close. Safe
 /// for concurrent use.
 final class OpenCursors {
-    private final ReferenceQueue<RangeCursor> unreachable = new ReferenceQueue<>();
+    private final ReferenceQueue<SnapshotCursor> unreachable = new ReferenceQueue<>();
     private final Map<Reference<?>, Runnable> closings = new ConcurrentHashMap<>();
 
-    RangeCursor track(RangeCursor cursor) {
-        Reference<RangeCursor> reference = new PhantomReference<>(cursor, unreachable);
+    SnapshotCursor track(SnapshotCursor cursor) {
+        Reference<SnapshotCursor> reference = new PhantomReference<>(cursor, unreachable);
         cursor.wrapClosing(closing -> {
             closings.put(reference, closing);
             return () -> close(reference);

@@ -14,6 +14,7 @@ import dev.longboat.engine.internal.wire.Part;
 import dev.longboat.journal.ChainedSegment;
 import dev.longboat.journal.JournalStatistics;
 import dev.longboat.manifest.ManifestState;
+import dev.longboat.optimistic.Transactor;
 import dev.longboat.rows.EntryCodec;
 import dev.longboat.rows.Stored;
 import java.io.IOException;
@@ -79,6 +80,13 @@ public final class Replica implements AutoCloseable {
         ///
         /// @param done fails with the reason if the change is refused or its outcome is unknown
         default void noteWrite(CompletableFuture<?> done) {}
+
+        /// Returns what runs the transactions of the store. Stores that take each other's place
+        /// share it, so that a thread has one transaction in all of them.
+        @SuppressWarnings("exports")
+        default Transactor transactor() {
+            return new Transactor();
+        }
 
         /// Whether the calling thread is the one that runs the replica, and so must not wait for
         /// it.

@@ -54,7 +54,7 @@ final class ReplicaWriter implements Writer, Replicator, Leader {
     private final ScopedValue<Boolean> pastBarrier = ScopedValue.newInstance();
 
     private final StorePorts ports;
-    private final Replica.Host host;
+    final Replica.Host host;
     private final Errands errands;
     private final OpenImages images = new OpenImages();
     private final RepairWaits repairWaits;
@@ -457,7 +457,7 @@ final class ReplicaWriter implements Writer, Replicator, Leader {
     @Override
     public boolean isFresh(Freshness wanted) {
         return switch (wanted) {
-            case Freshness.Newest _ -> false;
+            case Freshness.Newest _, Freshness.OwnWrites _ -> false;
             case Freshness.Within within -> isConfirmedWithin(within.age());
             case Freshness.AtLeast least -> hasRevision(least.revision());
         };

@@ -87,8 +87,7 @@ sealed interface Request<T> {
             case CONFIGURE -> new Configure(SettingsCodec.decode(source.view()));
             case REVERT ->
                 new RevertRange(
-                        new Revert(TransactionCodec.range(source), source.u64(), source.flag(), source.u64()),
-                        leftOut,
+                        new Revert(TransactionCodec.range(source), source.u64(), source.flag(), source.u64(), leftOut),
                         source.text());
             case UNDO -> {
                 Undo one = new Undo(source.u64(), source.text());
@@ -302,22 +301,15 @@ sealed interface Request<T> {
     }
 
     /// Brings the keys of a range back to what they were.
-    record RevertRange(Revert revert, List<Key> leftOut, String author) implements Work<Reverted> {
-        /// Has the leader do it, and tells the transactions of this thread.
-        Reverted perform(Store here) {
-            Reverted done = here.parts.leader().perform(this, here);
-            revert.keys().without(leftOut).forEach(keys -> here.port.noted(keys, done, Reverted::revision));
-            return done;
-        }
-
+    record RevertRange(Revert revert, String author) implements Work<Reverted> {
         @Override
         public Reverted run(Store store) {
-            return store.reverts.revert(revert, leftOut, author);
+            return store.reverts.revert(revert, author);
         }
 
         @Override
         public void pack(Packer target) {
-            packLeftOut(leftOut, target);
+            packLeftOut(revert.leftOut(), target);
             TransactionCodec.pack(revert.keys(), target.put(REVERT));
             target.put(revert.revision())
                     .put(revert.keepsNewer())
@@ -352,7 +344,7 @@ sealed interface Request<T> {
     record Undo(long revision, String author) implements Work<Undone> {
         @Override
         public Undone run(Store store) {
-            return store.reverts.undoer(List.of()).undo(revision, author, _ -> {}, Integer.MAX_VALUE);
+            return store.reverts.undoer().undo(revision, author, _ -> {}, Integer.MAX_VALUE);
         }
 
         @Override
@@ -382,10 +374,10 @@ sealed interface Request<T> {
 
     /// Takes back a set of revisions, for as many keys as fit. It begins like an [Undo] of revision
     /// 0.
-    record UndoSet(dev.longboat.api.Undo undo, List<Key> leftOut, String author) implements Work<UndoBatch> {
+    record UndoSet(dev.longboat.api.Undo undo, String author) implements Work<UndoBatch> {
         @Override
         public UndoBatch run(Store store) {
-            return store.reverts.undoer(leftOut).batch(undo, author);
+            return store.reverts.undoer().batch(undo, author);
         }
 
         private Undo header() {
@@ -394,7 +386,7 @@ sealed interface Request<T> {
 
         @Override
         public void pack(Packer target) {
-            packLeftOut(leftOut, target);
+            packLeftOut(undo.leftOut(), target);
             header().pack(target);
             target.put(
                     undo.revisions().spans(), span -> target.put(span.first()).put(span.last()));
@@ -409,7 +401,7 @@ sealed interface Request<T> {
 
         static UndoSet unpack(Unpacker source, List<Key> leftOut, String author) {
             Revisions revisions = new Revisions(source.list(() -> new Revisions.Span(source.u64(), source.u64())));
-            return new UndoSet(new dev.longboat.api.Undo(revisions, TransactionCodec.range(source)), leftOut, author);
+            return new UndoSet(new dev.longboat.api.Undo(revisions, TransactionCodec.range(source), leftOut), author);
         }
 
         @Override
@@ -422,11 +414,6 @@ sealed interface Request<T> {
 
     /// Deletes the keys of a range by a draft.
     record DeleteAll(KeyRange keys, String author) implements Work<Deleted> {
-        static Deleted perform(Store here, KeyRange keys, String author) {
-            Deleted done = here.parts.leader().perform(new DeleteAll(keys, here.afterOwn(author)), here);
-            return here.port.noted(keys, done, Deleted::revision);
-        }
-
         @Override
         public Deleted run(Store store) {
             return store.reverts.deleteAll(keys, author);

@@ -5,6 +5,7 @@ import dev.longboat.api.Commit;
 import dev.longboat.api.Transaction;
 import dev.longboat.engine.internal.base.WriteBudget;
 import dev.longboat.engine.internal.commit.Intake;
+import dev.longboat.optimistic.Transactor;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
@@ -32,7 +33,7 @@ public final class Sequence {
     private static final int LOOK_BYTES = 512;
 
     private final Intake intake;
-    private final EnginePort port;
+    private final Transactor transactor;
     private final Caller caller = new Caller();
 
     /// The steps that have not begun yet, in order.
@@ -47,8 +48,8 @@ public final class Sequence {
     @GuardedBy("this")
     private boolean beginning;
 
-    Sequence(Intake intake, EnginePort port) {
-        this.port = port;
+    Sequence(Intake intake, Transactor transactor) {
+        this.transactor = transactor;
         this.intake = intake;
     }
 
@@ -63,7 +64,8 @@ public final class Sequence {
     /// Commits a transaction after everything else that this sequence was asked for before. The
     /// future completes like that of [Store#commitAsync]. If the commit fails, later steps go on.
     public CompletableFuture<Commit> commit(Transaction transaction) {
-        return port.noted(transaction, commit(intake.prepare(port.checked(transaction), caller)));
+        transactor.refuseInTransaction("a step of a sequence");
+        return commit(intake.prepare(transaction, caller));
     }
 
     /// Like [#commit(Transaction)], but for a transaction that may become ready later.
@@ -85,6 +87,7 @@ public final class Sequence {
     ///     nothing to wait for, and otherwise on a thread of the store
     /// @return completes with the function's result or exception
     public <T> CompletableFuture<T> look(Supplier<T> look) {
+        transactor.refuseInTransaction("a step of a sequence");
         WriteBudget writeBudget = intake.writeBudget();
         if (!writeBudget.tryTake(LOOK_BYTES)) {
             return CompletableFuture.failedFuture(writeBudget.refusal());

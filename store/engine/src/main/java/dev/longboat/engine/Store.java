@@ -5,8 +5,12 @@ import dev.longboat.api.Deleted;
 import dev.longboat.api.FileUse;
 import dev.longboat.api.Freshness;
 import dev.longboat.api.HeldKeys;
+import dev.longboat.api.HistoryPage;
+import dev.longboat.api.HistoryQuery;
 import dev.longboat.api.InvalidRequestException;
+import dev.longboat.api.KeptLease;
 import dev.longboat.api.Key;
+import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
@@ -18,6 +22,7 @@ import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
 import dev.longboat.api.PrefixHorizons;
+import dev.longboat.api.RangeCursor;
 import dev.longboat.api.RangeQuery;
 import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.api.RetentionRule;
@@ -34,8 +39,8 @@ import dev.longboat.api.SweptBatch;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.TrimSettings;
 import dev.longboat.api.Undo;
+import dev.longboat.api.UndoBatch;
 import dev.longboat.api.Undone;
-import dev.longboat.api.Value;
 import dev.longboat.api.View;
 import dev.longboat.api.WatchQuery;
 import dev.longboat.backup.BackupCatalogue;
@@ -57,11 +62,15 @@ import dev.longboat.engine.internal.commit.Reverts;
 import dev.longboat.engine.internal.commit.SoloReplicator;
 import dev.longboat.engine.internal.commit.TransactionSize;
 import dev.longboat.engine.internal.commit.TrimChange;
+import dev.longboat.engine.internal.commit.Undoer;
 import dev.longboat.engine.internal.compaction.FileWalk;
 import dev.longboat.engine.internal.lsm.SyncTimer;
-import dev.longboat.optimistic.KeyRenewal;
+import dev.longboat.optimistic.AbstractStore;
+import dev.longboat.optimistic.Structures;
+import dev.longboat.optimistic.Transactor;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -75,6 +84,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 
 /// A durable key-value store that keeps every version, in a directory of its own.
@@ -102,15 +112,22 @@ import java.util.function.Supplier;
 /// long without delaying others. This means that futures may complete in another order than their
 /// commits. [StoreOptions.Builder#callbacksBlock] tells how to do without these threads.
 ///
+/// Inside a transaction, a call that reads the newest keys or writes is refused unless
+/// [dev.longboat.concurrent.TypedStore] lets it join.
+///
 /// Safe for concurrent use.
-public final class Store implements AtomicOperations, AutoCloseable {
+@SuppressWarnings("exports") // Programs know the calls of the superclass from TypedStore.
+public final class Store extends AbstractStore {
     /// How far [#advanceRevision] goes. It stays well below 2^53, which readers of JSON need.
     public static final long ADVANCE_MAX = 8_000_000_000_000_000L;
+
+    private static final int HISTORY_EVENTS_MAX = 1000;
 
     /// The parts of the store. [StoreRestore] and tests also use them directly.
     final OpenStore parts;
     final Intake intake;
-    final EnginePort port = new EnginePort(this);
+    private final Transactor transactor;
+    private final Structures structures;
     private final OpenCursors cursors = new OpenCursors();
     private final Compressor compressor;
     private final AtomicLong nextUpload;
@@ -134,6 +151,9 @@ public final class Store implements AtomicOperations, AutoCloseable {
 
     Store(OpenStore parts, long openedRevision, Compressor compressor, StoreOptions options, StorePorts ports) {
         this.parts = parts;
+        this.transactor =
+                parts.replicator() instanceof ReplicaWriter replica ? replica.host.transactor() : new Transactor();
+        this.structures = new Structures(new EnginePort(this, transactor));
         this.openedRevision = openedRevision;
         this.space = new StoreSpace(parts);
         this.scrub = new Scrub(parts, ports.clock(), ports.threads());
@@ -162,9 +182,10 @@ public final class Store implements AtomicOperations, AutoCloseable {
 
     /// Opens the store in a directory. Makes a new store if the directory is empty or does not
     /// exist. If the options ask for other [StoreSettings] than the store has, they are changed
-    /// before this returns. The locks and jobs that an earlier program held through its `Store` are
-    /// free, unless the store is a site.
+    /// before this returns. The locks, jobs and kept leases that an earlier program held through
+    /// its `Store` are free, unless the store is a site.
     ///
+    /// @throws IllegalArgumentException when the path is a URL, such as `s3://bucket/shop`
     /// @throws dev.longboat.api.StoreLockedException when the store is already open
     /// @throws dev.longboat.api.StoreFormatException when this build cannot open the directory
     /// @throws dev.longboat.api.CorruptionException when something that was durable is damaged
@@ -175,11 +196,11 @@ public final class Store implements AtomicOperations, AutoCloseable {
         return EmbeddedLeases.revokeAll(StoreOpening.open(directory, options));
     }
 
-    /// Opens a new, [strict][#strict] store for a unit test. It is the same engine, with its files
+    /// Opens a new store for a unit test. It is the same engine, with its files
     /// on the heap, so nothing outlives it, and it makes no [#checkpoint]. It needs nothing of the
     /// operating system but what Java has everywhere.
     public static Store inMemory() {
-        return open(StorePorts.inMemory(), StoreOptions.inMemory()).strict(true);
+        return open(StorePorts.inMemory(), StoreOptions.inMemory());
     }
 
     /// Opens a store on any disk and with any clock, for tests and simulations.
@@ -194,9 +215,14 @@ public final class Store implements AtomicOperations, AutoCloseable {
         return StoreOpening.open(ports, options, replicator);
     }
 
-    /// Commits a transaction and waits until it is durable. Its values may be of any length.
-    public Commit commit(Transaction transaction) {
-        return port.noted(transaction, LongLosers.commit(this, intake, port.checked(transaction)));
+    @Override
+    protected Structures structures() {
+        return structures;
+    }
+
+    @Override
+    protected Commit commitAlone(Transaction transaction) {
+        return LongLosers.commit(this, intake, transaction);
     }
 
     /// Commits a transaction without waiting. The future completes when it is durable, or with a
@@ -208,6 +234,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
     /// keeps the order of those too, and of calls from several threads.
     ///
     /// @throws dev.longboat.api.InvalidRequestException only through the future, like all failures
+    @Override
     public CompletableFuture<Commit> commitAsync(Transaction transaction) {
         return commitAsync(transaction, intake.threads().get());
     }
@@ -215,69 +242,27 @@ public final class Store implements AtomicOperations, AutoCloseable {
     /// Like [#commitAsync(Transaction)], on behalf of a caller. Commits of one caller keep their
     /// order, and callers take turns.
     public CompletableFuture<Commit> commitAsync(Transaction transaction, Caller caller) {
-        return port.noted(transaction, intake.commitAsync(port.checked(transaction), caller));
-    }
-
-    @Override
-    public <T> Transacted<T> transactAndReport(TransactionFunction<T> function) {
-        return new StoreBackend(this).run(port.transactor(), function);
+        transactor.refuseInTransaction("a write that returns a future");
+        return intake.commitAsync(transaction, caller);
     }
 
     /// Begins a sequence, which does everything it is asked for in the order of the calls.
     public Sequence sequence() {
-        return new Sequence(intake, port);
-    }
-
-    /// Writes a new version of a key.
-    ///
-    /// @param value of any length; the caller must not change the array any more
-    public KeyVersion put(Key key, byte[] value) {
-        return written(commit(put(key, NewValue.of(value))));
-    }
-
-    /// Writes a new version of a key. Key and value are text, stored as UTF-8.
-    public KeyVersion put(String key, String value) {
-        return put(Key.of(key), value.getBytes(StandardCharsets.UTF_8));
-    }
-
-    /// Writes a new version of a key.
-    public KeyVersion put(Key key, Value value) {
-        return put(key, value.bytes());
+        transactor.refuseInTransaction("a sequence");
+        return new Sequence(intake, transactor);
     }
 
     @Override
-    public OperationResult.Put put(Operation.Put put) {
-        return (OperationResult.Put) commit(Transaction.of(put)).results().getFirst();
-    }
-
-    /// Writes different keys at one revision, or none of them.
-    public Commit putAll(List<Operation.Put> puts) {
-        return commit(Transaction.of(puts.toArray(Operation[]::new)));
+    public KeyVersion putStream(Key key, InputStream source) throws IOException {
+        try (Upload upload = upload()) {
+            return put(new Operation.Put(key, upload.readAll(source))).written();
+        }
     }
 
     /// Like [#put], without waiting.
     public CompletableFuture<KeyVersion> putAsync(Key key, byte[] value) {
-        return commitAsync(put(key, NewValue.of(value))).thenApply(Store::written);
-    }
-
-    private static Transaction put(Key key, NewValue value) {
-        return Transaction.of(new Operation.Put(key, value));
-    }
-
-    private static KeyVersion written(Commit commit) {
-        return ((OperationResult.Put) commit.results().getFirst()).written();
-    }
-
-    /// Deletes a key. Its history stays.
-    ///
-    /// @return whether it existed
-    public boolean delete(Key key) {
-        return commit(Transaction.of(new Operation.Delete(KeyRange.only(key)))).changed();
-    }
-
-    /// Deletes a key, as [#delete(Key)] does. The key is text in UTF-8.
-    public boolean delete(String key) {
-        return delete(Key.of(key));
+        return commitAsync(Transaction.of(new Operation.Put(key, NewValue.of(value))))
+                .thenApply(commit -> ((OperationResult.Put) commit.results().getFirst()).written());
     }
 
     /// Like [#delete], without waiting.
@@ -290,9 +275,16 @@ public final class Store implements AtomicOperations, AutoCloseable {
     ///
     /// @param ttl how long the lease lives unless it is renewed, 1 ms to [Lease#TTL_MILLIS_MAX]
     /// @throws ResourceExhaustedException at [StoreStatistics#leasesMax()] leases
+    @Override
     public Lease grant(Duration ttl) {
+        transactor.refuseInTransaction("the grant of a lease");
         Commit commit = commit(Transaction.of(new Operation.Grant(drawLease(), TimeUnit.MILLISECONDS.convert(ttl))));
         return ((OperationResult.Grant) commit.results().getFirst()).lease();
+    }
+
+    @Override
+    public KeptLease keepLease(Duration ttl) {
+        return structures.keepLease(ttl);
     }
 
     /// Returns a random id that no lease has now.
@@ -312,15 +304,10 @@ public final class Store implements AtomicOperations, AutoCloseable {
     /// disk may take that back. Use [#renewAsync] there to learn when it is durable.
     ///
     /// @return the time to live; empty when there is no such lease, or when it is about to end
+    @Override
     public Optional<Duration> renew(long lease) {
         checkOpen();
         return parts.awaitRenewal(lease);
-    }
-
-    @Override
-    public Optional<Duration> renew(Key key) {
-        return KeyRenewal.renew(
-                () -> get(key).map(pair -> pair.version().lease()).orElse(0L), this::renew);
     }
 
     /// Like [#renew], without waiting. A lease that the rights do not allow counts as missing.
@@ -334,12 +321,15 @@ public final class Store implements AtomicOperations, AutoCloseable {
     ///
     /// @return how many keys were deleted
     /// @throws dev.longboat.api.InvalidRequestException when there is no such lease
+    @Override
     public long revoke(long lease) {
+        transactor.refuseInTransaction("the revocation of a lease");
         return Sweeping.revokeAll(this, lease);
     }
 
     /// Returns the state of a lease; empty when there is no such lease. Never blocks, so a replica
     /// may not have the newest leases, and knows their times only while it leads.
+    @Override
     public Optional<LeaseStatus> lease(long id) {
         checkOpen();
         return parts.lease(id);
@@ -367,16 +357,12 @@ public final class Store implements AtomicOperations, AutoCloseable {
     /// @param after only keys after this one are returned; empty to begin with the first
     /// @param keysMax the highest number of keys to return
     public HeldKeys heldKeys(Lease lease, byte[] after, int keysMax) {
-        checkOpen();
+        beginAlone("a list of the keys of a lease");
         return parts.reads().heldKeys(lease, after, keysMax);
     }
 
-    /// Does the same to every key of a range, however many there are. It works in batches, and each
-    /// batch is durable before the next one begins.
-    ///
-    /// @return how many keys it changed
-    /// @throws StoreException the failure of a batch; the batches before it are done
-    public long sweep(KeyRange range, Sweep sweep) {
+    @Override
+    protected long sweepAlone(KeyRange range, Sweep sweep) {
         return Sweeping.sweepAll(this, range, sweep);
     }
 
@@ -388,24 +374,24 @@ public final class Store implements AtomicOperations, AutoCloseable {
     ///     future completes. If it throws, nothing is swept. It is told again if a batch is halved
     public CompletableFuture<SweptBatch> sweepBatchAsync(
             KeyRange range, Sweep sweep, int keysMax, Caller caller, String author, LongConsumer holding) {
-        checkOpen();
+        beginAlone("a write that returns a future");
         return Sweeping.sweep(this, range, sweep, keysMax, batch -> {
             TransactionSize size = TransactionSize.of(batch);
             holding.accept(size.heapBytes() + range.heapBytes());
-            return intake.commitAsync(port.checked(batch).by(author), size, caller, new Copies(caller));
+            return intake.commitAsync(batch.by(author), size, caller, new Copies(caller));
         });
     }
 
     /// Returns what [#sweepBatchAsync] would do now. May block on disk.
     public SweptBatch foreseeBatch(KeyRange range, Sweep sweep, int keysMax) {
-        checkOpen();
+        beginAlone("a preview");
         return Sweeping.foresee(this, range, sweep, keysMax);
     }
 
     /// Deletes the keys of a range in one revision, also if they are too many for a transaction.
     /// It has the limits of [#revert(Revert, String)], and fails in the same ways.
     public Deleted deleteAll(KeyRange keys, String author) {
-        return Request.DeleteAll.perform(this, keys, author);
+        return parts.leader().perform(new Request.DeleteAll(keys, afterOwn("deleteAll", author)), this);
     }
 
     /// Tells a listener, in place of any earlier one, the nanoseconds of each sync of commits. It
@@ -422,12 +408,14 @@ public final class Store implements AtomicOperations, AutoCloseable {
     /// @throws InvalidRequestException with the reason `CONFLICT` if one of them has
     public long commitLarge(List<Operation> writes, List<KeyRange> read, long seen, String author) {
         return parts.leader()
-                .perform(new Request.CommitLarge(new LargeCommit(writes, read, seen), afterOwn(author)), this);
+                .perform(
+                        new Request.CommitLarge(new LargeCommit(writes, read, seen), afterOwn("commitLarge", author)),
+                        this);
     }
 
-    /// Makes a range exactly what it was at an earlier revision; see [#revert(Revert, String)].
-    public Reverted revert(KeyRange range, long revision) {
-        return revert(Revert.to(range, revision), "");
+    @Override
+    public Reverted revert(Revert revert) {
+        return revert(revert, "");
     }
 
     /// Brings keys back to what they were at an earlier revision, all of them in one new revision.
@@ -442,15 +430,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
     ///     was done, or when there is no room on the disk
     /// @throws RevisionException when one of the revisions cannot be read
     public Reverted revert(Revert revert, String author) {
-        return revert(revert, List.of(), author);
-    }
-
-    /// Like [#revert(Revert, String)], but the keys under some prefixes are neither changed nor
-    /// counted. A transaction may then be taken back only in part.
-    ///
-    /// @param leftOut usually the prefixes that are [PrefixHorizons#forgottenAt] the revision
-    public Reverted revert(Revert revert, List<Key> leftOut, String author) {
-        return new Request.RevertRange(revert, List.copyOf(leftOut), afterOwn(author)).perform(this);
+        return parts.leader().perform(new Request.RevertRange(revert, afterOwn("a revert", author)), this);
     }
 
     /// Returns what [#revert(KeyRange, long)] would do now. May block on disk.
@@ -463,13 +443,8 @@ public final class Store implements AtomicOperations, AutoCloseable {
     /// @param changed is told each key that would change, in order
     /// @return what would be done, with the revision at which the keys were read
     public Reverted foreseeRevert(Revert revert, Consumer<Key> changed) {
-        return foreseeRevert(revert, List.of(), changed);
-    }
-
-    /// Like [#foreseeRevert(Revert, Consumer)], for [#revert(Revert, List, String)].
-    public Reverted foreseeRevert(Revert revert, List<Key> leftOut, Consumer<Key> changed) {
-        checkOpen();
-        return reverts.foresee(revert, leftOut, changed);
+        beginAlone("a preview");
+        return reverts.foresee(revert, changed);
     }
 
     /// Takes back what one revision did to the keys of programs, all of it in one new revision. A
@@ -484,22 +459,55 @@ public final class Store implements AtomicOperations, AutoCloseable {
 
     /// Like [#undo(long, String, Consumer)], but reads at most `rowsMax` rows to find the keys.
     public Undone undo(long revision, String author, Consumer<Key> check, int rowsMax) {
-        return undos().runOne(revision, afterOwn(author), check, rowsMax);
+        String name = afterOwn("an undo", author);
+        if (!isReplica()) {
+            return reverts.undoer().undo(revision, name, check, rowsMax);
+        }
+        reverts.undoer().checkedKeys(revision, check, rowsMax);
+        return parts.leader().perform(new Request.Undo(revision, name), this);
     }
 
-    /// Takes back what several revisions did; see [Undos#run].
+    @Override
     public Undone undo(Undo undo) {
-        return undos().run(undo, "");
+        return undo(undo, "");
     }
 
-    /// Returns the other forms of [#undo(Undo)]: with an author, as a preview, and in batches.
-    public Undos undos() {
-        return new Undos(this, List.of());
+    /// Takes revisions back, in one new revision if the keys fit, and otherwise [#undoBatch] by
+    /// batch. If a batch fails, those before it have taken effect, and a second call does the rest.
+    ///
+    /// @param author who does it; empty for nobody
+    /// @throws RevisionException when the revision before the first one can no longer be read
+    public Undone undo(Undo undo, String author) {
+        return inBatches(undo, rest -> undoBatch(rest, author));
+    }
+
+    /// Takes revisions back for as many of the first keys as fit into one new revision.
+    public UndoBatch undoBatch(Undo undo, String author) {
+        String name = afterOwn("an undo", author);
+        Undoer.checkIsChange(undo.revisions().first());
+        return parts.leader().perform(new Request.UndoSet(undo, name), this);
+    }
+
+    /// Returns what [#undo(Undo)] would do now, with 0 as the revision. May block on disk.
+    ///
+    /// @param changed is told each key that would change, and a revision at which it had the value
+    ///     that comes back; 0 if it would be deleted
+    public Undone foreseeUndo(Undo undo, ObjLongConsumer<Key> changed) {
+        beginAlone("a preview");
+        return reverts.undoer().foresee(undo, changed);
+    }
+
+    /// Shows a visitor each key that the revisions have written, for example to check rights.
+    ///
+    /// @throws InvalidRequestException when more than `rowsMax` rows must be read to find them
+    public void forEachUndoKey(Undo undo, long rowsMax, Consumer<Key> visitor) {
+        checkOpen();
+        reverts.undoer().forEach(undo, rowsMax, key -> visitor.accept(Key.ofStored(key.storedKey())));
     }
 
     /// Waits for what this thread has asked for before, and returns the name as the store keeps it.
-    String afterOwn(String author) {
-        port.transactor().beforeWrite();
+    private String afterOwn(String call, String author) {
+        transactor.refuseInTransaction(call);
         Transaction nothing = Transaction.of().by(author);
         commit(nothing);
         return nothing.author();
@@ -512,6 +520,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
     /// @throws RevisionException when the revision is above the newest one, is not above the oldest
     ///     readable one, or cannot be read
     public void trimTo(long revision) {
+        transactor.refuseInTransaction("a trim");
         intake.trimTo(revision);
     }
 
@@ -521,11 +530,13 @@ public final class Store implements AtomicOperations, AutoCloseable {
     /// @throws InvalidRequestException when no rule has exactly this prefix
     /// @throws RevisionException when the revision is above the newest one, or was lost
     public void trimTo(Key prefix, long revision) {
+        transactor.refuseInTransaction("a trim");
         StoreRules.trimTo(this, prefix, revision);
     }
 
     /// Like [#trimTo(long)], without waiting, on behalf of a caller.
     public CompletableFuture<Void> trimToAsync(long revision, Caller caller) {
+        transactor.refuseInTransaction("a trim");
         return intake.trimToAsync(revision, caller);
     }
 
@@ -545,6 +556,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
     /// not above the compacted one, and with an `InvalidRequestException` until every node of a
     /// cluster has announced that it knows compacted revisions.
     public CompletableFuture<Void> compactAsync(long revision, Caller caller) {
+        transactor.refuseInTransaction("a trim");
         return intake.changeAsync(new TrimChange.Compact(revision), caller);
     }
 
@@ -555,6 +567,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
     /// @param revision at most [#ADVANCE_MAX]
     /// @throws dev.longboat.api.InvalidRequestException at a site
     public void advanceRevision(long revision) {
+        transactor.refuseInTransaction("advanceRevision");
         if (revision > ADVANCE_MAX) {
             throw new IllegalArgumentException("the revision moves up to " + ADVANCE_MAX + ", not to " + revision);
         }
@@ -577,6 +590,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
     /// @throws dev.longboat.api.InvalidRequestException when a site is to drop deleted keys, and
     ///     until every node of a cluster has announced that it knows these settings
     public void configureTrimming(TrimSettings settings) {
+        transactor.refuseInTransaction("a change of the settings");
         intake.change(new TrimChange.Configure(settings));
     }
 
@@ -595,6 +609,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
     /// @throws InvalidRequestException when [RetentionRule#checked] refuses the rules, at a site,
     ///     and until every node of a cluster has announced that it knows rules
     public void configureRetentionRules(List<RetentionRule> rules) {
+        transactor.refuseInTransaction("a change of the settings");
         StoreRules.configure(this, rules);
     }
 
@@ -613,7 +628,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
     ///     not on the class path, or does not work
     /// @throws InvalidRequestException when the retention does not allow the rules for prefixes
     public void configure(StoreSettings settings) {
-        checkOpen();
+        beginAlone("a change of the settings");
         compressor.check(settings);
         parts.leader().perform(new Request.Configure(settings), this);
     }
@@ -626,7 +641,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
     /// Begins the upload of a large value on behalf of a caller. Callers take turns, however many
     /// uploads each of them has.
     public Upload upload(Caller caller) {
-        checkOpen();
+        beginAlone("an upload");
         return new Upload(
                 intake,
                 parts.pinUpload(),
@@ -637,22 +652,27 @@ public final class Store implements AtomicOperations, AutoCloseable {
                 caller);
     }
 
-    /// Returns the newest version of a key. May block on disk.
-    public Optional<KeyValue> get(Key key) {
-        return get(key, View.NEWEST);
-    }
-
-    /// Returns the newest version of a key, given as text in UTF-8. May block on disk.
-    public Optional<KeyValue> get(String key) {
-        return get(Key.of(key));
-    }
-
-    /// Returns the version of a key that a view sees. May block on disk.
-    ///
-    /// @throws RevisionException when the view's revision cannot be read
-    public Optional<KeyValue> get(Key key, View view) {
-        try (Snapshot snapshot = snapshot(view)) {
+    @Override
+    protected Optional<KeyValue> getAlone(Key key, View view) {
+        try (Snapshot snapshot = snapshotAlone(view)) {
             return snapshot.get(key);
+        }
+    }
+
+    @Override
+    protected Optional<KeyVersion> getStreamAlone(Key key, View view, OutputStream sink) throws IOException {
+        try (Snapshot snapshot = snapshotAlone(view)) {
+            return streamed(snapshot.get(key), sink);
+        }
+    }
+
+    @Override
+    public HistoryPage history(HistoryQuery query) {
+        int limit = query.limit() == 0 ? HISTORY_EVENTS_MAX : Math.min(query.limit(), HISTORY_EVENTS_MAX);
+        try (Snapshot snapshot = snapshotAlone(query.view())) {
+            long before = query.beforeRevision() == 0 ? Long.MAX_VALUE : query.beforeRevision();
+            List<KeyEvent> events = snapshot.history(query.key(), before, limit + 1);
+            return new HistoryPage(events.subList(0, Math.min(limit, events.size())), events.size() > limit);
         }
     }
 
@@ -666,27 +686,20 @@ public final class Store implements AtomicOperations, AutoCloseable {
 
     /// Like [#tryGet(Key, View)], but a replica asks no other node if it [#canAnswer] by itself.
     public Lookup tryGet(Key key, View view, Freshness wanted) {
-        checkOpen();
+        beginRead(view, "tryGet");
         return parts.tryGet(key, view, wanted);
     }
 
-    /// Returns the newest pairs whose keys begin with this text in UTF-8, in order.
-    public RangeCursor prefix(String prefix) {
-        return range(RangeQuery.prefix(prefix));
-    }
-
-    /// Returns the pairs that a query selects. The caller must close the cursor.
-    ///
-    /// @throws RevisionException when the revision of the query's view cannot be read
-    public RangeCursor range(RangeQuery query) {
-        try (Snapshot snapshot = snapshot(query.view())) {
-            return cursors.track(new RangeCursor(snapshot, query));
+    @Override
+    protected RangeCursor rangeAlone(RangeQuery query) {
+        try (Snapshot snapshot = snapshotAlone(query.view())) {
+            return cursors.track(new SnapshotCursor(snapshot, query));
         }
     }
 
-    /// Returns the number of keys that a query selects. The limit of the query is ignored.
-    public long count(RangeQuery query) {
-        try (Snapshot snapshot = snapshot(query.view())) {
+    @Override
+    protected long countAlone(RangeQuery query) {
+        try (Snapshot snapshot = snapshotAlone(query.view())) {
             return snapshot.count(query.selector());
         }
     }
@@ -701,6 +714,12 @@ public final class Store implements AtomicOperations, AutoCloseable {
     ///
     /// @throws RevisionException when the view's revision cannot be read
     public Snapshot snapshot(View view) {
+        beginRead(view, "a snapshot of the newest keys");
+        return parts.snapshot(view);
+    }
+
+    /// Like [#snapshot(View)], also inside a transaction.
+    Snapshot snapshotAlone(View view) {
         checkOpen();
         return parts.snapshot(view);
     }
@@ -708,7 +727,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
     /// Like [#snapshot(View)], but a replica does not ask others, and so may lack the newest
     /// changes. After a [#barrier()] it has all that were acknowledged before that.
     public Snapshot localSnapshot(View view) {
-        checkOpen();
+        beginRead(view, "a snapshot of the newest keys");
         return parts.localSnapshot(view);
     }
 
@@ -734,7 +753,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
     /// seconds fails it with a [dev.longboat.api.NotLeadingException].
     public CompletableFuture<Long> barrier() {
         checkOpen();
-        return intake.given(parts.replicator().barrier().thenApply(_ -> revision()));
+        return intake.given(parts.replicator().barrier().thenApply(_ -> revisionAlone()));
     }
 
     /// Begins to watch keys.
@@ -742,25 +761,26 @@ public final class Store implements AtomicOperations, AutoCloseable {
     /// @throws RevisionException when the first revision is below the horizon, or when changes
     ///     before it were lost and the store was restored from a backup. A program that followed
     ///     the store must then read it again from the start
-    public Watch watch(WatchQuery request) {
+    @Override
+    public StoreWatch watch(WatchQuery request) {
         return watch(request, () -> {});
     }
 
     /// Begins to watch keys, and calls `signal` when there is something to read.
     ///
-    /// @param signal is called when there are events again after a batch whose `WatchBatch.more`
+    /// @param signal is called when there are events again after a batch whose `more()`
     ///     was false, and when the store fails or is closed. It may also be called without need,
     ///     and before this method returns. It must be quick, because it runs on a thread of the
     ///     store, or on the one that commits
     /// @throws RevisionException as for [#watch(WatchQuery)]
-    public Watch watch(WatchQuery request, Runnable signal) {
-        checkOpen();
-        return Watch.begin(parts.reads(), parts.health(), parts.writer(), request, signal);
+    public StoreWatch watch(WatchQuery request, Runnable signal) {
+        beginAlone("a watch");
+        return StoreWatch.begin(parts.reads(), parts.health(), parts.writer(), request, signal);
     }
 
-    /// The revision of the newest change; 1 for a new store.
-    public long revision() {
-        port.transactor().beforeUse();
+    /// Never blocks, so a replica may not have the newest.
+    @Override
+    protected long revisionAlone() {
         return parts.state().revision();
     }
 
@@ -775,6 +795,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
     /// months ago to the hour. May block on disk.
     ///
     /// @throws RevisionException when that revision has been trimmed, or lost by a restore
+    @Override
     public long revisionAt(Instant time) {
         checkOpen();
         return parts.reads().revisionAt(TimeUnit.MILLISECONDS.convert(Duration.between(Instant.EPOCH, time)));
@@ -803,6 +824,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
     ///     file system
     /// @throws ResourceExhaustedException when the disk is full
     public Checkpoint checkpoint(Path directory) {
+        transactor.refuseInTransaction("a checkpoint");
         return new StoreImages(this).checkpoint(directory);
     }
 
@@ -817,6 +839,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
     ///     the backup is damaged; the earlier backup is still whole
     /// @throws ResourceExhaustedException when the disk is full; another call continues from there
     public BackupCatalogue backup(Path directory) {
+        transactor.refuseInTransaction("a backup");
         return new StoreImages(this).backup(directory);
     }
 
@@ -840,7 +863,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
     ///
     /// @throws dev.longboat.api.CorruptionException when a file that all copies need cannot be read
     public Image image() {
-        checkOpen();
+        beginAlone("an image of the files");
         return StoreImage.forBackup(this, Optional.empty());
     }
 
@@ -873,7 +896,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
     @Override
     public void close() {
         parts.writer().checkMayWait();
-        port.structures().close(true);
+        structures.close(true);
         schedule.close(parts::endWrites);
         if (closed.compareAndSet(false, true)) {
             try {
@@ -890,9 +913,22 @@ public final class Store implements AtomicOperations, AutoCloseable {
         parts.callers().close();
     }
 
+    private void beginAlone(String call) {
+        transactor.refuseInTransaction(call);
+        checkOpen();
+    }
+
+    /// Begins a read that may look at the past from inside a transaction, but cannot join it.
+    private void beginRead(View view, String call) {
+        if (view.revision() == 0) {
+            transactor.refuseInTransaction(call);
+        }
+        checkOpen();
+    }
+
     /// Begins a call. It must see the changes that a map of this thread has not committed yet.
     void checkOpen() {
-        port.transactor().beforeUse();
+        transactor.beforeUse();
         if (closed.get()) {
             throw new StoreClosedException("the store is closed");
         }

@@ -10,7 +10,6 @@ import dev.longboat.backup.internal.BackupMark;
 import dev.longboat.backup.internal.LastWrite;
 import dev.longboat.backup.internal.MarkedImage;
 import dev.longboat.backup.internal.ScheduleSlot;
-import dev.longboat.backup.internal.UrlPaths;
 import dev.longboat.engine.internal.check.RevisionScan;
 import dev.longboat.engine.internal.commit.LessorDriver;
 import dev.longboat.engine.internal.repair.FileRepair;
@@ -50,7 +49,7 @@ public final class StoreImages {
 
     /// Does what [Store#checkpoint] says.
     Checkpoint checkpoint(Path directory) {
-        UrlPaths.warnOf(directory);
+        StoreOpening.refuseUrl(directory);
         try (Image image = store.image()) {
             return CheckpointWriter.write(
                     image, store.ports.renewed(store.parts.directory().identity()), store.ports.disk(), directory);
@@ -60,7 +59,7 @@ public final class StoreImages {
     /// Does what [Store#backup] says.
     BackupCatalogue backup(Path directory) {
         store.checkOpen();
-        UrlPaths.warnOf(directory);
+        StoreOpening.refuseUrl(directory);
         try (BackupDirectory target = BackupDirectory.open(directory);
                 BackupSource source = new BackupSource(
                         MarkedImage.superseding(store.image(), BackupMark.heldBy(target)), target.held())) {

@@ -194,8 +194,15 @@ final class StoreOpening implements FrameVisitor {
         }
     }
 
+    /// @throws IllegalArgumentException if the path was meant as a URL, such as that of a bucket
+    static void refuseUrl(Path path) {
+        UrlPaths.fault(path).ifPresent(fault -> {
+            throw new IllegalArgumentException(fault);
+        });
+    }
+
     static Store open(Path root, StoreOptions options) {
-        UrlPaths.warnOf(root);
+        refuseUrl(root);
         return open(
                 root.toString(),
                 () -> DataDirectory.open(root),

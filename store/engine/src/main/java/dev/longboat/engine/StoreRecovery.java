@@ -44,6 +44,7 @@ public final class StoreRecovery {
         try {
             Disk source = LinuxDisk.at(node);
             checkIsNode(source);
+            StoreOpening.refuseUrl(target);
             Path place = resolved(target.toAbsolutePath().normalize());
             return recover(source, portsAround(place, node), place.getFileName().toString(), options, progress);
         } catch (IOException e) {
@@ -79,6 +80,7 @@ public final class StoreRecovery {
             if (!source.exists()) {
                 throw new ForeignFormatException(data + ": there is no such directory");
             }
+            StoreOpening.refuseUrl(target);
             Path place = resolved(target.toAbsolutePath().normalize());
             return new StoreSalvage(source, portsAround(place, data), StoreRestore.OPTIONS, options, progress)
                     .into(place.getFileName().toString(), losses);

@@ -133,6 +133,7 @@ public final class StoreRestore {
     /// @param progress receives a line every few seconds during an upgrade
     /// @throws StoreException as for [#restore(Path, Path, long)]
     public static Restored restore(Path from, Path data, OptionalLong revisionBump, Consumer<String> progress) {
+        StoreOpening.refuseUrl(from);
         return restore(FinishedBackup.at(from), data, revisionBump, progress);
     }
 
@@ -184,6 +185,7 @@ public final class StoreRestore {
             Optional<Instant> time,
             Optional<Consumer<Key>> skipping,
             Consumer<String> progress) {
+        StoreOpening.refuseUrl(data);
         Path place = data.toAbsolutePath().normalize();
         Path parent = place.getParent();
         if (parent == null) {

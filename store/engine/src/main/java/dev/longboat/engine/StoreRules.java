@@ -40,7 +40,7 @@ final class StoreRules {
             }
         }
         rules.stream()
-                .filter(it -> it.prefix().text().endsWith("*"))
+                .filter(it -> it.prefix().toString().endsWith("*"))
                 .forEach(it ->
                         warnings.add("the rule " + it + " is only for keys that have this *: a prefix is no pattern"));
         return warnings;

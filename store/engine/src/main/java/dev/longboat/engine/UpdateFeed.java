@@ -33,7 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// Tells the updates that a site holds, in the order in which it got them. Like a [Watch], it reads
+/// Tells the updates that a site holds, in the order in which it got them. Like a watch, it reads
 /// them from the rows, so a site writes nothing in order to send them. It tells removals, but no
 /// version that has been removed. Confined to one thread at a time.
 public final class UpdateFeed {

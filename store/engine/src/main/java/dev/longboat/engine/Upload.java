@@ -16,6 +16,8 @@ import dev.longboat.engine.internal.space.JobStep;
 import dev.longboat.engine.internal.space.SpaceGuard;
 import dev.longboat.rows.Piece;
 import dev.longboat.rows.Stored;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -216,6 +218,19 @@ public final class Upload implements AutoCloseable {
         } catch (RuntimeException e) {
             close();
             throw e;
+        }
+        return Threads.join(finish());
+    }
+
+    /// Like [#copy], for all that a stream returns.
+    NewValue readAll(InputStream source) throws IOException {
+        intake.writer().checkMayWait();
+        byte[] piece = source.readNBytes(gatheredBytesMax);
+        if (piece.length < gatheredBytesMax) {
+            return NewValue.of(piece);
+        }
+        for (; piece.length > 0; piece = source.readNBytes(pieceBytesMax)) {
+            Threads.join(append(ByteBuffer.wrap(piece)));
         }
         return Threads.join(finish());
     }

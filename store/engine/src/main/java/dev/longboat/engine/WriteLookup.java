@@ -65,7 +65,7 @@ record WriteLookup(ReplicaWriter writer, WriteId id, Transaction transaction) {
             case OperationResult.Put put ->
                 asked instanceof Operation.Put it
                         && it.key().equals(put.written().key());
-            case OperationResult.Delete(var previous) ->
+            case OperationResult.Delete(var _, var previous) ->
                 asked instanceof Operation.Delete(var keys) && areIn(keys, previous.stream());
             case OperationResult.Get(var found) ->
                 asked instanceof Operation.Get(var key) && areIn(KeyRange.only(key), found.stream());

@@ -1,7 +1,7 @@
 /// The store itself: keys with all their versions, ready to be embedded in a program.
 ///
-/// **Nouns.** A [Store] commits `Transaction`s and answers reads from a [Snapshot] or a [Watch]. It
-/// keeps its `StoreSettings` itself, while [StoreOptions] belong to whoever opens it. A [Replica]
+/// **Nouns.** A [Store] commits `Transaction`s and answers reads from a [Snapshot] or [StoreWatch].
+/// It keeps its `StoreSettings` itself; [StoreOptions] belong to whoever opens it. A [Replica]
 /// is a store in a cluster, and a [SiteStore] one of several sites. [StoreRestore] makes a store
 /// from a backup. [Scrub], [StoreVerifier] and [StoreDoctor] look for damage.
 ///

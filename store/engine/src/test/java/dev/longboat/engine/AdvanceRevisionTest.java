@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.View;
-import dev.longboat.api.WatchBatch;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.api.internal.PinnedBatch;
 import dev.longboat.manifest.ManifestState;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
@@ -34,10 +34,10 @@ final class AdvanceRevisionTest {
         return Store.open(new StorePorts(disk, clock, new SimRandomness(7), false), StoreOptions.tiny());
     }
 
-    private static List<Long> revisions(Watch watch) {
+    private static List<Long> revisions(StoreWatch watch) {
         List<Long> revisions = new ArrayList<>();
         for (boolean more = true; more; ) {
-            try (WatchBatch batch = watch.poll()) {
+            try (PinnedBatch batch = watch.poll()) {
                 batch.events().forEach(event -> revisions.add(event.revision()));
                 more = batch.more();
             }
@@ -69,8 +69,8 @@ final class AdvanceRevisionTest {
 
     @Test
     void watches_missNothingOnEitherSideOfTheGap() {
-        try (Watch current = store.watch(WatchQuery.prefix("key"));
-                Watch behind = store.watch(WatchQuery.prefix("key"))) {
+        try (StoreWatch current = store.watch(WatchQuery.prefix("key"));
+                StoreWatch behind = store.watch(WatchQuery.prefix("key"))) {
             store.put("key", "old");
             assertThat(revisions(current)).containsExactly(2L);
 
@@ -80,7 +80,7 @@ final class AdvanceRevisionTest {
             assertThat(revisions(current)).containsExactly(FAR + 1);
             assertThat(revisions(behind)).containsExactly(2L, FAR + 1);
         }
-        try (Watch fromTheGap = store.watch(WatchQuery.prefix("key").from(1000))) {
+        try (StoreWatch fromTheGap = store.watch(WatchQuery.prefix("key").from(1000))) {
             assertThat(revisions(fromTheGap)).containsExactly(FAR + 1);
         }
     }

@@ -3,7 +3,6 @@ package dev.longboat.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
@@ -11,25 +10,17 @@ import dev.longboat.api.Operation;
 import dev.longboat.api.RangeQuery;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.Value;
-import dev.longboat.optimistic.KeyRenewal;
-import dev.longboat.optimistic.Pacing;
-import dev.longboat.optimistic.Transactor;
+import dev.longboat.concurrent.TransactionContext;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
-import java.time.Duration;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.FutureTask;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -40,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Transactions as functions, on a simulated store. A rival is a write from inside the function,
+/// Transactions as functions, on a simulated store. The function waits for a rival's write,
 /// so every conflict comes at a known moment.
 final class AtomicOperationsTest {
     private final Store store = Store.open(
@@ -109,13 +100,12 @@ final class AtomicOperationsTest {
         store.transact(tx -> tx.put("q/b", "").put("q/d", "").put("q/f", ""));
         RangeQuery query = reverse ? RangeQuery.prefix("q/").reversed() : RangeQuery.prefix("q/");
 
-        transactElsewhere(tx -> {
+        store.transact(tx -> {
             tx.put("seen", texts(tx.range(query).limit(taken)).toString());
             if (runs.incrementAndGet() == 1) {
                 for (String rival : rivals.split(" ", -1)) {
                     String key = rival.substring(1);
-                    store.commit(
-                            Transaction.of(rival.startsWith("+") ? Operation.put(key, "new") : Operation.delete(key)));
+                    rivalCommits(rival.startsWith("+") ? Operation.put(key, "new") : Operation.delete(key));
                 }
             }
         });
@@ -129,9 +119,9 @@ final class AtomicOperationsTest {
     void erase_thatBringsAnOlderVersionBack_isAConflict() {
         store.put("q/a", "old");
         KeyVersion newer = store.put("q/a", "new");
-        transactElsewhere(tx -> {
+        store.transact(tx -> {
             tx.put("seen", texts(tx.prefix("q/")).toString());
-            store.commit(Transaction.of(new Operation.Erase(newer.key(), newer.revision())));
+            rivalCommits(new Operation.Erase(newer.key(), newer.revision()));
         });
         assertThat(text("seen")).isEqualTo("[q/a=old]");
     }
@@ -158,59 +148,6 @@ final class AtomicOperationsTest {
     }
 
     @Test
-    void endlessConflicts_endAfterThirtySeconds() {
-        SimulatedPacing pacing = new SimulatedPacing();
-        assertThatThrownBy(() -> new StoreBackend(store).run(new Transactor<>(pacing), tx -> {
-                    pacing.now.addAndGet(Duration.ofMillis(10).toNanos());
-                    tx.increment("n");
-                    return store.put("n", "5");
-                }))
-                .isInstanceOfSatisfying(
-                        InvalidRequestException.class,
-                        e -> assertThat(e.reason()).isEqualTo(InvalidRequestException.Reason.CONFLICT));
-        assertThat(Duration.ofNanos(pacing.nanos()).toSeconds()).isBetween(30L, 31L);
-        assertThat(text("n")).isEqualTo("5");
-    }
-
-    /// The holder of the turn lets a minute pass as soon as the other thread waits for it.
-    @Test
-    void waitForATurn_doesNotCountTowardsTheTimeout() {
-        SimulatedPacing pacing = new SimulatedPacing();
-        Transactor<KeyValue> shared = new Transactor<>(pacing);
-        FutureTask<Transacted<Long>> later = new FutureTask<>(() -> new StoreBackend(store).run(shared, tx -> {
-            long sum = tx.increment("n");
-            if (runs.incrementAndGet() == 1) {
-                store.put("n", "10");
-            }
-            return sum;
-        }));
-        Thread waiter = new Thread(later);
-        assertThatThrownBy(() -> new StoreBackend(store).run(shared, tx -> {
-                    tx.increment("n");
-                    waiter.start();
-                    while (waiter.isAlive() && waiter.getState() != Thread.State.TIMED_WAITING) {
-                        Thread.onSpinWait();
-                    }
-                    pacing.now.addAndGet(Duration.ofMinutes(1).toNanos());
-                    throw new CancellationException();
-                }))
-                .isInstanceOf(CancellationException.class);
-        assertThat(later)
-                .succeedsWithin(Duration.ofMinutes(5))
-                .extracting(Transacted::result)
-                .isEqualTo(11L);
-    }
-
-    @Test
-    void renewal_followsTheKeyToItsNewLease() {
-        Iterator<Long> leases = List.of(7L, 8L).iterator();
-        assertThat(KeyRenewal.renew(
-                        leases::next, lease -> Optional.of(Duration.ofDays(1)).filter(_ -> lease == 8)))
-                .isPresent();
-        assertThat(KeyRenewal.renew(() -> 7, _ -> Optional.empty())).isEmpty();
-    }
-
-    @Test
     void longValues_areEqualByTheirBytes_andSpanSeveralPages() {
         byte[] bytes = new byte[(2 << 20) + 1];
         Value made = Value.of(bytes);
@@ -226,12 +163,9 @@ final class AtomicOperationsTest {
         assertThat(made.pieces()).extracting(piece -> piece.length).containsExactly(1 << 20, 1 << 20, 1);
     }
 
-    /// Runs a block as another process would, for which the writes of this thread are a rival's.
-    private void transactElsewhere(Consumer<TransactionContext> block) {
-        new StoreBackend(store).run(new Transactor<>(), tx -> {
-            block.accept(tx);
-            return tx;
-        });
+    private void rivalCommits(Operation operation) {
+        CompletableFuture.runAsync(() -> store.commit(Transaction.of(operation)), Thread::startVirtualThread)
+                .join();
     }
 
     private String text(String key) {
@@ -244,19 +178,5 @@ final class AtomicOperationsTest {
 
     private static List<String> texts(Map<String, String> model, int limit) {
         return model.entrySet().stream().limit(limit).map(Object::toString).toList();
-    }
-
-    private static final class SimulatedPacing implements Pacing {
-        private final AtomicLong now = new AtomicLong();
-
-        @Override
-        public long nanos() {
-            return now.get();
-        }
-
-        @Override
-        public void pause(long nanosMax) {
-            now.addAndGet(nanosMax);
-        }
     }
 }

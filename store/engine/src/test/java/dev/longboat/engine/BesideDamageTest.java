@@ -13,6 +13,7 @@ import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
 import dev.longboat.api.Order;
+import dev.longboat.api.RangeCursor;
 import dev.longboat.api.Transaction;
 import dev.longboat.backup.Image;
 import dev.longboat.journal.JournalFiles;

@@ -48,11 +48,11 @@ final class InWords {
 
     private static String result(OperationResult result) {
         return switch (result) {
-            case OperationResult.Put(KeyVersion written, var previous) ->
+            case OperationResult.Put(KeyVersion written, var previous, var _) ->
                 "put " + written.key() + ": version " + written.version() + " since @" + written.createRevision()
                         + ", ordinal " + written.ordinal()
                         + previous.map(was -> ", was " + text(was)).orElse("");
-            case OperationResult.Delete(var previous) -> "deleted " + pairs(previous);
+            case OperationResult.Delete(var _, var previous) -> "deleted " + pairs(previous);
             case OperationResult.Removed(var previous, long keys) ->
                 "removed versions of " + pairs(previous)
                         + (keys > previous.size() ? " and of deleted keys: " + (keys - previous.size()) : "");

@@ -17,9 +17,9 @@ import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.api.Retention;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
-import dev.longboat.api.WatchBatch;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.api.internal.PinnedBatch;
 import dev.longboat.engine.internal.base.Uptime;
 import dev.longboat.engine.internal.commit.Lessor;
 import dev.longboat.engine.internal.commit.Proposal;
@@ -442,12 +442,12 @@ final class LeaseTest {
     @Test
     void storeWithThreads_endsLeasesByItself_andTellsWatches(@TempDir Path directory) {
         try (Store running = Store.open(directory, StoreOptions.tiny())) {
-            Watch watch = running.watch(WatchQuery.of(KeyRange.only(A)));
+            StoreWatch watch = running.watch(WatchQuery.of(KeyRange.only(A)));
             long start = System.nanoTime();
             running.commit(Transaction.of(new Operation.Put(A, NewValue.of(new byte[3]), 5, 300)));
             Optional<WatchEvent> end = Optional.empty();
             while (end.isEmpty()) {
-                try (WatchBatch batch = watch.next(HangTimeout.DURATION)) {
+                try (PinnedBatch batch = watch.poll(HangTimeout.DURATION)) {
                     end = batch.events().stream()
                             .filter(WatchEvent.Deleted.class::isInstance)
                             .findFirst();

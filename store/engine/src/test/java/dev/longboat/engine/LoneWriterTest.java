@@ -169,7 +169,7 @@ final class LoneWriterTest {
             }
         };
         while (refusal.get() == null) {
-            try (Watch watch = store.watch(WatchQuery.key("watched"), signal)) {
+            try (StoreWatch watch = store.watch(WatchQuery.key("watched"), signal)) {
                 assertThat(watch.poll().more()).isFalse();
                 isWatching.set(true);
                 LockSupport.parkNanos(1);

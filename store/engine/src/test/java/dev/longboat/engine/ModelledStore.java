@@ -177,9 +177,9 @@ final class ModelledStore implements AutoCloseable {
             }
         }
         List<Key> leftOut = store.prefixHorizons().forgottenAt(range, then);
-        Reverted foreseen = store.foreseeRevert(Revert.to(range, then), leftOut, _ -> {});
+        Reverted foreseen = store.foreseeRevert(Revert.to(range, then).without(leftOut), _ -> {});
         StoreModel.Outcome expected = model.revert(range, then, author, List.of(), clock.wallMillis());
-        Reverted done = store.revert(Revert.to(range, then), leftOut, author);
+        Reverted done = store.revert(Revert.to(range, then).without(leftOut), author);
         assertThat(Told.reverted(done)).isEqualTo(expected.told());
         assertThat(foreseen.at(done.revision())).isEqualTo(done);
         answers.update(expected.told().getBytes(StandardCharsets.UTF_8));
@@ -208,9 +208,10 @@ final class ModelledStore implements AutoCloseable {
                         throw e;
                     }))
                     .isTrue();
-            done = store.undos()
-                    .without(store.prefixHorizons().forgottenAt(KeyRange.all(), undone - 1))
-                    .run(Undo.of(Revisions.of(undone)), author);
+            done = store.undo(
+                    Undo.of(Revisions.of(undone))
+                            .without(store.prefixHorizons().forgottenAt(KeyRange.all(), undone - 1)),
+                    author);
         }
 
         assertThat(Told.undone(done.revision(), done)).isEqualTo(expected.told());

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.RevisionException;
-import dev.longboat.api.WatchBatch;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.api.internal.PinnedBatch;
 import dev.longboat.testkit.Samples;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,7 +54,7 @@ final class ModelledWatches {
         private final WatchQuery request;
         private final int oneIn;
         private final AtomicBoolean signalled = new AtomicBoolean(true);
-        private Watch watch;
+        private StoreWatch watch;
         private long next;
 
         Watched(Store store, WatchQuery request, int oneIn) {
@@ -76,7 +76,7 @@ final class ModelledWatches {
         /// @return whether the watch can go on
         boolean poll() {
             boolean wasSignalled = signalled.getAndSet(false);
-            WatchBatch[] told = new WatchBatch[1];
+            PinnedBatch[] told = new PinnedBatch[1];
             RevisionException refusal = catchThrowableOfType(RevisionException.class, () -> told[0] = watch.poll());
             long horizon = RuleModel.within(request.keys(), model.reach()).horizon();
             boolean missed = model.isChanged(request.keys(), next, horizon - 1);
@@ -88,7 +88,7 @@ final class ModelledWatches {
                 watch.close();
                 return false;
             }
-            try (WatchBatch batch = told[0]) {
+            try (PinnedBatch batch = told[0]) {
                 assertThat(missed)
                         .describedAs("the horizon has passed what was untold")
                         .isFalse();
@@ -97,7 +97,7 @@ final class ModelledWatches {
             return true;
         }
 
-        private void compare(WatchBatch batch, boolean wasSignalled) {
+        private void compare(PinnedBatch batch, boolean wasSignalled) {
             assertThat(batch.revision()).isBetween(Math.min(next - 1, model.revision()), model.revision());
             assertThat(batch.events().stream().map(Told::event).toList())
                     .describedAs("%s told of %d to %d", request, next, batch.revision())

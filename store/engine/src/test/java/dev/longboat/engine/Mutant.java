@@ -135,9 +135,9 @@ enum Mutant {
     SLEEPING_WATCH_IS_NOT_WOKEN(
             StoreProof.WATCHES, Mutation.dropped("engine.internal.lsm.AppliedState", "apply", "ChangeFeed.wake")),
     BUSY_WATCH_IS_TAKEN_FOR_QUIET(
-            StoreProof.WATCHES, Mutation.replaced("engine.Watch", "tell", "ChangeFeed.skipQuiet")),
-    PASS_SKIPS_A_REVISION(StoreProof.WATCHES, Mutation.replaced("engine.Watch", "past", "CatchUp.through")),
-    HORIZON_PASSES_UNSAID(StoreProof.WATCHES, Mutation.dropped("engine.Watch", "tell", "Reach.checkKept")),
+            StoreProof.WATCHES, Mutation.replaced("engine.StoreWatch", "tell", "ChangeFeed.skipQuiet")),
+    PASS_SKIPS_A_REVISION(StoreProof.WATCHES, Mutation.replaced("engine.StoreWatch", "past", "CatchUp.through")),
+    HORIZON_PASSES_UNSAID(StoreProof.WATCHES, Mutation.dropped("engine.StoreWatch", "tell", "Reach.checkKept")),
 
     // Compressed values
     MOVED_PIECES_ARE_TAKEN_FOR_PLAIN(

@@ -22,8 +22,8 @@ final class OpenCursorsTest {
                         .zeroAheadBytes(0)
                         .ballastBytes(0)
                         .build())) {
-            Function<String, RangeCursor> opening = name -> {
-                RangeCursor cursor = store.prefix(name);
+            Function<String, SnapshotCursor> opening = name -> {
+                SnapshotCursor cursor = (SnapshotCursor) store.prefix(name);
                 cursor.wrapClosing(closing -> () -> {
                     closed.add(name);
                     closing.run();
@@ -31,11 +31,11 @@ final class OpenCursorsTest {
                 return cursors.track(cursor);
             };
             store.put("kept", "");
-            try (RangeCursor kept = opening.apply("kept")) {
+            try (SnapshotCursor kept = opening.apply("kept")) {
                 assertThat(opening.apply("forgotten").hasNext()).isFalse();
                 while (closed.isEmpty() && !Thread.currentThread().isInterrupted()) {
                     System.gc();
-                    cursors.track(store.prefix("later")).close();
+                    cursors.track((SnapshotCursor) store.prefix("later")).close();
                 }
                 assertThat(closed).containsExactly("forgotten");
                 assertThat(kept.hasNext()).isTrue();

@@ -86,13 +86,13 @@ final class OwnMistakesTest {
     void signalThatThrows_failsNoWriter_andSilencesNoOtherWatch() {
         List<String> signalled = new ArrayList<>();
         try (Store store = open();
-                Watch _ = quiet(store, () -> {
+                StoreWatch _ = quiet(store, () -> {
                     throw new IllegalStateException("the executor was shut down");
                 });
-                Watch _ = quiet(store, () -> {
+                StoreWatch _ = quiet(store, () -> {
                     throw new AssertionError("or worse");
                 });
-                Watch sound = quiet(store, () -> signalled.add("told"))) {
+                StoreWatch sound = quiet(store, () -> signalled.add("told"))) {
             store.put(KEY, new byte[1]);
             store.put(OTHER, new byte[1]);
 
@@ -102,8 +102,8 @@ final class OwnMistakesTest {
         }
     }
 
-    private static Watch quiet(Store store, Runnable signal) {
-        Watch watch = store.watch(WatchQuery.of(KeyRange.all()), signal);
+    private static StoreWatch quiet(Store store, Runnable signal) {
+        StoreWatch watch = store.watch(WatchQuery.of(KeyRange.all()), signal);
         watch.poll().close();
         return watch;
     }
@@ -126,7 +126,7 @@ final class OwnMistakesTest {
                 () -> new Operation.Range(all, null, 1),
                 () -> new Operation.Count(null),
                 () -> new Operation.Nested(null),
-                () -> Condition.on(KEY).value(Condition.Is.EQUAL, null),
+                () -> Condition.on(KEY).value(Condition.Is.EQUAL, (byte[]) null),
                 () -> new Condition.Content(all, null, new byte[0]),
                 () -> new Condition.Numeric(all, null, Condition.Is.EQUAL, 1),
                 () -> Transaction.of((Operation) null))) {

@@ -13,9 +13,9 @@ import dev.longboat.api.Order;
 import dev.longboat.api.Tally;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
-import dev.longboat.api.WatchBatch;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.api.internal.PinnedBatch;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
@@ -114,9 +114,9 @@ final class PastCostTest {
             }
             List<WatchEvent> events = new ArrayList<>();
             int steps = 0;
-            try (Watch watch = store.watch(WatchQuery.of(QUEUE).from(2))) {
+            try (StoreWatch watch = store.watch(WatchQuery.of(QUEUE).from(2))) {
                 for (long told = 1; told < store.revision(); ) {
-                    try (WatchBatch batch = watch.poll()) {
+                    try (PinnedBatch batch = watch.poll()) {
                         assertThat(batch.revision() - told).isLessThan(400);
                         events.addAll(batch.events());
                         told = batch.revision();

@@ -9,6 +9,7 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.Keyspace;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
+import dev.longboat.api.RangeCursor;
 import dev.longboat.api.Retention;
 import dev.longboat.api.RetentionRule;
 import dev.longboat.api.Transaction;

@@ -19,9 +19,9 @@ import dev.longboat.api.Transaction;
 import dev.longboat.api.Update;
 import dev.longboat.api.Value;
 import dev.longboat.api.View;
-import dev.longboat.api.WatchBatch;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.api.internal.PinnedBatch;
 import dev.longboat.engine.internal.lsm.TransactionBudget;
 import dev.longboat.testkit.CrashChoice;
 import dev.longboat.testkit.SimClock;
@@ -181,8 +181,8 @@ final class SiteStoreTest {
 
         exchange();
 
-        try (Watch watch = bergen.store().watch(query);
-                WatchBatch batch = watch.poll()) {
+        try (StoreWatch watch = bergen.store().watch(query);
+                PinnedBatch batch = watch.poll()) {
             assertThat(batch.events()).singleElement().isInstanceOf(WatchEvent.Deleted.class);
         }
     }

@@ -18,8 +18,8 @@ import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.StoreFailedException;
 import dev.longboat.api.Sweep;
 import dev.longboat.api.Transaction;
-import dev.longboat.api.WatchBatch;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.api.internal.PinnedBatch;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.internal.base.Threads;
 import dev.longboat.engine.internal.commit.Proposal;
@@ -386,7 +386,7 @@ final class StoreCallersTest {
     @Timeout(value = HangTimeout.TEST_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void waitForEvents_onTheThreadThatCommits_isRefused() {
         try (Store store = open(StoreOptions.tiny());
-                Watch idle = store.watch(WatchQuery.prefix("idle/"))) {
+                StoreWatch idle = store.watch(WatchQuery.prefix("idle/"))) {
             assertRefusedInASignal(store, idle::next);
         }
     }
@@ -402,7 +402,7 @@ final class StoreCallersTest {
     private static void assertRefusedInASignal(Store store, Runnable blocking) {
         CompletableFuture<Void> signalled = new CompletableFuture<>();
         CompletableFuture<Void> tried = signalled.thenRun(blocking);
-        try (Watch watch = store.watch(WatchQuery.of(KeyRange.only(KEY)), () -> signalled.complete(null))) {
+        try (StoreWatch watch = store.watch(WatchQuery.of(KeyRange.only(KEY)), () -> signalled.complete(null))) {
             watch.poll().close();
             store.put(KEY, new byte[1]);
             assertThatThrownBy(tried::join).hasCauseInstanceOf(IllegalStateException.class);
@@ -473,9 +473,9 @@ final class StoreCallersTest {
         Store store = open(StoreOptions.tiny());
         store.put(KEY, new byte[] {1});
         try (Snapshot kept = store.snapshot();
-                Watch watch = store.watch(WatchQuery.of(KeyRange.all()))) {
+                StoreWatch watch = store.watch(WatchQuery.of(KeyRange.all()))) {
             store.close();
-            assertThatThrownBy(() -> watch.next(Duration.ofDays(1))).isInstanceOf(StoreClosedException.class);
+            assertThatThrownBy(() -> watch.poll(Duration.ofDays(1))).isInstanceOf(StoreClosedException.class);
             assertThat(kept.get(KEY)).isPresent();
         }
     }
@@ -488,13 +488,13 @@ final class StoreCallersTest {
             assertThat(store.revisionAt(Instant.MIN)).isEqualTo(1);
             assertThatThrownBy(() -> store.grant(ChronoUnit.FOREVER.getDuration()))
                     .isInstanceOf(InvalidRequestException.class);
-            try (Watch watch = store.watch(WatchQuery.of(KeyRange.all()).from(2));
-                    WatchBatch batch = watch.next(ChronoUnit.FOREVER.getDuration())) {
+            try (StoreWatch watch = store.watch(WatchQuery.of(KeyRange.all()).from(2));
+                    PinnedBatch batch = watch.poll(ChronoUnit.FOREVER.getDuration())) {
                 assertThat(batch.events()).hasSize(1);
             }
-            try (Watch watch = store.watch(WatchQuery.of(KeyRange.all()))) {
+            try (StoreWatch watch = store.watch(WatchQuery.of(KeyRange.all()))) {
                 Waiting<Integer> next = new Waiting<>(() -> {
-                    try (WatchBatch batch = watch.next(ChronoUnit.FOREVER.getDuration())) {
+                    try (PinnedBatch batch = watch.poll(ChronoUnit.FOREVER.getDuration())) {
                         return batch.events().size();
                     }
                 });

@@ -15,9 +15,9 @@ import dev.longboat.api.RevisionException;
 import dev.longboat.api.StoreSettings;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
-import dev.longboat.api.WatchBatch;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.api.internal.PinnedBatch;
 import dev.longboat.backup.BackupDirectory;
 import dev.longboat.backup.BackupSource;
 import dev.longboat.backup.FinishedBackup;
@@ -348,8 +348,8 @@ final class StorePastTest {
             long second = put(store, "TWO");
             store.commit(Transaction.of(new Operation.Erase(X, second)));
             store.configure(store.settings().withRetention(Retention.newest()));
-            try (Watch watch = store.watch(WatchQuery.of(KeyRange.all()).from(first));
-                    WatchBatch batch = watch.poll()) {
+            try (StoreWatch watch = store.watch(WatchQuery.of(KeyRange.all()).from(first));
+                    PinnedBatch batch = watch.poll()) {
                 assertThat(batch.events()).extracting(WatchEvent::revision).containsExactly(first, store.revision());
             }
         }
@@ -510,9 +510,9 @@ final class StorePastTest {
     /// Returns the number of events that a watch reports up to a revision.
     private static int toldUpTo(Store store, WatchQuery request, long revision) {
         int events = 0;
-        try (Watch watch = store.watch(request)) {
+        try (StoreWatch watch = store.watch(request)) {
             for (long told = 0; told < revision; ) {
-                try (WatchBatch batch = watch.poll()) {
+                try (PinnedBatch batch = watch.poll()) {
                     events += batch.events().size();
                     told = batch.revision();
                 }

@@ -19,8 +19,8 @@ import dev.longboat.api.RevisionException;
 import dev.longboat.api.Sweep;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
-import dev.longboat.api.WatchBatch;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.api.internal.PinnedBatch;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
 import dev.longboat.engine.internal.base.Threads;
@@ -220,7 +220,7 @@ final class StoreRevertTest {
             store.sweep(
                     KeyRange.between(key(MANY / 2).bytes(), key(MANY * 3 / 4).bytes()), new Sweep.Delete());
             fill(store, MANY, MANY * 5 / 4, "junk");
-            try (Watch watch = store.watch(WatchQuery.of(FOLDER))) {
+            try (StoreWatch watch = store.watch(WatchQuery.of(FOLDER))) {
                 long before = store.revision();
 
                 done = store.revert(FOLDER, good);
@@ -228,7 +228,7 @@ final class StoreRevertTest {
                 assertThat(done)
                         .isEqualTo(new Reverted(before + 1, MANY / 4, MANY / 2, MANY / 4, MANY / 4, 0, List.of()));
                 assertThat(store.revision()).isEqualTo(before + 1);
-                try (WatchBatch batch = watch.poll()) {
+                try (PinnedBatch batch = watch.poll()) {
                     assertThat(batch.events()).hasSize(MANY).allMatch(event -> event.revision() == before + 1);
                 }
             }

@@ -130,7 +130,7 @@ final class StoreSweepTest {
         assertThat(lengths()).isEqualTo(List.of(0, 0));
         assertThat(store.sweep(KeyRange.all(), new Sweep.Purge())).isZero();
 
-        try (Watch watch = store.watch(WatchQuery.of(KeyRange.all()).from(deleted))) {
+        try (StoreWatch watch = store.watch(WatchQuery.of(KeyRange.all()).from(deleted))) {
             assertThat(watch.poll().events()).extracting(WatchEvent::revision).containsExactly(deleted, deleted);
         }
     }

@@ -11,9 +11,9 @@ import dev.longboat.api.Retention;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.Transaction;
-import dev.longboat.api.WatchBatch;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.api.internal.PinnedBatch;
 import dev.longboat.testkit.CrashChoice;
 import dev.longboat.testkit.Seeds;
 import dev.longboat.testkit.SimClock;
@@ -54,11 +54,11 @@ final class StoreWatchTest {
     }
 
     /// Returns everything that a watch can report now, in short form.
-    private static List<String> told(Watch watch) {
+    private static List<String> told(StoreWatch watch) {
         List<String> told = new ArrayList<>();
         boolean more = true;
         while (more) {
-            try (WatchBatch batch = watch.poll()) {
+            try (PinnedBatch batch = watch.poll()) {
                 batch.events().forEach(event -> told.add(brief(event)));
                 more = batch.more();
             }
@@ -92,10 +92,10 @@ final class StoreWatchTest {
     }
 
     /// Returns what a watch reports in parts of about a hundred events, up to a revision.
-    private static List<String> toldInParts(Watch watch, long through, Runnable afterEach) {
+    private static List<String> toldInParts(StoreWatch watch, long through, Runnable afterEach) {
         List<String> told = new ArrayList<>();
         for (long revision = 0; revision < through; afterEach.run()) {
-            try (WatchBatch batch = watch.pollPart(100 * WatchBatch.EVENT_BYTES)) {
+            try (PinnedBatch batch = watch.pollPart(100 * PinnedBatch.EVENT_BYTES)) {
                 assertThat(batch.events()).hasSizeLessThanOrEqualTo(101);
                 batch.events().forEach(event -> told.add(brief(event)));
                 revision = batch.revision();
@@ -112,8 +112,8 @@ final class StoreWatchTest {
                 putMany(store, count, "v" + count);
             }
             WatchQuery query = WatchQuery.of(ALL).from(2).withPrevious();
-            try (Watch whole = store.watch(query);
-                    Watch parts = store.watch(query)) {
+            try (StoreWatch whole = store.watch(query);
+                    StoreWatch parts = store.watch(query)) {
                 assertThat(toldInParts(parts, store.revision(), () -> {}))
                         .hasSize(6254)
                         .isEqualTo(told(whole));
@@ -124,8 +124,8 @@ final class StoreWatchTest {
     @Test
     void revisionThatWasBegun_isToldToItsEnd_whenTheFeedAndTheHorizonPassIt() {
         try (Store store = openForLargeRevisions();
-                Watch whole = store.watch(WatchQuery.of(ALL));
-                Watch parts = store.watch(WatchQuery.of(ALL))) {
+                StoreWatch whole = store.watch(WatchQuery.of(ALL));
+                StoreWatch parts = store.watch(WatchQuery.of(ALL))) {
             putMany(store, 250, "old");
             List<String> expected = told(whole);
             List<String> told = toldInParts(parts, 2, () -> {
@@ -145,25 +145,25 @@ final class StoreWatchTest {
                 store.put("k".repeat(200) + i, "v");
             }
             Caller greedy = new Caller();
-            List<Watch> many = new ArrayList<>();
+            List<StoreWatch> many = new ArrayList<>();
             for (int i = 0; i < 100; i++) {
                 many.add(store.watch(WatchQuery.of(ALL).from(2)));
                 many.getLast().belongsTo(greedy);
                 many.getLast().pollPart(1).close();
             }
-            try (Watch other = store.watch(WatchQuery.of(ALL).from(2));
-                    WatchBatch batch = other.poll()) {
+            try (StoreWatch other = store.watch(WatchQuery.of(ALL).from(2));
+                    PinnedBatch batch = other.poll()) {
                 assertThat(batch.events()).hasSizeGreaterThan(400);
             }
-            many.forEach(Watch::close);
+            many.forEach(StoreWatch::close);
         }
     }
 
     @Test
     void watchWhoseKeysAreQuiet_isNotInThePast_howeverMuchOthersWrite() {
         try (Store store = openForLargeRevisions();
-                Watch quiet = store.watch(WatchQuery.of(KeyRange.prefix("quiet")));
-                Watch behind = store.watch(WatchQuery.of(ALL))) {
+                StoreWatch quiet = store.watch(WatchQuery.of(KeyRange.prefix("quiet")));
+                StoreWatch behind = store.watch(WatchQuery.of(ALL))) {
             quiet.poll().close();
             for (int i = 0; i < 3000; i++) {
                 store.put("k".repeat(200) + i, "v");
@@ -179,7 +179,7 @@ final class StoreWatchTest {
     void watch_fromNow_tellsWhatComes() {
         try (Store store = open()) {
             store.put(A, value("old"));
-            try (Watch watch = store.watch(WatchQuery.of(KeyRange.only(A)).withPrevious())) {
+            try (StoreWatch watch = store.watch(WatchQuery.of(KeyRange.only(A)).withPrevious())) {
                 assertThat(told(watch)).isEmpty();
                 store.put(A, value("1"));
                 store.put(B, value("2"));
@@ -196,7 +196,7 @@ final class StoreWatchTest {
             store.put(A, value("2"));
             store.commit(Transaction.of(new Operation.Purge(KeyRange.only(A))));
             store.put(A, value("3"));
-            try (Watch watch = store.watch(WatchQuery.of(ALL).from(2))) {
+            try (StoreWatch watch = store.watch(WatchQuery.of(ALL).from(2))) {
                 assertThat(told(watch)).containsExactly("4 a ended", "5 a=3");
             }
         }
@@ -205,7 +205,7 @@ final class StoreWatchTest {
     @Test
     void erasedVersion_bringsTheOneBeforeBack() {
         try (Store store = open();
-                Watch watch = store.watch(WatchQuery.of(ALL))) {
+                StoreWatch watch = store.watch(WatchQuery.of(ALL))) {
             store.put(A, value("1"));
             store.put(A, value("2"));
             assertThat(told(watch)).containsExactly("2 a=1", "3 a=2");
@@ -217,7 +217,7 @@ final class StoreWatchTest {
     @Test
     void trimmedVersions_areNoNews() {
         try (Store store = open();
-                Watch watch = store.watch(WatchQuery.of(ALL))) {
+                StoreWatch watch = store.watch(WatchQuery.of(ALL))) {
             store.put(A, value("1"));
             store.put(A, value("2"));
             store.commit(Transaction.of(new Operation.Trim(ALL, 1)));
@@ -228,7 +228,7 @@ final class StoreWatchTest {
     @Test
     void transaction_isToldWhole() {
         try (Store store = open();
-                Watch watch = store.watch(WatchQuery.of(ALL))) {
+                StoreWatch watch = store.watch(WatchQuery.of(ALL))) {
             List<Operation> puts = IntStream.range(0, 250)
                     .<Operation>mapToObj(i -> new Operation.Put(Key.of("k" + i), NewValue.of(new byte[1])))
                     .toList();
@@ -236,7 +236,7 @@ final class StoreWatchTest {
                 store.commit(new Transaction(List.of(), puts, List.of(), false, ""));
             }
             for (long told = 1; told < 7; ) {
-                try (WatchBatch batch = watch.poll()) {
+                try (PinnedBatch batch = watch.poll()) {
                     assertThat(batch.events()).hasSize((int) (batch.revision() - told) * puts.size());
                     told = batch.revision();
                 }
@@ -247,8 +247,8 @@ final class StoreWatchTest {
     @Test
     void horizon_overtakesWhoIsSlow_andNotWhoMissedNothing() {
         try (Store store = open();
-                Watch slow = store.watch(WatchQuery.of(KeyRange.only(A)));
-                Watch quiet = store.watch(WatchQuery.of(KeyRange.only(B)))) {
+                StoreWatch slow = store.watch(WatchQuery.of(KeyRange.only(A)));
+                StoreWatch quiet = store.watch(WatchQuery.of(KeyRange.only(B)))) {
             assertThat(told(quiet)).isEmpty();
             for (int i = 0; i < 5; i++) {
                 store.put(A, value("" + i));
@@ -260,7 +260,7 @@ final class StoreWatchTest {
             });
             assertThat(told(quiet)).isEmpty();
             assertThatThrownBy(() -> store.watch(WatchQuery.of(ALL).from(3))).isInstanceOf(RevisionException.class);
-            try (Watch anew = store.watch(WatchQuery.of(ALL).from(4))) {
+            try (StoreWatch anew = store.watch(WatchQuery.of(ALL).from(4))) {
                 assertThat(told(anew)).containsExactly("4 a=2", "5 a=3", "6 a=4");
             }
         }
@@ -285,8 +285,8 @@ final class StoreWatchTest {
                 store.put(Key.of("other" + i), value("x"));
                 store.flush();
             }
-            try (Watch a = store.watch(WatchQuery.of(KeyRange.only(A)).from(2));
-                    Watch b = store.watch(WatchQuery.of(KeyRange.only(B)).from(2))) {
+            try (StoreWatch a = store.watch(WatchQuery.of(KeyRange.only(A)).from(2));
+                    StoreWatch b = store.watch(WatchQuery.of(KeyRange.only(B)).from(2))) {
                 assertThat(told(a)).containsExactly("2 a=1", "3 a=2", "5 a=2", "8 a=4");
                 assertThat(told(b)).containsExactly("7 b ended", "9 b=2");
             }
@@ -296,8 +296,8 @@ final class StoreWatchTest {
     @Test
     void interestedOnlyInEnds_isToldOfThem() {
         try (Store store = open();
-                Watch ends = store.watch(WatchQuery.of(ALL).withoutPuts());
-                Watch puts = store.watch(WatchQuery.of(ALL).withoutDeletes())) {
+                StoreWatch ends = store.watch(WatchQuery.of(ALL).withoutPuts());
+                StoreWatch puts = store.watch(WatchQuery.of(ALL).withoutDeletes())) {
             store.put(A, value("1"));
             store.delete(A);
             assertThat(told(ends)).containsExactly("3 a ended");
@@ -308,9 +308,9 @@ final class StoreWatchTest {
     @Test
     void idleWatch_saysHowFarTheStoreHasCome() {
         try (Store store = open();
-                Watch watch = store.watch(WatchQuery.of(KeyRange.only(A)))) {
+                StoreWatch watch = store.watch(WatchQuery.of(KeyRange.only(A)))) {
             store.put(B, value("1"));
-            try (WatchBatch batch = watch.next(Duration.ofMillis(1))) {
+            try (PinnedBatch batch = watch.poll(Duration.ofMillis(1))) {
                 assertThat(batch.events()).isEmpty();
                 assertThat(batch.revision()).isEqualTo(2);
             }
@@ -322,11 +322,11 @@ final class StoreWatchTest {
         Store store =
                 Store.open(new StorePorts(new SimDisk(), new SimClock(1000), new SimRandomness(1), true), OPTIONS);
         AtomicReference<Throwable> met = new AtomicReference<>();
-        Watch watch = store.watch(WatchQuery.of(ALL));
+        StoreWatch watch = store.watch(WatchQuery.of(ALL));
         Thread waiting = new Thread(() -> {
             try {
                 while (true) {
-                    watch.next(Duration.ofDays(1)).close();
+                    watch.poll(Duration.ofDays(1)).close();
                 }
             } catch (StoreClosedException e) {
                 met.set(e);
@@ -341,7 +341,7 @@ final class StoreWatchTest {
     @Test
     void slowWatch_readsThePastInBoundedPasses() {
         try (Store store = open();
-                Watch watch = store.watch(WatchQuery.of(ALL))) {
+                StoreWatch watch = store.watch(WatchQuery.of(ALL))) {
             for (int i = 0; i < 3000; i++) {
                 store.put(Key.of("key" + i % 700), value("" + i));
             }
@@ -362,9 +362,9 @@ final class StoreWatchTest {
     void cutPowerWhenTold() {
         try (Store store = open()) {
             AtomicInteger cuts = new AtomicInteger();
-            AtomicReference<Watch> watch = new AtomicReference<>();
+            AtomicReference<StoreWatch> watch = new AtomicReference<>();
             watch.set(store.watch(WatchQuery.of(ALL), () -> {
-                try (WatchBatch batch = watch.get().poll()) {
+                try (PinnedBatch batch = watch.get().poll()) {
                     cuts.addAndGet(checkSurvives(batch));
                 }
             }));
@@ -380,14 +380,14 @@ final class StoreWatchTest {
     /// Checks that a store which lost its power now would report the same events.
     ///
     /// @return the number of events
-    private int checkSurvives(WatchBatch batch) {
+    private int checkSurvives(PinnedBatch batch) {
         try (Store left = Store.open(
                         new StorePorts(
                                 disk.crash(CrashChoice.dropAll()), new SimClock(2000), new SimRandomness(1), false),
                         OPTIONS);
-                Watch again = left.watch(WatchQuery.of(ALL).from(batch.revision()))) {
+                StoreWatch again = left.watch(WatchQuery.of(ALL).from(batch.revision()))) {
             assertThat(left.revision()).isGreaterThanOrEqualTo(batch.revision());
-            try (WatchBatch same = again.poll()) {
+            try (PinnedBatch same = again.poll()) {
                 assertThat(same.events().stream().map(Told::event).toList())
                         .containsExactlyElementsOf(
                                 batch.events().stream().map(Told::event).toList());

@@ -7,9 +7,9 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
-import dev.longboat.api.WatchBatch;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.api.internal.PinnedBatch;
 import dev.longboat.testkit.Samples;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,7 +58,7 @@ final class StoreWatchThreadsTest {
             long last = 1 + (long) WRITERS * commits;
             List<Future<List<List<String>>>> watches = new ArrayList<>();
             for (int i = 0; i < WATCHES; i++) {
-                Watch watch = store.watch(WatchQuery.of(KeyRange.all()).from(1 + i));
+                StoreWatch watch = store.watch(WatchQuery.of(KeyRange.all()).from(1 + i));
                 int slowness = i % 3;
                 watches.add(threads.submit(() -> follow(watch, last, slowness)));
             }
@@ -99,12 +99,12 @@ final class StoreWatchThreadsTest {
     }
 
     /// Returns what a watch reports, revision by revision.
-    private List<List<String>> follow(Watch watch, long last, int slowness) {
+    private List<List<String>> follow(StoreWatch watch, long last, int slowness) {
         List<List<String>> told = new ArrayList<>();
         long at = 0;
         long revision = 0;
         while (revision < last) {
-            try (WatchBatch batch = watch.next(Duration.ofSeconds(1))) {
+            try (PinnedBatch batch = watch.poll(Duration.ofSeconds(1))) {
                 for (WatchEvent event : batch.events()) {
                     assertThat(event.revision()).isBetween(Math.max(at, revision + 1), batch.revision());
                     if (event.revision() > at) {

@@ -199,8 +199,8 @@ final class StoreWorkload {
         StoreModel model = promises.model();
         StoreModel.Outcome expected = model.revert(range, then, author, List.of(), clock.wallMillis());
         attempt(expected, () -> {
-            Reverted done =
-                    store.revert(Revert.to(range, then), store.prefixHorizons().forgottenAt(range, then), author);
+            Reverted done = store.revert(
+                    Revert.to(range, then).without(store.prefixHorizons().forgottenAt(range, then)), author);
             String told = Told.reverted(done);
             if (!told.equals(expected.told())) {
                 promises.fail();

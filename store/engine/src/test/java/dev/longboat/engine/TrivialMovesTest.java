@@ -7,6 +7,7 @@ import dev.longboat.api.CorruptionException;
 import dev.longboat.api.Key;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
+import dev.longboat.api.RangeCursor;
 import dev.longboat.api.StoreStatistics;
 import dev.longboat.api.Transaction;
 import dev.longboat.manifest.ManifestState;

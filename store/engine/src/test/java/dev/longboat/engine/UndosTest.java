@@ -82,7 +82,7 @@ final class UndosTest {
             }
             long before = store.revision();
 
-            Undone foreseen = store.undos().foresee(Undo.of(chosen), (_, _) -> {});
+            Undone foreseen = store.foreseeUndo(Undo.of(chosen), (_, _) -> {});
             Undone done = store.undo(Undo.of(chosen));
 
             expected.forEach((key, value) -> assertThat(value(key)).isEqualTo(value));

@@ -7,9 +7,9 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.Operation;
 import dev.longboat.api.StoreStatistics;
 import dev.longboat.api.Transaction;
-import dev.longboat.api.WatchBatch;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.api.internal.PinnedBatch;
 import dev.longboat.engine.internal.lsm.ChangedKeys;
 import dev.longboat.engine.internal.lsm.CountedRows;
 import dev.longboat.engine.internal.lsm.ReadState;
@@ -80,11 +80,11 @@ final class WatchCatchUpTest {
         }
 
         /// Reads a watch to its end, which must report exactly the changes.
-        void follow(Function<Watch, WatchBatch> poll) {
+        void follow(Function<StoreWatch, PinnedBatch> poll) {
             List<String> reported = new ArrayList<>();
-            try (Watch watch = store.watch(EVERYTHING)) {
+            try (StoreWatch watch = store.watch(EVERYTHING)) {
                 for (boolean more = true; more; ) {
-                    try (WatchBatch batch = poll.apply(watch)) {
+                    try (PinnedBatch batch = poll.apply(watch)) {
                         for (WatchEvent event : batch.events()) {
                             assertThat(((WatchEvent.Put) event).now().value().text())
                                     .isEqualTo("v");
@@ -161,7 +161,7 @@ final class WatchCatchUpTest {
             history.store.parts.settle();
             long before = blocksAskedFor(history.store);
 
-            history.follow(Watch::poll);
+            history.follow(StoreWatch::poll);
 
             assertThat(blocksAskedFor(history.store) - before).isLessThan(history.changes.size() / 2);
         }
@@ -180,13 +180,13 @@ final class WatchCatchUpTest {
         try (History history = new History(MEMORY_BYTES).write(CHANGES, CHANGES, KEYS_EACH)) {
             Key purged = Key.of(history.changes.get(CHANGES / 2).split(" ", -1)[1]);
             List<WatchEvent> events = new ArrayList<>();
-            try (Watch watch = history.store.watch(EVERYTHING)) {
+            try (StoreWatch watch = history.store.watch(EVERYTHING)) {
                 boolean more = true;
                 for (int polls = 0; more; polls++) {
                     if (polls == pollsBefore) {
                         history.store.commit(Transaction.of(new Operation.Purge(KeyRange.only(purged))));
                     }
-                    try (WatchBatch batch = watch.poll()) {
+                    try (PinnedBatch batch = watch.poll()) {
                         events.addAll(batch.events());
                         more = batch.more();
                     }
@@ -205,8 +205,8 @@ final class WatchCatchUpTest {
         try (History history = new History(MEMORY_BYTES)) {
             history.write(300, 5000, 1).write(2000, 5000, 1000).write(1000, 5000, KEYS_EACH);
 
-            history.follow(Watch::poll);
-            history.follow(watch -> watch.pollPart(50 * WatchBatch.EVENT_BYTES));
+            history.follow(StoreWatch::poll);
+            history.follow(watch -> watch.pollPart(50 * PinnedBatch.EVENT_BYTES));
         }
     }
 
@@ -220,7 +220,7 @@ final class WatchCatchUpTest {
                     Fault.nth(CallKind.READ, 2, FaultEffect.inputOutput()),
                     Fault.nth(CallKind.READ, 10, new FaultEffect.FlippedBit(200)))) {
                 history.disk.plan(fault.under(SCRATCH));
-                history.follow(Watch::poll);
+                history.follow(StoreWatch::poll);
                 history.disk.clearFaults();
             }
         }
@@ -229,7 +229,7 @@ final class WatchCatchUpTest {
     @Test
     void watchThatIsClosedHalfway_givesBackItsFile() {
         try (History history = new History(MEMORY_BYTES).write(CHANGES, CHANGES, KEYS_EACH)) {
-            try (Watch watch = history.store.watch(EVERYTHING)) {
+            try (StoreWatch watch = history.store.watch(EVERYTHING)) {
                 IntStream.range(0, 5).forEach(_ -> watch.poll().close());
                 assertThat(history.hasScratchFile()).isTrue();
             }

@@ -1,5 +1,6 @@
 package dev.longboat.concurrent;
 
+import dev.longboat.api.Condition;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
@@ -21,6 +22,13 @@ public interface FencedLock extends AutoCloseable {
     /// Returns whether the lock is held as far as this process knows. Does not ask the store.
     boolean isHeld();
 
+    /// Waits for some time, or until the lock is lost or closed, and returns [#isHeld].
+    boolean isHeldAfter(Duration wait) throws InterruptedException;
+
+    /// Returns the condition that holds only while the store counts this lock as held. It guards a
+    /// `commit` as [#requireHeld] guards a function.
+    Condition condition();
+
     /// Asks the store whether the lock is held. A transaction that calls this commits only if the
     /// lock is still held at its commit.
     ///
@@ -33,6 +41,9 @@ public interface FencedLock extends AutoCloseable {
 
     /// Releases the lock, and never that of a later holder. If the store cannot be told, this
     /// throws, and the lock is free after its time to live.
+    ///
+    /// Inside a transaction it releases at once, and no exception takes that back. Only if the lock
+    /// guards that transaction, by [#requireHeld] or [#condition], it is released when that ends.
     @Override
     void close();
 }

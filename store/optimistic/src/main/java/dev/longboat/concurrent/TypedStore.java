@@ -1,67 +1,389 @@
 package dev.longboat.concurrent;
 
+import dev.longboat.api.Commit;
+import dev.longboat.api.HistoryPage;
+import dev.longboat.api.HistoryQuery;
+import dev.longboat.api.KeptLease;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.Lease;
+import dev.longboat.api.LeaseStatus;
+import dev.longboat.api.Lifetime;
+import dev.longboat.api.Operation;
+import dev.longboat.api.OperationResult;
+import dev.longboat.api.RangeCursor;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.Revert;
+import dev.longboat.api.Reverted;
+import dev.longboat.api.Revisions;
+import dev.longboat.api.StoreException;
+import dev.longboat.api.Sweep;
+import dev.longboat.api.Transaction;
+import dev.longboat.api.Undo;
+import dev.longboat.api.Undone;
+import dev.longboat.api.Value;
+import dev.longboat.api.View;
+import dev.longboat.api.Watch;
+import dev.longboat.api.WatchQuery;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// What an embedded `Store` and a `LongboatClient` have in common. A service that takes this type
-/// runs on either. Safe for concurrent use.
+/// All calls for data. A `Store` in a directory or in memory, a `LongboatClient` and a `Quorum`
+/// implement it, so a service that takes this type runs on each. Safe for concurrent use.
 ///
 /// ```java
+/// store.put("greeting", "hello");
 /// StoreMap<String, Long> stock = store.map("stock/", Codec.TEXT, Codec.DECIMAL);
 /// stock.merge("oars", 12L, Long::sum);
 /// ```
 ///
-/// A failure of the store is unchecked: a `StoreException` of the engine, or a `LongboatException`
-/// of the client.
-public interface TypedStore {
-    /// Returns a map of all keys that begin with a prefix. This reads and writes nothing.
-    ///
-    /// @param prefix such as `user/`; it should not be the beginning of another map's prefix
-    /// @throws IllegalArgumentException if the prefix is empty, or ends with a letter or digit
-    <K, V> StoreMap<K, V> map(String prefix, Codec<K> keys, Codec<V> values);
+/// A write is durable when it returns, and every later read sees it. A failure of the store is a
+/// [StoreException], whose `outcome()` says whether a write has happened. Text is stored as UTF-8.
+///
+/// **Transactions.** While a thread runs the function of [#transact(TransactionFunction)] or
+/// [#atomically(Supplier)], its reads and writes through this store and its maps and queues are
+/// part of that transaction. The result of such a write has no revision yet, and throws if asked
+/// for one. Reads of the past, renewals and the release of a lock or a kept lease stay outside, and
+/// work. Calls that cannot be part of it throw an `IllegalStateException`; their comments say so.
+public interface TypedStore extends AutoCloseable {
+    // Reads
 
-    /// Returns a work queue. This reads and writes nothing.
-    ///
-    /// @param name the prefix of its keys, such as `mail/`; a missing last `/` is added
-    <T> JobQueue<T> queue(String name, Codec<T> jobs);
+    /// Returns the version of a key that a view sees; empty if there is none.
+    Optional<KeyValue> get(Key key, View view);
 
-    /// Sets whether this object refuses two mistakes from now on, for all threads, and returns it.
-    /// Otherwise it logs a warning, once for each place in the program.
-    ///
-    /// - A write that bypasses the transaction which its thread is running throws an
-    ///   `IllegalStateException` before it is sent, also from a method that returns a future.
-    /// - A map, queue or lock whose keys overlap those of another one of this object throws an
-    ///   `IllegalArgumentException`. The same map or queue may be asked for again.
-    TypedStore strict(boolean refuses);
+    /// Returns the newest version of a key; empty if it does not exist.
+    default Optional<KeyValue> get(Key key) {
+        return get(key, View.NEWEST);
+    }
 
-    /// Runs a function as one serializable transaction, and returns its result. It is `transact`
-    /// for code that uses only maps: all that the calling thread does with the maps of this store
-    /// is part of the transaction.
+    /// Like [#get(Key)], for a key that is text.
+    default Optional<KeyValue> get(String key) {
+        return get(Key.of(key));
+    }
+
+    /// Writes the value that a view sees to a stream, without holding it in memory as a whole.
     ///
-    /// After a conflict the function runs again, so it should have no other effects. If it throws,
-    /// its writes are dropped. Inside another transaction, it becomes a part of that. A `transact`
-    /// or a plain write inside it does not: each commits by itself, and the former cannot use maps.
-    /// See [#strict].
+    /// @return its version; empty if there is none, and nothing is written then
+    /// @throws IOException if the sink fails
+    Optional<KeyVersion> getStream(Key key, View view, OutputStream sink) throws IOException;
+
+    /// Returns the pairs that a query selects. The caller must close the cursor.
+    RangeCursor range(RangeQuery query);
+
+    /// Like [#range], for the newest pairs whose keys begin with a text.
+    default RangeCursor prefix(String prefix) {
+        return range(RangeQuery.prefix(prefix));
+    }
+
+    /// Returns the number of keys that a query selects. The limit of the query is ignored.
+    long count(RangeQuery query);
+
+    // Writes
+
+    /// Stores a value with the options of `put`, such as a lifetime.
+    OperationResult.Put put(Operation.Put put);
+
+    /// Stores a value of any length. The key loses any time to live.
+    default KeyVersion put(Key key, Value value) {
+        return put(Operation.put(key, value)).written();
+    }
+
+    /// Like [#put(Key, Value)]. The caller must not change the array any more.
+    default KeyVersion put(Key key, byte[] value) {
+        return put(key, Value.wrap(value));
+    }
+
+    /// Like [#put(Key, Value)], for text.
+    default KeyVersion put(String key, String value) {
+        return put(Operation.put(key, value)).written();
+    }
+
+    /// Stores a value that is deleted after `ttl`, unless the key is renewed or put again. Only
+    /// the time for which the store runs counts, so the key outlives a long stop. To end something
+    /// by the calendar, also keep its end in the value.
+    default KeyVersion put(Key key, Value value, Duration ttl) {
+        return put(Operation.put(key, value).living(Lifetime.of(ttl))).written();
+    }
+
+    /// Like [#put(Key, Value, Duration)], for text.
+    default KeyVersion put(String key, String value, Duration ttl) {
+        return put(Key.of(key), Value.of(value), ttl);
+    }
+
+    /// Stores all that a stream returns, without holding it in memory as a whole. It is refused
+    /// inside a transaction.
     ///
-    /// In Kotlin, name the type of the result, as in `atomically<Long> { … }`. Otherwise Kotlin
-    /// chooses the overload without a result. The same holds for `transact`.
-    <T> T atomically(Supplier<T> function);
+    /// @throws IOException if the source fails; nothing is stored then
+    KeyVersion putStream(Key key, InputStream source) throws IOException;
+
+    /// Stores different keys at one revision, or none of them. A server takes 10,000 keys and 8
+    /// MiB.
+    Commit putAll(List<Operation.Put> puts);
+
+    /// Deletes a key, and returns whether it existed. Its history stays.
+    boolean delete(Key key);
+
+    /// Like [#delete(Key)], for a key that is text.
+    default boolean delete(String key) {
+        return delete(Key.of(key));
+    }
+
+    /// Deletes, purges or trims all keys of a range, however many there are. Each batch of keys has
+    /// a revision of its own, and stays if a later one fails. Inside a transaction, it only
+    /// deletes.
+    ///
+    /// @return how many keys it has changed
+    long sweep(KeyRange range, Sweep sweep);
+
+    // Transactions
+
+    /// Checks conditions, and runs one of two lists of operations at one revision. This takes one
+    /// round trip, and never has to run again.
+    Commit commit(Transaction transaction);
+
+    /// Like [#commit], without waiting. It is refused inside a transaction.
+    CompletableFuture<Commit> commitAsync(Transaction transaction);
+
+    /// Runs a function as one serializable transaction, and returns its result.
+    ///
+    /// ```java
+    /// long left = store.transact(tx -> {
+    ///     tx.increment("account/bob", 30);
+    ///     return tx.increment("account/ada", -30);
+    /// });
+    /// ```
+    ///
+    /// If a key or a range that the function has read changes before the commit, the function runs
+    /// again. So it should have no effects except on this store. If it throws, nothing is written.
+    /// It never runs again after a commit whose outcome is unknown. Inside another transaction it
+    /// becomes a part of that, and an exception drops only its own writes.
+    ///
+    /// A function that writes may read 25,000 keys and ranges.
+    ///
+    /// @throws StoreException of the kind `CONFLICT` after 30 seconds of conflicts
+    default <T> T transact(TransactionFunction<T> function) {
+        return transactAndReport(function).result();
+    }
+
+    /// Like [#transact(TransactionFunction)], for a block that returns nothing.
+    ///
+    /// @param <B> keeps Kotlin from choosing this form, and so from dropping the result of a lambda
+    default <B extends Consumer<TransactionContext>> void transact(B block) {
+        transactAndReport(tx -> {
+            block.accept(tx);
+            return tx;
+        });
+    }
+
+    /// Like [#transact(TransactionFunction)], and also returns the revision of the changes.
+    <T> Transacted<T> transactAndReport(TransactionFunction<T> function);
+
+    /// Like [#transact(TransactionFunction)], for a function that uses only the store and its maps.
+    default <T> T atomically(Supplier<T> function) {
+        return transactAndReport(tx -> function.get()).result();
+    }
 
     /// Like [#atomically(Supplier)], for a block that returns nothing.
-    default void atomically(Runnable block) {
+    ///
+    /// @param none is left out. It keeps Kotlin from choosing this form, and so from dropping the
+    ///     result of a lambda
+    default void atomically(Runnable block, Void... none) {
         atomically(() -> {
             block.run();
             return true;
         });
     }
 
+    /// Replaces a value by a function of it, and returns the new one. The key keeps its lease, and
+    /// so expires when it would have.
+    ///
+    /// @param change gets the value, or nothing if the key does not exist; it may run several times
+    default Value update(Key key, Function<Optional<Value>, Value> change) {
+        return transact(tx -> tx.update(key, change));
+    }
+
+    /// Like [#update(Key, Function)], for text.
+    ///
+    /// @throws IllegalArgumentException if the stored value is not UTF-8
+    default String update(String key, Function<Optional<String>, String> change) {
+        return transact(tx -> tx.update(key, change));
+    }
+
+    /// Adds to a counter, and returns the sum. A counter is decimal text, and 0 while its key does
+    /// not exist. The key keeps its lease.
+    ///
+    /// @throws IllegalArgumentException if the stored value is not such a number
+    /// @throws ArithmeticException if the sum does not fit into a `long`
+    default long increment(Key key, long delta) {
+        return transact(tx -> tx.increment(key, delta));
+    }
+
+    /// Like [#increment(Key, long)], for a key that is text.
+    default long increment(String key, long delta) {
+        return increment(Key.of(key), delta);
+    }
+
+    /// Adds 1 to a counter, as [#increment(Key, long)] does.
+    default long increment(String key) {
+        return increment(key, 1);
+    }
+
+    /// Stores a value unless its key exists, and returns whether it has done so.
+    default boolean putIfAbsent(Operation.Put put) {
+        return transact(tx -> tx.putIfAbsent(put));
+    }
+
+    /// Like [#putIfAbsent(Operation.Put)], for text.
+    default boolean putIfAbsent(String key, String value) {
+        return putIfAbsent(Operation.put(key, value));
+    }
+
+    /// Like [#putIfAbsent(String, String)], for a key that ends when the store has run for `ttl`.
+    default boolean putIfAbsent(String key, String value, Duration ttl) {
+        return putIfAbsent(Operation.put(key, value).living(Lifetime.of(ttl)));
+    }
+
+    /// Deletes the first key of a range, and returns it with its value; empty if there is none. No
+    /// two callers get the same version.
+    default Optional<KeyValue> takeFirst(KeyRange keys) {
+        return transact(tx -> tx.takeFirst(keys));
+    }
+
+    /// Like [#takeFirst(KeyRange)], for the keys that begin with a text.
+    ///
+    /// @throws IllegalArgumentException if the prefix is empty
+    default Optional<KeyValue> takeFirst(String prefix) {
+        return transact(tx -> tx.takeFirst(prefix));
+    }
+
+    /// Like [#takeFirst(String)], but waits up to `timeout` for a key, without polling. It is
+    /// refused inside a transaction.
+    ///
+    /// @throws InterruptedException only if nothing was taken
+    Optional<KeyValue> takeFirst(String prefix, Duration timeout) throws InterruptedException;
+
+    // Leases
+
+    /// Grants a lease, which ends with its keys unless it is renewed. It is refused inside a
+    /// transaction, where a put with a time to live works.
+    ///
+    /// @param ttl 1 ms to [Lease#TTL_MILLIS_MAX]
+    Lease grant(Duration ttl);
+
+    /// Like [#grant], and renews the lease in the background until the caller closes it.
+    ///
+    /// @param ttl how long the lease lives if this process dies or loses the store
+    KeptLease keepLease(Duration ttl);
+
+    /// Gives a lease its whole time to live again. This takes no revision.
+    ///
+    /// @return the time to live; empty if there is no such lease, or if it is about to end
+    Optional<Duration> renew(long lease);
+
+    /// Like [#renew(long)], for the lease of a key, and so for all keys that share it.
+    ///
+    /// @return the time to live; empty if the key does not exist, has none, or is about to end
+    Optional<Duration> renew(Key key);
+
+    /// Like [#renew(Key)], for a key that is text.
+    default Optional<Duration> renew(String key) {
+        return renew(Key.of(key));
+    }
+
+    /// Returns the state of a lease; empty if there is no such lease.
+    Optional<LeaseStatus> lease(long id);
+
+    /// Ends a lease, and deletes its keys, up to 1,024 in one revision. It is refused inside a
+    /// transaction.
+    ///
+    /// @return how many keys were deleted
+    /// @throws StoreException of the kind `INVALID` if there is no such lease
+    long revoke(long lease);
+
+    // The past
+
+    /// Returns the revision of the newest change; 1 for a new store. Inside a transaction, it is
+    /// the revision that the transaction reads.
+    long revision();
+
+    /// Returns the revision that was the newest at the beginning of the second in which `time`
+    /// lies. A store that keeps only some versions knows times more than a day ago to the minute,
+    /// and times more than two months ago to the hour.
+    ///
+    /// @throws StoreException of the kind `FORGOTTEN` if that revision can no longer be read
+    long revisionAt(Instant time);
+
+    /// Returns one page of a key's history, newest event first.
+    HistoryPage history(HistoryQuery query);
+
+    /// Watches keys from the query's revision on, or else from the return of this call. The caller
+    /// must close the watch. It is refused inside a transaction.
+    Watch watch(WatchQuery query);
+
+    /// Takes back what one revision did, in one new revision. Keys that somebody has changed since
+    /// are left alone, and the result names them. An undo can itself be undone. It is refused
+    /// inside a transaction.
+    default Undone undo(long revision) {
+        return undo(Undo.of(Revisions.of(revision)));
+    }
+
+    /// Like [#undo(long)], for several revisions or some keys. If the keys do not fit into one new
+    /// revision, it goes on batch by batch, and the batches stay if a later one fails.
+    Undone undo(Undo undo);
+
+    /// Makes a range exactly what it was at a revision; see [#revert(Revert)].
+    default Reverted revert(KeyRange range, long revision) {
+        return revert(Revert.to(range, revision));
+    }
+
+    /// Brings keys back to what they were, all of them in one new revision, which can be undone. A
+    /// key is left alone if it had a lease then, as a lock has, or if it can no longer be told what
+    /// it was. If there are too many for the store's memory, nothing is changed. It is refused
+    /// inside a transaction.
+    ///
+    /// @throws StoreException of the kind `CONFLICT` if a key has changed after
+    ///     [Revert#unchangedSince]
+    Reverted revert(Revert revert);
+
+    // Maps, queues and locks
+
+    /// Returns a map of all keys that begin with a prefix. This reads and writes nothing.
+    ///
+    /// @param prefix such as `user/`
+    /// @throws IllegalArgumentException if the prefix is empty, or ends with a letter or digit; or
+    ///     if its keys overlap those of another map, a queue or a held lock of this object
+    <K, V> StoreMap<K, V> map(String prefix, Codec<K> keys, Codec<V> values);
+
+    /// Returns a work queue. This reads and writes nothing.
+    ///
+    /// @param name the prefix of its keys, such as `mail/`; a missing last `/` is added
+    /// @throws IllegalArgumentException if its keys overlap others, as for [#map]
+    <T> JobQueue<T> queue(String name, Codec<T> jobs);
+
     /// Takes a lock, and waits for it without a limit. The caller must close it.
     ///
     /// @param name the key of the lock, as for `lbclient lock`; not that of the guarded data
     /// @throws IllegalStateException inside a transaction, or if this thread has taken the lock and
     ///     so would wait for itself, or if the key exists without a lease
-    FencedLock lock(String name) throws InterruptedException;
+    default FencedLock lock(String name) throws InterruptedException {
+        return lock(name, FencedLock.TTL_DEFAULT);
+    }
+
+    /// Like [#lock(String)], with another time to live.
+    ///
+    /// @param ttl how long the lock stays if this process dies or loses the store
+    FencedLock lock(String name, Duration ttl) throws InterruptedException;
 
     /// Takes a lock; empty if somebody else still has it after `timeout`, which may be zero.
     default Optional<FencedLock> tryLock(String name, Duration timeout) throws InterruptedException {
@@ -69,12 +391,14 @@ public interface TypedStore {
     }
 
     /// Like [#tryLock(String, Duration)], with another time to live.
-    ///
-    /// @param ttl how long the lock stays if this process dies or loses the store
     default Optional<FencedLock> tryLock(String name, Duration timeout, Duration ttl) throws InterruptedException {
         return tryLock(Codec.TEXT.encode(name), timeout, ttl);
     }
 
     /// Like [#tryLock(String, Duration, Duration)], for a key that is not text.
     Optional<FencedLock> tryLock(byte[] name, Duration timeout, Duration ttl) throws InterruptedException;
+
+    /// Reports its locks and claimed jobs as lost, releases them, and refuses later calls.
+    @Override
+    void close();
 }

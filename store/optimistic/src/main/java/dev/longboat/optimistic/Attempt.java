@@ -1,5 +1,8 @@
 package dev.longboat.optimistic;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.Value;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -19,19 +22,22 @@ import org.jspecify.annotations.Nullable;
 
 /// One run of a transaction's function. It notes what is read, and buffers what is written.
 /// Confined to the thread that runs the function.
-///
-/// @param <P> as in [Backend]
-public final class Attempt<P> {
+public final class Attempt {
     private static final NavigableMap<byte[], Write> NO_WRITES =
             Collections.unmodifiableNavigableMap(new TreeMap<>(Arrays::compareUnsigned));
 
-    private final Backend<P> backend;
+    private final Backend backend;
     private final Consumer<byte[]> claiming;
     private final Thread owner = Thread.currentThread();
     private final ReadSet reads = new ReadSet();
     private final NavigableMap<byte[], Write> writes = new TreeMap<>(Arrays::compareUnsigned);
-    private final List<RangeScan<P>> scans = new ArrayList<>();
-    private final List<StrayWrite> strayWrites = new ArrayList<>();
+    private final List<RangeScan> scans = new ArrayList<>();
+
+    /// The keys whose state the function has made a condition, such as those of locks.
+    private final Set<Key> fences = new HashSet<>();
+
+    /// What runs when the whole transaction has ended. All its attempts share the list.
+    private final List<Runnable> endActions;
 
     private final List<Runnable> commitActions = new ArrayList<>();
 
@@ -41,6 +47,7 @@ public final class Attempt<P> {
     /// The writes of earlier attempts that wait for a shared commit, and those that were read here.
     private NavigableMap<byte[], Write> earlier = NO_WRITES;
 
+    private @Nullable SharedCommits followed;
     private final Set<Write> borrowed = new HashSet<>();
 
     private int depth;
@@ -50,20 +57,21 @@ public final class Attempt<P> {
     private boolean ended;
 
     /// @param claiming is told the key if the first read is that of an update
-    Attempt(Backend<P> backend, Consumer<byte[]> claiming) {
+    Attempt(Backend backend, Consumer<byte[]> claiming, List<Runnable> endActions) {
+        this.endActions = endActions;
         this.claiming = claiming;
         this.backend = backend;
     }
 
     /// Returns a key as the attempt sees it.
-    public Optional<P> get(byte[] key) {
+    Optional<KeyValue> get(byte[] key) {
         checkUsable();
         Write own = buffered(key);
         if (own != null) {
             return shown(own);
         }
-        Optional<P> found = read(() -> backend.get(key));
-        reads.add(key, found.map(pair -> backend.version(pair).revision()).orElse(0L));
+        Optional<KeyValue> found = read(() -> backend.get(key));
+        reads.add(key, found.map(pair -> pair.version().revision()).orElse(0L));
         return found;
     }
 
@@ -71,18 +79,18 @@ public final class Attempt<P> {
     /// stream counts as read.
     ///
     /// @param limit the most keys; 0 for all
-    public Stream<P> range(Span span, boolean reverse, boolean keysOnly, long limit) {
+    Stream<KeyValue> range(Span span, boolean reverse, boolean keysOnly, long limit) {
         checkUsable();
         if (span.isEmpty()) {
             return Stream.empty();
         }
-        RangeScan<P> scan = new RangeScan<>(this, span, reverse, keysOnly, limit == 0 ? Long.MAX_VALUE : limit);
+        RangeScan scan = new RangeScan(this, span, reverse, keysOnly, limit == 0 ? Long.MAX_VALUE : limit);
         scans.add(scan);
         return StreamSupport.stream(scan, false);
     }
 
     /// Buffers a write, in place of an earlier one of its key.
-    public void write(Write write) {
+    void write(Write write) {
         checkUsable();
         Write replaced = writes.put(write.key(), write);
         if (depth > 0) {
@@ -90,25 +98,49 @@ public final class Attempt<P> {
         }
     }
 
-    /// Buffers a put unless its key exists, and returns whether it has done so.
-    public boolean putIfAbsent(Write.Put put) {
-        boolean absent = get(put.key()).isEmpty();
-        if (absent) {
-            write(put);
+    /// Deletes a key, and returns whether it existed.
+    boolean delete(byte[] key) {
+        boolean exists = getForUpdate(key).isPresent();
+        if (exists) {
+            write(new Write.Delete(key));
         }
-        return absent;
+        return exists;
     }
 
-    /// Replaces a value by a function of it, and returns the new one. The key keeps its lease.
-    public byte[] update(byte[] key, Function<Optional<byte[]>, byte[]> change) {
-        Optional<P> old = getForUpdate(key);
-        byte[] value = change.apply(old.map(backend::value));
-        replace(key, old, value);
-        return value;
+    /// Deletes all keys of a span or, if it throws, none. Returns how many there were.
+    long deleteAll(Span span) {
+        List<Key> keys = range(span, false, true, 0).map(KeyValue::key).toList();
+        keys.forEach(key -> write(new Write.Delete(key.stored())));
+        return keys.size();
+    }
+
+    long count(Span span) {
+        return range(span, false, true, 0).count();
+    }
+
+    /// Returns a revision that has all that the attempt sees, except its own writes.
+    long revision() {
+        checkUsable();
+        long pinned = read(backend::revision);
+        return followed == null || earlier.isEmpty() ? pinned : Math.max(pinned, followed.flushedRevision());
+    }
+
+    /// Returns a pair that was read here, for a caller who can see its version. If an earlier
+    /// change has put it, that is committed now, so that the thread cannot tell that it has waited.
+    KeyValue settled(KeyValue pair) {
+        byte[] key = pair.key().stored();
+        if (followed == null || !pair.version().isPending() || writes.containsKey(key)) {
+            return pair;
+        }
+        Write write = earlier.get(key);
+        return write == null
+                ? pair
+                : followed.committed(write)
+                        .orElseThrow(() -> restart("an earlier change of " + pair.key() + " has met a conflict"));
     }
 
     /// Like [#get], for a key that is about to be written.
-    Optional<P> getForUpdate(byte[] key) {
+    Optional<KeyValue> getForUpdate(byte[] key) {
         checkUsable();
         if (!hasRead) {
             claiming.accept(key);
@@ -117,25 +149,26 @@ public final class Attempt<P> {
     }
 
     /// Buffers a put that keeps the lease of the old version.
-    void replace(byte[] key, Optional<P> old, byte[] value) {
-        long lease = old.map(pair -> backend.version(pair).lease()).orElse(0L);
-        long ttlMillis = buffered(key) instanceof Write.Put own ? own.ttlMillis() : 0;
-        write(new Write.Put(key, value, lease, ttlMillis));
+    void replace(byte[] key, Optional<KeyValue> old, byte[] value) {
+        write(
+                buffered(key) instanceof Write.Put own
+                        ? new Write.Put(key, value, own.lease(), own.ttlMillis())
+                        : new Write.Put(
+                                key,
+                                value,
+                                old.map(pair -> pair.version().lease()).orElse(0L),
+                                0));
     }
 
     /// Deletes the first key of a span, and returns it.
-    public Optional<P> takeFirst(Span span) {
-        return take(span, false);
-    }
-
-    Optional<P> take(Span span, boolean reverse) {
-        Optional<P> first = range(span, reverse, false, 1).findFirst();
-        first.ifPresent(pair -> write(new Write.Delete(backend.version(pair).key())));
+    Optional<KeyValue> take(Span span, boolean reverse) {
+        Optional<KeyValue> first = range(span, reverse, false, 1).findFirst();
+        first.ifPresent(pair -> write(new Write.Delete(pair.key().stored())));
         return first;
     }
 
     /// Runs a function as a part of this attempt. If it throws, its writes are dropped.
-    <T> T nested(Function<Attempt<P>, T> function) {
+    <T> T nested(Function<Attempt, T> function) {
         int savepoint = undoLog.size();
         depth++;
         try {
@@ -166,28 +199,32 @@ public final class Attempt<P> {
 
     /// Whether a key is still as it was put on a lease at a revision. This fences the commit.
     boolean holds(byte[] key, long revision, long lease) {
-        Optional<P> found = get(key);
+        fence(key);
+        Optional<KeyValue> found = get(key);
         if (!writes.containsKey(key)) {
             requireRevision(revision);
         }
-        return found.map(backend::version)
-                .filter(now -> now.revision() == revision && now.lease() == lease)
+        return found.map(KeyValue::version)
+                .filter(now -> !now.isPending() && now.revision() == revision && now.lease() == lease)
                 .isPresent();
     }
 
-    /// A write before the first read is part of the attempt's revision, and so no conflict.
-    void note(StrayWrite write) {
-        if (hasRead) {
-            strayWrites.add(write);
-        }
+    void fence(byte[] key) {
+        fences.add(Key.ofStored(key));
     }
 
-    List<StrayWrite> strayWrites() {
-        return strayWrites;
+    boolean isFencedBy(byte[] key) {
+        return fences.contains(Key.ofStored(key));
+    }
+
+    /// Runs an action that cannot fail when the transaction has ended, in whichever way.
+    void atEnd(Runnable action) {
+        endActions.add(action);
     }
 
     /// Lets the attempt see writes that are not committed yet, below its own.
-    void follow(NavigableMap<byte[], Write> uncommitted) {
+    void follow(SharedCommits commits, NavigableMap<byte[], Write> uncommitted) {
+        followed = commits;
         earlier = uncommitted;
     }
 
@@ -198,7 +235,7 @@ public final class Attempt<P> {
 
     /// Whether nothing but its reads ties the commit to the present moment.
     boolean mayCommitLater() {
-        return commitActions.isEmpty() && strayWrites.isEmpty();
+        return commitActions.isEmpty() && endActions.isEmpty();
     }
 
     private @Nullable Write buffered(byte[] key) {
@@ -216,11 +253,13 @@ public final class Attempt<P> {
         return all;
     }
 
-    Optional<P> shown(Write write) {
+    Optional<KeyValue> shown(Write write) {
         if (!earlier.isEmpty() && write.equals(earlier.get(write.key()))) {
             borrowed.add(write);
         }
-        return write instanceof Write.Put put ? Optional.of(backend.pending(put)) : Optional.empty();
+        return write instanceof Write.Put put
+                ? Optional.of(new KeyValue(put.pending(), Value.of(put.value())))
+                : Optional.empty();
     }
 
     /// Runs a read of the backend. A lost revision is noted here, because the function may catch
@@ -245,10 +284,18 @@ public final class Attempt<P> {
     /// Ends the function, so that it runs again, if it has read before a revision.
     private void requireRevision(long revision) {
         if (backend.revision() < revision) {
-            stale = true;
-            throw new IllegalStateException(
-                    "the transaction has begun before revision " + revision + ", and runs again");
+            throw restart("the transaction has begun before revision " + revision);
         }
+    }
+
+    private IllegalStateException restart(String reason) {
+        stale = true;
+        return new IllegalStateException(reason + ", so the function runs again");
+    }
+
+    /// Returns the revision at which the spans were read; 0 if there are none.
+    long spansRevision() {
+        return reads.spans().isEmpty() ? 0 : backend.revision();
     }
 
     void checkUsable() {
@@ -264,7 +311,7 @@ public final class Attempt<P> {
         scans.forEach(scan -> scan.covered().ifPresent(reads::add));
     }
 
-    Backend<P> backend() {
+    Backend backend() {
         return backend;
     }
 

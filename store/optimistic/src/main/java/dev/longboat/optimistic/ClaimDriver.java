@@ -2,6 +2,9 @@ package dev.longboat.optimistic;
 
 import static dev.longboat.optimistic.QueueLayout.OPEN;
 
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.concurrent.Codec;
 import dev.longboat.optimistic.OpenJobs.Job;
 import java.util.List;
 import java.util.Objects;
@@ -16,11 +19,11 @@ import org.jspecify.annotations.Nullable;
 /// The commit stores the try as a crash, because a dead worker can report nothing. If the claim
 /// cannot be ended in the usual way although its process lives, the thread `job-report` corrects
 /// that state as soon as the store answers, unless another worker has taken the job (OC8).
-final class ClaimDriver<P> {
+final class ClaimDriver {
     private static final long REPORT_AGAIN_MILLIS = 250;
 
-    private final PrefixQueue<P, ?> queue;
-    private final JobClaims<P> claims;
+    private final PrefixQueue<?> queue;
+    private final JobClaims claims;
     private final Job job;
     private final JobState before;
     private final RetryPolicy policy;
@@ -38,7 +41,7 @@ final class ClaimDriver<P> {
     /// The revision of the commit; 0 if it is not known.
     private volatile long token;
 
-    ClaimDriver(PrefixQueue<P, ?> queue, Job job, JobState before, RetryPolicy policy) {
+    ClaimDriver(PrefixQueue<?> queue, Job job, JobState before, RetryPolicy policy) {
         this.queue = queue;
         this.claims = queue.claims();
         this.job = job;
@@ -71,7 +74,7 @@ final class ClaimDriver<P> {
         runner = Thread.currentThread();
     }
 
-    boolean isOf(JobClaims<?> owner) {
+    boolean isOf(JobClaims owner) {
         return claims.equals(owner);
     }
 
@@ -93,13 +96,13 @@ final class ClaimDriver<P> {
 
     /// Whether this suspect has to wait for the turn of another. Where a program's own loop has one
     /// of them, that holds only within a queue, and a thread never waits for itself.
-    boolean takesTurnsWith(ClaimDriver<?> other) {
+    boolean takesTurnsWith(ClaimDriver other) {
         boolean areRivals = isOfQueue(other.queue.layout()) && !runner.equals(other.runner);
         return other.isSuspect() && !supersedes(other) && (areRivals || !(isOfLoop() || other.isOfLoop()));
     }
 
     /// Whether the other is an earlier claim of the same job, which has not noticed its loss.
-    private boolean supersedes(ClaimDriver<?> other) {
+    private boolean supersedes(ClaimDriver other) {
         return id().equals(other.id()) && job.revision() > other.job.revision();
     }
 
@@ -145,7 +148,7 @@ final class ClaimDriver<P> {
         JobState state = RunningJobsDriver.isShuttingDown() ? before : during();
         List<Write> writes = List.of(
                 queue.layout().put(OPEN, id(), state.encode()),
-                new Write.Put(queue.layout().claimKey(id()), Locks.holder(), held.id(), 0));
+                new Write.Put(queue.layout().claimKey(id()), Codec.TEXT.encode(claims.port.holder()), held.id(), 0));
         try {
             token = claims.commitIfUnchanged(queue.layout(), job, writes).orElse(0L);
         } catch (RuntimeException e) {
@@ -172,7 +175,7 @@ final class ClaimDriver<P> {
 
     /// Is told that the claim does not hold. That costs no try if the store was away or is closed.
     void lost() {
-        if (isRunning() && lease().lost().isDone() && !lease().hasEnded()) {
+        if (isRunning() && lease().loss().isPresent() && !lease().hasEnded()) {
             giveUp(claims.isClosed() ? stopped() : refunded(), 0);
         } else if (isOver.compareAndSet(false, true)) {
             lease().abandon();
@@ -257,12 +260,11 @@ final class ClaimDriver<P> {
         }
     }
 
-    private boolean isLatest(Attempt<P> attempt) {
-        Optional<Backend.Version> state =
-                attempt.get(queue.layout().key(OPEN, id())).map(attempt.backend()::version);
+    private boolean isLatest(Attempt attempt) {
+        Optional<KeyVersion> state = attempt.get(queue.layout().key(OPEN, id())).map(KeyValue::version);
         return state.isPresent()
                 && attempt.get(queue.layout().claimKey(id()))
-                        .map(attempt.backend()::version)
+                        .map(KeyValue::version)
                         .map(claim -> claim.lease() == lease().id() && (token == 0 || claim.revision() == token))
                         .orElse(state.get().revision() == token);
     }

@@ -9,7 +9,7 @@ import java.util.function.Function;
 
 /// A small transaction that has run, and waits in [SharedCommits] for its commit. Confined to the
 /// thread that ran it.
-final class DeferredChange<P> {
+final class DeferredChange {
     /// The revision of a key whose write was dropped after a conflict.
     static final long DROPPED = -1;
 
@@ -17,7 +17,7 @@ final class DeferredChange<P> {
     final Collection<Write> writes;
 
     /// Makes the change anew, as a transaction of its own.
-    final Function<Attempt<P>, Boolean> function;
+    final Function<Attempt, Boolean> function;
 
     /// The writes of earlier changes that this change has read, and that are not committed yet.
     private final List<Write> borrowed;
@@ -26,7 +26,7 @@ final class DeferredChange<P> {
     private boolean isStale;
 
     /// A change that has read single keys at most, and nothing that an earlier change has written.
-    DeferredChange(ReadSet reads, Write write, Function<Attempt<P>, Boolean> function) {
+    DeferredChange(ReadSet reads, Write write, Function<Attempt, Boolean> function) {
         this.reads = reads;
         this.writes = List.of(write);
         this.function = function;
@@ -34,13 +34,13 @@ final class DeferredChange<P> {
     }
 
     /// The change of an attempt that has ended, and whose revision is still pinned.
-    DeferredChange(Attempt<P> attempt, Function<Attempt<P>, Boolean> function) {
+    DeferredChange(Attempt attempt, Function<Attempt, Boolean> function) {
         this.reads = new ReadSet(); // Other threads may still look at the attempt's own.
         reads.addAll(attempt.reads());
         this.writes = attempt.writes().values();
         this.function = function;
         this.borrowed = new ArrayList<>(attempt.borrowed());
-        this.revision = reads.spans().isEmpty() ? 0 : attempt.backend().revision();
+        this.revision = attempt.spansRevision();
     }
 
     /// Takes account of the earlier changes that have been committed or dropped since this change

@@ -18,47 +18,46 @@ import java.util.stream.Stream;
 
 /// What the workers of one store or client share. It repeats a [JobSearch] until that has claimed a
 /// job (OC7). Safe for concurrent use.
-final class JobClaims<P> {
+final class JobClaims {
     private static final long PROBE_TTL_MILLIS = 100;
     private static final long REPORT_WAIT_MILLIS = 5000;
 
-    final StorePort<P> port;
+    final StorePort port;
     final LeaseDriver leases;
 
     /// The jobs that threads are claiming just now. The others try them last.
     final Set<String> contested = ConcurrentHashMap.newKeySet();
 
-    private final Waiters<P> waiters;
-    private final Set<WorkersDriver<?, ?>> workers = ConcurrentHashMap.newKeySet();
+    private final Waiters waiters;
+    private final Set<WorkersDriver<?>> workers = ConcurrentHashMap.newKeySet();
     private final CountDownLatch closed = new CountDownLatch(1);
 
-    JobClaims(StorePort<P> port, Waiters<P> waiters, LeaseDriver leases) {
+    JobClaims(StorePort port, Waiters waiters, LeaseDriver leases) {
         this.port = port;
         this.waiters = waiters;
         this.leases = leases;
     }
 
-    <T> Optional<LeasedJob<P, T>> claim(PrefixQueue<P, T> queue, RetryPolicy policy, Duration timeout)
+    <T> Optional<LeasedJob<T>> claim(PrefixQueue<T> queue, RetryPolicy policy, Duration timeout)
             throws InterruptedException {
         Countdown countdown = new Countdown(timeout);
         AtomicBoolean wasLast = new AtomicBoolean();
-        Optional<LeasedJob<P, T>> job =
-                waiters.awaitOneOfMany(queue.layout().span(OPEN), queue.codec(), countdown, () -> {
-                    wasLast.set(countdown.isOver());
-                    return search(queue, policy, countdown);
-                });
+        Optional<LeasedJob<T>> job = waiters.awaitOneOfMany(queue.layout().span(OPEN), queue.codec(), countdown, () -> {
+            wasLast.set(countdown.isOver());
+            return search(queue, policy, countdown);
+        });
         // Only a search after the timeout trusts the clocks of other processes.
         return job.isPresent() || wasLast.get() ? job : claim(queue, policy, Duration.ZERO);
     }
 
     /// A claim with an unknown outcome can be made anew, because it is given up.
-    private <T> Waiters.Try<LeasedJob<P, T>> search(PrefixQueue<P, T> queue, RetryPolicy policy, Countdown countdown) {
+    private <T> Waiters.Try<LeasedJob<T>> search(PrefixQueue<T> queue, RetryPolicy policy, Countdown countdown) {
         do {
             try {
                 if (policy.isLoop()) {
                     awaitReports(queue.layout());
                 }
-                Waiters.Try<LeasedJob<P, T>> tried = new JobSearch<>(queue, policy, countdown).run();
+                Waiters.Try<LeasedJob<T>> tried = new JobSearch<>(queue, policy, countdown).run();
                 if (tried.result().isEmpty()) {
                     leases.takeSpare(queue.ttl()).ifPresent(LeaseDriver.Held::abandon);
                 }
@@ -71,12 +70,12 @@ final class JobClaims<P> {
                 }
             }
         } while (!Thread.currentThread().isInterrupted());
-        throw port.backend(0).failure(Backend.Reason.INTERRUPTED, "interrupted while claiming a job");
+        throw port.failure(StorePort.Reason.INTERRUPTED, "interrupted while claiming a job");
     }
 
     /// Waits for the jobs that loops are giving back in the background, so that none is overtaken.
     private void awaitReports(QueueLayout layout) throws InterruptedException {
-        for (ClaimDriver<?> claim : own().filter(each -> !each.isRunning() && each.isOfLoop() && each.isOfQueue(layout))
+        for (ClaimDriver claim : own().filter(each -> !each.isRunning() && each.isOfLoop() && each.isOfQueue(layout))
                 .toList()) {
             if (port.get(layout.claimKey(claim.id()), 0) != null) { // This throws while the store is away.
                 try {
@@ -98,7 +97,7 @@ final class JobClaims<P> {
                         .orElse(stored);
     }
 
-    private Stream<ClaimDriver<?>> own() {
+    private Stream<ClaimDriver> own() {
         return RunningJobsDriver.PROCESS.all().stream().filter(claim -> claim.isOf(this));
     }
 
@@ -106,12 +105,7 @@ final class JobClaims<P> {
         ReadSet unchanged = new ReadSet();
         unchanged.add(layout.key(OPEN, job.id()), job.revision());
         unchanged.add(layout.claimKey(job.id()), job.claimRevision());
-        Backend<P> backend = port.uninterruptibleBackend();
-        try {
-            return backend.commit(unchanged, writes);
-        } finally {
-            backend.release();
-        }
+        return port.commit(unchanged, 0, writes, false);
     }
 
     /// Whether the store is away or full for an ordinary put; false inside a transaction. Only a
@@ -139,16 +133,16 @@ final class JobClaims<P> {
 
     void requireOpen() {
         if (isClosed()) {
-            throw port.backend(0).failure(Backend.Reason.CLOSED, LeaseDriver.CLOSED);
+            throw port.failure(StorePort.Reason.CLOSED, LeaseDriver.CLOSED);
         }
     }
 
-    void started(WorkersDriver<?, ?> driver) {
+    void started(WorkersDriver<?> driver) {
         workers.add(driver);
         requireOpen();
     }
 
-    void stopped(WorkersDriver<?, ?> driver) {
+    void stopped(WorkersDriver<?> driver) {
         workers.remove(driver);
     }
 

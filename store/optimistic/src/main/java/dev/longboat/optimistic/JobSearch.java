@@ -17,7 +17,7 @@ import java.util.Optional;
 /// A claim is a compare-and-set on one job, so it conflicts with no producer and with no claim of
 /// another job. Each worker first tries the oldest job. If it loses that, it tries the next ones in
 /// random order, or all losers would meet again. Jobs whose [JobPause] is due come last.
-final class JobSearch<P, T> {
+final class JobSearch<T> {
     /// To pass over fewer jobs is cheap, and keeps their order.
     private static final int SHORTCUT_JOBS_MIN = 16;
 
@@ -28,8 +28,8 @@ final class JobSearch<P, T> {
 
     private static final long DECODE_AGAIN_MILLIS_MAX = 300_000;
 
-    private final PrefixQueue<P, T> queue;
-    private final JobClaims<P> claims;
+    private final PrefixQueue<T> queue;
+    private final JobClaims claims;
     private final QueueLayout layout;
     private final RetryPolicy policy;
     private final Countdown timeout;
@@ -41,7 +41,7 @@ final class JobSearch<P, T> {
 
     private long revision;
 
-    JobSearch(PrefixQueue<P, T> queue, RetryPolicy policy, Countdown timeout) {
+    JobSearch(PrefixQueue<T> queue, RetryPolicy policy, Countdown timeout) {
         this.queue = queue;
         this.claims = queue.claims();
         this.layout = queue.layout();
@@ -49,9 +49,9 @@ final class JobSearch<P, T> {
         this.timeout = timeout;
     }
 
-    Waiters.Try<LeasedJob<P, T>> run() throws InterruptedException {
+    Waiters.Try<LeasedJob<T>> run() throws InterruptedException {
         String shortcut = queue.hints().shortcut();
-        Optional<LeasedJob<P, T>> job = scan(shortcut);
+        Optional<LeasedJob<T>> job = scan(shortcut);
         if (job.isEmpty() && !shortcut.isEmpty()) {
             queue.hints().closeShortcut();
             paused.clear();
@@ -63,9 +63,9 @@ final class JobSearch<P, T> {
         return new Waiters.Try<>(job, revision, recheck);
     }
 
-    private Optional<LeasedJob<P, T>> scan(String firstId) throws InterruptedException {
-        OpenJobs<P> open = new OpenJobs<>(queue.port(), layout, firstId);
-        Optional<LeasedJob<P, T>> job = Optional.empty();
+    private Optional<LeasedJob<T>> scan(String firstId) throws InterruptedException {
+        OpenJobs open = new OpenJobs(queue.port(), layout, firstId);
+        Optional<LeasedJob<T>> job = Optional.empty();
         Duration reading = Duration.ZERO;
         int passed = 0;
         while (job.isEmpty() && open.hasMore()) {
@@ -118,8 +118,8 @@ final class JobSearch<P, T> {
         recheck = time.compareTo(recheck) < 0 ? time : recheck;
     }
 
-    private Optional<LeasedJob<P, T>> takeAny(List<Job> free) throws InterruptedException {
-        Optional<LeasedJob<P, T>> job = Optional.empty();
+    private Optional<LeasedJob<T>> takeAny(List<Job> free) throws InterruptedException {
+        Optional<LeasedJob<T>> job = Optional.empty();
         while (job.isEmpty() && !free.isEmpty()) {
             Job next = free.removeFirst();
             if (claims.contested.add(next.id())) {
@@ -135,16 +135,16 @@ final class JobSearch<P, T> {
         return job;
     }
 
-    /// A loop such as `while (runNext(…))` should not end while a job is due. So at its timeout it
-    /// trusts the clocks of other processes.
-    private Optional<LeasedJob<P, T>> takePaused() throws InterruptedException {
+    /// A loop such as `while (runNext(…))` should not end while a job is due. So at its timeout
+    /// it trusts the clocks of other processes.
+    private Optional<LeasedJob<T>> takePaused() throws InterruptedException {
         boolean isLastChance = policy.isLoop() && timeout.isOver();
         paused.sort(Comparator.comparingLong(job -> job.pause().orElseThrow().dueMillis()));
         for (Job job : paused) {
             JobPause pause = job.pause().orElseThrow();
             long leftMillis = pause.leftMillis();
             if (leftMillis == 0 && (isLastChance || pause.isExact())) {
-                Optional<LeasedJob<P, T>> taken = take(job, () -> {});
+                Optional<LeasedJob<T>> taken = take(job, () -> {});
                 if (taken.isPresent()) {
                     return taken;
                 }
@@ -156,7 +156,7 @@ final class JobSearch<P, T> {
     }
 
     /// Claims a job, unless it has to be set aside or left to others.
-    private Optional<LeasedJob<P, T>> take(Job job, Runnable onConflict) throws InterruptedException {
+    private Optional<LeasedJob<T>> take(Job job, Runnable onConflict) throws InterruptedException {
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
@@ -178,7 +178,7 @@ final class JobSearch<P, T> {
             leaveToOthers(job, state, "it cannot be decoded: " + PrefixQueue.reasonOf(e));
             return Optional.empty();
         }
-        ClaimDriver<P> claim = new ClaimDriver<>(queue, job, state.decoded(), policy);
+        ClaimDriver claim = new ClaimDriver(queue, job, state.decoded(), policy);
         if (!RunningJobsDriver.PROCESS.admit(claim, timeout)) {
             recheckIn(SUSPECT_RECHECK);
             return Optional.empty();

@@ -1,5 +1,9 @@
 package dev.longboat.optimistic;
 
+import dev.longboat.api.KeptLease;
+import dev.longboat.api.Lease;
+import dev.longboat.api.StoreClosedException;
+import dev.longboat.api.StoreException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +18,7 @@ import java.util.concurrent.locks.ReentrantLock;
 final class LeaseDriver {
     static final String CLOSED = "the store is closed";
 
-    private final StorePort<?> port;
+    private final StorePort port;
     private final Set<Held> open = ConcurrentHashMap.newKeySet();
 
     /// Leases whose jobs have ended. To use them again saves two of a job's four commits.
@@ -22,7 +26,7 @@ final class LeaseDriver {
 
     private volatile boolean isClosed;
 
-    LeaseDriver(StorePort<?> port) {
+    LeaseDriver(StorePort port) {
         this.port = port;
     }
 
@@ -35,7 +39,7 @@ final class LeaseDriver {
         });
         if (isClosed) {
             lease.abandon();
-            throw port.backend(0).failure(Backend.Reason.CLOSED, CLOSED);
+            throw port.failure(StorePort.Reason.CLOSED, CLOSED);
         }
         return lease;
     }
@@ -49,7 +53,7 @@ final class LeaseDriver {
     /// Reports all leases as lost, and refuses new ones.
     void loseAll() {
         isClosed = true;
-        open.forEach(lease -> lease.lose(CLOSED));
+        open.forEach(lease -> lease.lose(new StoreClosedException(CLOSED)));
     }
 
     /// Revokes all leases at once, on threads of their own, because the store may not answer.
@@ -61,24 +65,33 @@ final class LeaseDriver {
     }
 
     /// One of the leases. Safe for concurrent use.
-    final class Held implements StorePort.RenewedLease {
-        private final StorePort.RenewedLease kept;
+    final class Held implements KeptLease {
+        private final KeptLease kept;
         private final Duration ttl;
-        private final CompletableFuture<String> lost = new CompletableFuture<>();
+        private final CompletableFuture<StoreException> lost = new CompletableFuture<>();
 
         /// Lets the store's close wait for a revocation that the holder has begun.
         private final ReentrantLock closing = new ReentrantLock();
 
         private volatile Runnable onLoss = () -> {};
 
-        private Held(StorePort.RenewedLease kept, Duration ttl) {
+        private Held(KeptLease kept, Duration ttl) {
             this.kept = kept;
             this.ttl = ttl;
         }
 
         @Override
-        public long id() {
-            return kept.id();
+        public Lease lease() {
+            return kept.lease();
+        }
+
+        long id() {
+            return kept.lease().id();
+        }
+
+        /// Returns why it is lost; empty if it is not.
+        Optional<String> loss() {
+            return lost.isDone() ? Optional.of(String.valueOf(lost.resultNow().getMessage())) : Optional.empty();
         }
 
         @Override
@@ -87,8 +100,8 @@ final class LeaseDriver {
         }
 
         @Override
-        public CompletableFuture<String> lost() {
-            return lost;
+        public CompletableFuture<StoreException> lost() {
+            return lost.copy();
         }
 
         @Override
@@ -105,7 +118,7 @@ final class LeaseDriver {
             }
         }
 
-        private void lose(String reason) {
+        private void lose(StoreException reason) {
             lost.complete(reason);
             onLoss.run();
         }
@@ -131,7 +144,10 @@ final class LeaseDriver {
         public void close() {
             closing.lock();
             try {
-                kept.close();
+                port.transactor().outside(() -> {
+                    kept.close();
+                    return true;
+                });
             } finally {
                 forget();
                 closing.unlock();

@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
 
 /// A job with its claim. Each way to end it is a transaction that checks the claim's key, and
 /// deletes it or makes it a [JobPause] (OC7). Safe for concurrent use.
-final class LeasedJob<P, T> implements ClaimedJob<T> {
-    private final PrefixQueue<P, T> queue;
+final class LeasedJob<T> implements ClaimedJob<T> {
+    private final PrefixQueue<T> queue;
     private final QueueLayout layout;
     private final RetryPolicy policy;
-    private final ClaimDriver<P> claim;
+    private final ClaimDriver claim;
     private final T value;
     private final Countdown clock = new Countdown(Countdown.ENDLESS);
 
@@ -34,7 +34,7 @@ final class LeasedJob<P, T> implements ClaimedJob<T> {
     /// How a try ends that has not finished the job. The times are those of [RetryPolicy].
     private record Setback(JobState state, long yieldMillis, long dueMillis) {}
 
-    LeasedJob(PrefixQueue<P, T> queue, RetryPolicy policy, ClaimDriver<P> claim, T value) {
+    LeasedJob(PrefixQueue<T> queue, RetryPolicy policy, ClaimDriver claim, T value) {
         this.queue = queue;
         this.layout = queue.layout();
         this.policy = policy;
@@ -62,7 +62,7 @@ final class LeasedJob<P, T> implements ClaimedJob<T> {
         return !isEnded && revocation == null && claim.lease().isHeld();
     }
 
-    ClaimDriver<P> claim() {
+    ClaimDriver claim() {
         return claim;
     }
 
@@ -182,7 +182,7 @@ final class LeasedJob<P, T> implements ClaimedJob<T> {
                 : state.doubted();
     }
 
-    private void write(Attempt<P> attempt, Setback setback) {
+    private void write(Attempt attempt, Setback setback) {
         JobState state = setback.state();
         if (policy.isLoop()) {
             queue.hints().closeShortcut();
@@ -200,7 +200,7 @@ final class LeasedJob<P, T> implements ClaimedJob<T> {
     }
 
     /// An earlier interrupt is put off, so that a worker who is told to stop keeps its result.
-    private void end(Consumer<Attempt<P>> writing) {
+    private void end(Consumer<Attempt> writing) {
         wasEndTried = true;
         boolean wasInterrupted = Thread.interrupted();
         try {
@@ -227,13 +227,13 @@ final class LeasedJob<P, T> implements ClaimedJob<T> {
         }
     }
 
-    private void requireHeld(Attempt<P> attempt) {
+    private void requireHeld(Attempt attempt) {
         LeaseDriver.Held lease = claim.lease();
         if (isEnded || attempt.writes().containsKey(layout.claimKey(id()))) {
             throw new JobLostException(this + " was finished, failed or closed before");
-        } else if (lease.lost().isDone() || !attempt.holds(layout.claimKey(id()), claim.token(), lease.id())) {
+        } else if (lease.loss().isPresent() || !attempt.holds(layout.claimKey(id()), claim.token(), lease.id())) {
             throw new JobLostException(this + " is lost, and another worker may have it: "
-                    + lease.lost().getNow("its claim has expired, or was deleted"));
+                    + lease.loss().orElse("its claim has expired, or was deleted"));
         }
     }
 

@@ -2,10 +2,16 @@ package dev.longboat.optimistic;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.longboat.api.Condition;
+import dev.longboat.api.Key;
 import dev.longboat.concurrent.FencedLock;
 import dev.longboat.concurrent.LockLostException;
+import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -13,15 +19,15 @@ import org.jspecify.annotations.Nullable;
 /// A lock that has been taken, with the thread that notices its loss. The thread watches the key.
 /// While the watch fails, it reads the key instead; while that fails too, the lease decides. Safe
 /// for concurrent use.
-final class LockDriver<P> implements FencedLock {
+final class LockDriver implements FencedLock {
     private static final String KEY_CHANGED = "is lost: its key has expired, or was changed or deleted";
 
-    private final StorePort<P> port;
+    private final StorePort port;
     private final String name;
     private final byte[] key;
-    private final StorePort.RenewedLease lease;
+    private final LeaseDriver.Held lease;
     private final long token;
-    private final Consumer<LockDriver<P>> onEnd;
+    private final Consumer<LockDriver> onEnd;
     private final Thread taker = Thread.currentThread();
     private final Thread watcher =
             Thread.ofPlatform().daemon().name("lock-guard").unstarted(this::watch);
@@ -33,13 +39,13 @@ final class LockDriver<P> implements FencedLock {
     /// The sentence that says how the lock has ended; null while it is held.
     private final AtomicReference<@Nullable String> end = new AtomicReference<>();
 
+    private final CountDownLatch ended = new CountDownLatch(1);
+
+    /// The attempt that has closed the lock, and whose transaction it still guards.
+    private volatile @Nullable Attempt closer;
+
     LockDriver(
-            StorePort<P> port,
-            String name,
-            byte[] key,
-            StorePort.RenewedLease lease,
-            long token,
-            Consumer<LockDriver<P>> onEnd) {
+            StorePort port, String name, byte[] key, LeaseDriver.Held lease, long token, Consumer<LockDriver> onEnd) {
         this.port = port;
         this.name = name;
         this.key = key;
@@ -49,9 +55,9 @@ final class LockDriver<P> implements FencedLock {
     }
 
     void start() {
-        port.transactor().lockLeases.put(lease.id(), name);
+
         watcher.start();
-        var unused = lease.lost().thenAccept(reason -> lose("is lost: " + reason));
+        var unused = lease.lost().thenAccept(reason -> lose("is lost: " + reason.getMessage()));
     }
 
     String name() {
@@ -69,11 +75,24 @@ final class LockDriver<P> implements FencedLock {
 
     @Override
     public boolean isHeld() {
-        return end.get() == null && lease.isHeld();
+        return end.get() == null && closer == null && lease.isHeld();
+    }
+
+    @Override
+    public boolean isHeldAfter(Duration wait) throws InterruptedException {
+        return !ended.await(TimeUnit.NANOSECONDS.convert(wait), TimeUnit.NANOSECONDS) && isHeld();
+    }
+
+    @Override
+    public Condition condition() {
+        return Condition.on(Key.ofStored(key)).revision(Condition.Is.EQUAL, token);
     }
 
     @Override
     public void requireHeld() {
+        if (closer != null && Objects.equals(closer, port.transactor().current())) {
+            throw new LockLostException("the lock " + name + " is closed");
+        }
         if (end.get() == null && !port.transact(attempt -> attempt.holds(key, token, lease.id()))) {
             lose(KEY_CHANGED);
         }
@@ -137,20 +156,31 @@ final class LockDriver<P> implements FencedLock {
     private boolean finish(String how) {
         boolean isFirst = end.compareAndSet(null, "the lock " + name + " " + how);
         if (isFirst) {
+            ended.countDown();
             watcher.interrupt();
             onEnd.accept(this);
         }
         return isFirst;
     }
 
+    /// A release before the commit of a transaction that the lock guards would make that fail.
     @Override
     public void close() {
-        if (end.get() == null) {
-            port.transactor().beforeWrite();
+        Attempt attempt = port.transactor().current();
+        if (attempt != null && end.get() == null && attempt.isFencedBy(key)) {
+            closer = attempt;
+            attempt.atEnd(() -> release(lease::abandon));
+        } else {
+            port.transactor().beforeUse();
+            release(lease::close);
         }
+    }
+
+    private void release(Runnable revocation) {
         finish("is closed");
+        closer = null;
         noticed.complete(null);
-        port.transactor().lockLeases.remove(lease.id());
-        lease.close();
+        port.transactor().overlaps.removeLock(lease.id());
+        revocation.run();
     }
 }

@@ -2,6 +2,7 @@ package dev.longboat.optimistic;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.longboat.api.Key;
 import dev.longboat.concurrent.Codec;
 import dev.longboat.concurrent.FencedLock;
 import java.time.Duration;
@@ -12,33 +13,32 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /// Takes locks. A lock is a key that is put on a lease of its own if it does not exist (OC6). Safe
 /// for concurrent use.
-final class Locks<P> {
-    private final StorePort<P> port;
-    private final Waiters<P> waiters;
+final class Locks {
+    private final StorePort port;
+    private final Waiters waiters;
     private final LeaseDriver leases;
     private final Overlaps overlaps;
 
     /// The locks of this store or client that are neither lost nor closed.
-    private final Set<LockDriver<P>> held = ConcurrentHashMap.newKeySet();
+    private final Set<LockDriver> held = ConcurrentHashMap.newKeySet();
 
-    Locks(StorePort<P> port, Waiters<P> waiters, LeaseDriver leases, Overlaps overlaps) {
+    Locks(StorePort port, Waiters waiters, LeaseDriver leases, Overlaps overlaps) {
         this.leases = leases;
         this.overlaps = overlaps;
         this.port = port;
         this.waiters = waiters;
     }
 
-    List<LockDriver<P>> held() {
+    List<LockDriver> held() {
         return List.copyOf(held);
     }
 
-    FencedLock lock(String name) throws InterruptedException {
+    FencedLock lock(String name, Duration ttl) throws InterruptedException {
         if (held.stream().anyMatch(lock -> lock.wasTakenByThisThread(name))) {
             throw new IllegalStateException("this thread has the lock " + name
                     + " already, and locks are not reentrant; if another thread will close it, wait with tryLock");
         }
-        return take(Codec.TEXT.encode(name), Countdown.ENDLESS, FencedLock.TTL_DEFAULT, true)
-                .orElseThrow();
+        return take(Codec.TEXT.encode(name), Countdown.ENDLESS, ttl, true).orElseThrow();
     }
 
     Optional<FencedLock> tryLock(byte[] name, Duration timeout, Duration ttl) throws InterruptedException {
@@ -49,7 +49,7 @@ final class Locks<P> {
     private Optional<FencedLock> take(byte[] name, Duration timeout, Duration ttl, boolean refusesData)
             throws InterruptedException {
         String shown = new String(name, UTF_8);
-        byte[] key = port.prefix(name).from();
+        byte[] key = Key.of(name).stored();
         overlaps.checkLock(shown);
         Countdown countdown = new Countdown(timeout);
         return waiters.await(Span.only(key), timeout, () -> {
@@ -66,8 +66,8 @@ final class Locks<P> {
     private boolean holdsData(byte[] key) {
         return port.at(
                         0,
-                        backend -> backend.get(key)
-                                .filter(pair -> backend.version(pair).lease() == 0))
+                        backend ->
+                                backend.get(key).filter(pair -> pair.version().lease() == 0))
                 .isPresent();
     }
 
@@ -77,14 +77,14 @@ final class Locks<P> {
         Optional<Waiters.Try<FencedLock>> tried = Optional.empty();
         boolean hasFailed = false;
         while (tried.isEmpty()) {
-            Backend<P> backend = port.backend(0);
+            Backend backend = port.backend(0);
             try {
                 tried = claim(backend, name, key, ttl);
             } catch (RuntimeException e) {
                 if (port.kindOf(e) != StorePort.FailureKind.OUTCOME_UNKNOWN || (hasFailed && countdown.isOver())) {
                     throw e;
                 } else if (Thread.currentThread().isInterrupted()) {
-                    throw backend.failure(Backend.Reason.INTERRUPTED, "interrupted while taking the lock " + name);
+                    throw port.failure(StorePort.Reason.INTERRUPTED, "interrupted while taking the lock " + name);
                 }
                 hasFailed = true;
             } finally {
@@ -95,33 +95,31 @@ final class Locks<P> {
     }
 
     /// Returns nothing if a rival has come between the read and the put.
-    private Optional<Waiters.Try<FencedLock>> claim(Backend<P> backend, String name, byte[] key, Duration ttl) {
+    private Optional<Waiters.Try<FencedLock>> claim(Backend backend, String name, byte[] key, Duration ttl) {
         if (backend.get(key).isPresent()) {
             return Optional.of(Waiters.Try.missedAt(backend.revision()));
         }
-        StorePort.RenewedLease lease = leases.grant(ttl);
-        return putOrRevoke(backend, key, lease).map(token -> {
-            LockDriver<P> lock = new LockDriver<>(port, name, key, lease, token, held::remove);
+        LeaseDriver.Held lease = leases.grant(ttl);
+        return putOrRevoke(name, key, lease).map(token -> {
+            LockDriver lock = new LockDriver(port, name, key, lease, token, held::remove);
             held.add(lock);
             lock.start();
             return Waiters.Try.got(lock);
         });
     }
 
-    /// Returns the value of a lock or a claim, which is only for people.
-    static byte[] holder() {
-        return ("pid " + ProcessHandle.current().pid()).getBytes(UTF_8);
-    }
-
-    private Optional<Long> putOrRevoke(Backend<P> backend, byte[] key, StorePort.RenewedLease lease) {
+    private Optional<Long> putOrRevoke(String name, byte[] key, LeaseDriver.Held lease) {
         ReadSet absent = new ReadSet();
         absent.add(key, 0);
         Optional<Long> token = Optional.empty();
         try {
-            token = backend.commit(absent, List.of(new Write.Put(key, holder(), lease.id(), 0)));
+            overlaps.addLock(lease.id(), name);
+            token = port.commit(
+                    absent, 0, List.of(new Write.Put(key, port.holder().getBytes(UTF_8), lease.id(), 0)), true);
             return token;
         } finally {
             if (token.isEmpty()) {
+                overlaps.removeLock(lease.id());
                 lease.close();
             }
         }

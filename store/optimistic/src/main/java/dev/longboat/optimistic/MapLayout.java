@@ -3,6 +3,7 @@ package dev.longboat.optimistic;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import dev.longboat.api.KeyValue;
 import dev.longboat.concurrent.Codec;
 import dev.longboat.concurrent.UndecodableEntryException;
 import java.util.Arrays;
@@ -52,9 +53,9 @@ final class MapLayout<K, V> {
         return decode(values, value, "the value of ", key);
     }
 
-    <P> Map.Entry<K, V> entry(Backend<P> backend, P pair) {
-        byte[] key = backend.version(pair).key();
-        return Map.entry(decodeKey(key), decodeValue(key, backend.value(pair)));
+    Map.Entry<K, V> entry(KeyValue pair) {
+        byte[] key = pair.key().stored();
+        return Map.entry(decodeKey(key), decodeValue(key, pair.value().bytes()));
     }
 
     /// Returns the test whether a stored value is the same as this one.

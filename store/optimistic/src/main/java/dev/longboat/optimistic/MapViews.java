@@ -25,11 +25,11 @@ final class MapViews<K, V> {
     /// A stream must not rely on a size, because others may write meanwhile.
     private static final int TRAITS = Spliterator.CONCURRENT | Spliterator.ORDERED | Spliterator.NONNULL;
 
-    private final PrefixMap<?, K, V> map;
+    private final PrefixMap<K, V> map;
     private final MapLayout<K, V> layout;
-    private final Selection<?> selection;
+    private final Selection selection;
 
-    MapViews(PrefixMap<?, K, V> map, MapLayout<K, V> layout, Selection<?> selection) {
+    MapViews(PrefixMap<K, V> map, MapLayout<K, V> layout, Selection selection) {
         this.map = map;
         this.layout = layout;
         this.selection = selection;

@@ -3,6 +3,8 @@ package dev.longboat.optimistic;
 import static dev.longboat.optimistic.QueueLayout.CLAIM;
 import static dev.longboat.optimistic.QueueLayout.OPEN;
 
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyVersion;
 import dev.longboat.concurrent.JobStatus;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -14,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads the open jobs of a queue in pages, each job with its claim. Every page shows the present,
 /// so no history is needed. Confined to one thread.
-final class OpenJobs<P> {
+final class OpenJobs {
     private static final int PAGE_KEYS_FIRST = 32;
 
-    private final StorePort<P> port;
+    private final StorePort port;
     private final QueueLayout layout;
     private final Pager pager;
     private long pages;
@@ -39,15 +41,15 @@ final class OpenJobs<P> {
         }
 
         /// A pause without a lease, as an import leaves it, would never end, and so counts as over.
-        private Job with(Backend.Version claim, Optional<JobPause> found) {
-            JobStatus ofPause = claim.lease() == 0 ? JobStatus.WAITING : JobStatus.PAUSED;
+        private Job with(KeyVersion claim, Optional<JobPause> found) {
+            JobStatus ofPause = claim.isLeaseKnown() && claim.lease() == 0 ? JobStatus.WAITING : JobStatus.PAUSED;
             return new Job(
-                    id, storedState, revision, claim.revision(), found.isEmpty() ? JobStatus.RUNNING : ofPause, found);
+                    id, storedState, revision, revisionOf(claim), found.isEmpty() ? JobStatus.RUNNING : ofPause, found);
         }
     }
 
     /// @param firstId empty for all jobs
-    OpenJobs(StorePort<P> port, QueueLayout layout, String firstId) {
+    OpenJobs(StorePort port, QueueLayout layout, String firstId) {
         this.port = port;
         this.layout = layout;
         this.pager = new Pager(layout.span(OPEN).startingAt(layout.key(OPEN, firstId)), false, false);
@@ -64,21 +66,17 @@ final class OpenJobs<P> {
     List<Job> nextPage() {
         pages++;
         return port.at(0, backend -> {
-            List<P> pairs = pager.next(backend, PAGE_KEYS_FIRST * pages * pages, 0);
+            List<KeyValue> pairs = pager.next(backend, PAGE_KEYS_FIRST * pages * pages, 0);
             firstRevision = Math.min(firstRevision, backend.revision());
-            return jobsOf(backend, pairs, pager.hasMore());
+            return jobsOf(pairs, pager.hasMore());
         });
     }
 
     /// Returns all jobs, through the transaction of the calling thread if it has one.
     Stream<Job> stream() {
-        Attempt<P> attempt = port.transactor().current();
+        Attempt attempt = port.transactor().current();
         if (attempt != null) {
-            return jobsOf(
-                    attempt.backend(),
-                    attempt.range(layout.span(OPEN), false, false, 0).toList(),
-                    false)
-                    .stream();
+            return jobsOf(attempt.range(layout.span(OPEN), false, false, 0).toList(), false).stream();
         }
         Deque<Job> page = new ArrayDeque<>();
         return Stream.iterate(next(page), Optional::isPresent, last -> next(page))
@@ -92,19 +90,25 @@ final class OpenJobs<P> {
         return Optional.ofNullable(page.poll());
     }
 
-    private List<Job> jobsOf(Backend<P> backend, List<P> pairs, boolean isContinued) {
+    /// Only a listing sees pending versions, and it needs no revisions.
+    private static long revisionOf(KeyVersion version) {
+        return version.isPending() ? 0 : version.revision();
+    }
+
+    private List<Job> jobsOf(List<KeyValue> pairs, boolean isContinued) {
         List<Job> jobs = new ArrayList<>();
         if (incomplete != null) {
             jobs.add(incomplete);
         }
-        for (P pair : pairs) {
-            Backend.Version version = backend.version(pair);
-            String name = layout.name(OPEN, version.key());
+        for (KeyValue pair : pairs) {
+            KeyVersion version = pair.version();
+            String name = layout.name(OPEN, version.key().stored());
             if (!jobs.isEmpty() && name.equals(jobs.getLast().id() + CLAIM)) {
-                jobs.add(jobs.removeLast().with(version, JobPause.decode(backend.value(pair))));
+                jobs.add(jobs.removeLast()
+                        .with(version, JobPause.decode(pair.value().bytes())));
             } else if (QueueLayout.ID.matcher(name).matches()) {
-                jobs.add(
-                        new Job(name, backend.value(pair), version.revision(), 0, JobStatus.WAITING, Optional.empty()));
+                jobs.add(new Job(
+                        name, pair.value().bytes(), revisionOf(version), 0, JobStatus.WAITING, Optional.empty()));
             }
         }
         incomplete = isContinued && !jobs.isEmpty() ? jobs.removeLast() : null;

@@ -1,45 +1,57 @@
 package dev.longboat.optimistic;
 
 import java.util.Arrays;
-import java.util.Collection;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
-/// Knows the prefixes of the maps and queues of one store or client, and reports those that share
+/// Knows the prefixes of the maps and queues of one store or client, and refuses those that share
 /// keys with each other or with a held lock. Safe for concurrent use.
 final class Overlaps {
     /// A program may make a map for each of its users, so further prefixes are only checked.
     private static final int PREFIXES_MAX = 10_000;
 
-    private final Misuse misuse;
-    private final Collection<String> heldLocks;
+    /// The names of the locks that are held or being taken, by their leases.
+    private final Map<Long, String> locks = new ConcurrentHashMap<>();
 
     /// `map` or `queue` for each prefix. Guarded by this object's monitor.
     private final NavigableMap<String, String> kinds = new TreeMap<>();
-
-    Overlaps(Misuse misuse, Collection<String> heldLocks) {
-        this.misuse = misuse;
-        this.heldLocks = heldLocks;
-    }
 
     synchronized void add(String kind, String prefix) {
         boolean isKnown = kind.equals(kinds.get(prefix));
         enclosing(isKnown ? prefix.substring(0, prefix.length() - 1) : prefix)
                 .or(() -> Optional.ofNullable(kinds.higherKey(prefix)).filter(next -> next.startsWith(prefix)))
                 .map(this::named)
-                .or(() -> heldLocks.stream()
+                .or(() -> locks.values().stream()
                         .filter(lock -> lock.startsWith(prefix))
                         .findAny()
                         .map(lock -> "lock " + lock))
-                .ifPresent(other -> report(kind + " " + prefix, other));
+                .ifPresent(other -> refuse(kind + " " + prefix, other));
         if (kinds.size() < PREFIXES_MAX) {
             kinds.putIfAbsent(prefix, kind);
         }
     }
 
     synchronized void checkLock(String name) {
-        enclosing(name).ifPresent(prefix -> report("lock " + name, named(prefix)));
+        enclosing(name).ifPresent(prefix -> refuse("lock " + name, named(prefix)));
+    }
+
+    synchronized void addLock(long lease, String name) {
+        checkLock(name);
+        locks.put(lease, name);
+    }
+
+    void removeLock(long lease) {
+        locks.remove(lease);
+    }
+
+    /// Returns the name of the lock that has a lease; null if there is none.
+    @Nullable
+    String lockOn(long lease) {
+        return locks.get(lease);
     }
 
     /// Returns a known prefix with which a name begins.
@@ -55,11 +67,9 @@ final class Overlaps {
         return kinds.get(prefix) + " " + prefix;
     }
 
-    private void report(String one, String other) {
-        misuse.report(
-                "lets the " + one + " overlap the " + other
-                        + ", so that one can list and delete keys of the other. Choose names of which neither begins"
-                        + " with the other; for a part of a map, use its view startingWith",
-                IllegalArgumentException::new);
+    private static void refuse(String one, String other) {
+        throw new IllegalArgumentException("the " + one + " would overlap the " + other
+                + ", so that one could list and delete keys of the other. Choose names of which neither begins"
+                + " with the other; for a part of a map, use its view startingWith");
     }
 }

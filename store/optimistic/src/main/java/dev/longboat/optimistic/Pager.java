@@ -1,5 +1,7 @@
 package dev.longboat.optimistic;
 
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyVersion;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -39,22 +41,22 @@ final class Pager {
     ///
     /// @param wanted the most keys that the caller will still use
     /// @param hidden the most keys that it will skip
-    <P> List<P> next(Backend<P> backend, long wanted, int hidden) {
+    List<KeyValue> next(Backend backend, long wanted, int hidden) {
         return next(backend, wanted, hidden, Function.identity());
     }
 
     /// Like [#next(Backend, long, int)], and keeps only what a function makes of each pair.
-    <P, R> List<R> next(Backend<P> backend, long wanted, int hidden, Function<P, R> mapping) {
+    <R> List<R> next(Backend backend, long wanted, int hidden, Function<KeyValue, R> mapping) {
         int limit = (int) Math.min(wanted, pageKeys) + Math.min(hidden, pageKeys);
         List<R> page = new ArrayList<>();
         long bytes = 0;
         byte[] last = rest.from();
-        try (Stream<P> stream = backend.range(rest, reverse, keysOnly, limit)) {
-            Iterator<P> pairs = stream.iterator();
+        try (Stream<KeyValue> stream = backend.range(rest, reverse, keysOnly, limit)) {
+            Iterator<KeyValue> pairs = stream.iterator();
             while (bytes < BYTES_ENOUGH && pairs.hasNext()) {
-                P pair = pairs.next();
-                Backend.Version version = backend.version(pair);
-                last = version.key();
+                KeyValue pair = pairs.next();
+                KeyVersion version = pair.version();
+                last = version.key().stored();
                 bytes += last.length + (keysOnly ? 0 : version.valueBytes());
                 page.add(mapping.apply(pair));
             }

@@ -2,6 +2,7 @@ package dev.longboat.optimistic;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.longboat.api.KeyValue;
 import dev.longboat.concurrent.StoreMap;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,15 +24,15 @@ import org.jspecify.annotations.Nullable;
 
 /// A [Selection] of keys as a map. Every change but `clear` is a transaction, and the changes of
 /// one call have [SharedCommits]. Immutable.
-final class PrefixMap<P, K, V> extends AbstractMap<K, V> implements StoreMap<K, V> {
+final class PrefixMap<K, V> extends AbstractMap<K, V> implements StoreMap<K, V> {
     private static final int BATCH_KEYS_MAX = 1000;
     private static final int BATCH_BYTES_MAX = 1 << 20;
 
-    private final Waiters<P> waiters;
+    private final Waiters waiters;
     private final MapLayout<K, V> layout;
-    private final Selection<P> selection;
+    private final Selection selection;
 
-    PrefixMap(Waiters<P> waiters, MapLayout<K, V> layout, Selection<P> selection) {
+    PrefixMap(Waiters waiters, MapLayout<K, V> layout, Selection selection) {
         this.waiters = waiters;
         this.layout = layout;
         this.selection = selection;
@@ -174,7 +175,7 @@ final class PrefixMap<P, K, V> extends AbstractMap<K, V> implements StoreMap<K, 
         return selection.change(removalOf(seen));
     }
 
-    private Function<Attempt<P>, Boolean> removalOf(Selection.Row seen) {
+    private Function<Attempt, Boolean> removalOf(Selection.Row seen) {
         byte[] key = seen.key();
         Predicate<byte[]> isSame = SameBytes.as(seen.value());
         return attempt -> {
@@ -188,15 +189,8 @@ final class PrefixMap<P, K, V> extends AbstractMap<K, V> implements StoreMap<K, 
         return selection.changeAtOnce(removalOf(layout.encodeKey(key)));
     }
 
-    private Function<Attempt<P>, Boolean> removalOf(byte[] key) {
-        return attempt -> {
-            boolean exists =
-                    selection.span().contains(key) && attempt.getForUpdate(key).isPresent();
-            if (exists) {
-                attempt.write(new Write.Delete(key));
-            }
-            return exists;
-        };
+    private Function<Attempt, Boolean> removalOf(byte[] key) {
+        return attempt -> selection.span().contains(key) && attempt.delete(key);
     }
 
     /// Removes the rows that a function chooses, each only while it still has the chosen bytes.
@@ -326,12 +320,12 @@ final class PrefixMap<P, K, V> extends AbstractMap<K, V> implements StoreMap<K, 
 
     /// A key that an attempt has read in order to change it. Confined to the attempt's thread.
     private final class Slot {
-        private final Attempt<P> attempt;
+        private final Attempt attempt;
         private final byte[] key;
-        private final Optional<P> old;
+        private final Optional<KeyValue> old;
         private final @Nullable Write buffered;
 
-        Slot(Attempt<P> attempt, byte[] key) {
+        Slot(Attempt attempt, byte[] key) {
             this.attempt = attempt;
             this.key = key;
             this.old = selection.span().contains(key) ? attempt.getForUpdate(key) : Optional.empty();
@@ -344,7 +338,7 @@ final class PrefixMap<P, K, V> extends AbstractMap<K, V> implements StoreMap<K, 
 
         /// Returns the value before the change.
         Optional<V> value() {
-            return old.map(pair -> layout.decodeValue(key, attempt.backend().value(pair)));
+            return old.map(pair -> layout.decodeValue(key, pair.value().bytes()));
         }
 
         boolean holds(Object expected) {
@@ -352,9 +346,7 @@ final class PrefixMap<P, K, V> extends AbstractMap<K, V> implements StoreMap<K, 
         }
 
         boolean matches(Predicate<Selection.Row> test) {
-            return old.map(pair -> Selection.Row.of(attempt.backend(), pair, false))
-                    .filter(test)
-                    .isPresent();
+            return old.map(pair -> Selection.Row.of(pair, false)).filter(test).isPresent();
         }
 
         boolean setIf(boolean condition, @Nullable V value) {
@@ -380,16 +372,16 @@ final class PrefixMap<P, K, V> extends AbstractMap<K, V> implements StoreMap<K, 
 
     @Override
     public Optional<Entry<K, V>> takeFirst() {
-        return selection.change(attempt ->
-                attempt.take(selection.span(), selection.reverse()).map(pair -> layout.entry(attempt.backend(), pair)));
+        return selection.change(
+                attempt -> attempt.take(selection.span(), selection.reverse()).map(pair -> layout.entry(pair)));
     }
 
     @Override
     public Optional<Entry<K, V>> takeFirst(Duration timeout, Consumer<? super Entry<K, V>> action)
             throws InterruptedException {
         selection.requireWritable();
-        return waiters.take(selection.span(), selection.reverse(), timeout, (backend, pair) -> {
-            Entry<K, V> entry = layout.entry(backend, pair);
+        return waiters.take(selection.span(), selection.reverse(), timeout, pair -> {
+            Entry<K, V> entry = layout.entry(pair);
             action.accept(entry);
             return entry;
         });
@@ -407,7 +399,7 @@ final class PrefixMap<P, K, V> extends AbstractMap<K, V> implements StoreMap<K, 
 
     @Override
     public StoreMap<K, V> startingWith(K key) {
-        Span part = selection.port().prefix(layout.whole(layout.encodeKey(key)));
+        Span part = Span.prefix(layout.whole(layout.encodeKey(key)));
         return showing(selection.within(selection.span().startingAt(part.from()).endingBefore(part.to())));
     }
 
@@ -426,7 +418,7 @@ final class PrefixMap<P, K, V> extends AbstractMap<K, V> implements StoreMap<K, 
 
     @Override
     public StoreMap<K, V> asOf(Instant time) {
-        return asOf(selection.port().revisionAt(time));
+        return asOf(selection.port().store().revisionAt(time));
     }
 
     @Override
@@ -434,7 +426,7 @@ final class PrefixMap<P, K, V> extends AbstractMap<K, V> implements StoreMap<K, 
         return showing(selection.pinned());
     }
 
-    private StoreMap<K, V> showing(Selection<P> other) {
+    private StoreMap<K, V> showing(Selection other) {
         return new PrefixMap<>(waiters, layout, other);
     }
 

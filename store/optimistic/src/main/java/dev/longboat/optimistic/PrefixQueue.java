@@ -27,8 +27,8 @@ import java.util.stream.Stream;
 /// use.
 ///
 /// @param tries empty for the default of each call
-record PrefixQueue<P, T>(
-        JobClaims<P> claims, QueueLayout layout, Codec<T> codec, SearchHints hints, OptionalInt tries, Duration ttl)
+record PrefixQueue<T>(
+        JobClaims claims, QueueLayout layout, Codec<T> codec, SearchHints hints, OptionalInt tries, Duration ttl)
         implements JobQueue<T> {
     static final System.Logger LOGGER = System.getLogger(JobQueue.class.getPackageName());
 
@@ -44,7 +44,7 @@ record PrefixQueue<P, T>(
         }
     }
 
-    StorePort<P> port() {
+    StorePort port() {
         return claims.port;
     }
 
@@ -79,11 +79,11 @@ record PrefixQueue<P, T>(
     @Override
     public boolean runNext(Duration timeout, JobHandler<T> handler) throws InterruptedException {
         Objects.requireNonNull(handler, "the handler is null");
-        Optional<LeasedJob<P, T>> claimed = claims.claim(this, RetryPolicy.ofLoop(tries, timeout), timeout);
+        Optional<LeasedJob<T>> claimed = claims.claim(this, RetryPolicy.ofLoop(tries, timeout), timeout);
         if (claimed.isEmpty()) {
             return false;
         }
-        LeasedJob<P, T> job = claimed.get();
+        LeasedJob<T> job = claimed.get();
         try {
             handler.handle(job);
             job.conclude();
@@ -137,7 +137,7 @@ record PrefixQueue<P, T>(
                 shown(id) + " cannot be decoded, and is left to other workers; pending() lists it with the reason");
     }
 
-    void logThrown(LeasedJob<P, T> job, Throwable failure) {
+    void logThrown(LeasedJob<T> job, Throwable failure) {
         String excuse = job.isDeferred() ? ", and does not count, because a store is away or full" : "";
         LOGGER.log(System.Logger.Level.WARNING, "try " + job.tries() + " of " + job + " has thrown" + excuse, failure);
     }
@@ -155,7 +155,7 @@ record PrefixQueue<P, T>(
 
     @Override
     public JobCounts counts() {
-        Map<JobStatus, Long> open = new OpenJobs<>(port(), layout, "")
+        Map<JobStatus, Long> open = new OpenJobs(port(), layout, "")
                 .stream().collect(Collectors.groupingBy(OpenJobs.Job::status, Collectors.counting()));
         return new JobCounts(
                 open.getOrDefault(JobStatus.WAITING, 0L),
@@ -166,7 +166,7 @@ record PrefixQueue<P, T>(
 
     @Override
     public Stream<PendingJob> pending() {
-        return new OpenJobs<>(port(), layout, "").stream().flatMap(this::described);
+        return new OpenJobs(port(), layout, "").stream().flatMap(this::described);
     }
 
     private Stream<PendingJob> described(OpenJobs.Job job) {
@@ -203,9 +203,9 @@ record PrefixQueue<P, T>(
     }
 
     /// Returns whether the claim of a job is a pause; empty if it has none.
-    private Optional<Boolean> isPause(Attempt<P> attempt, String id) {
+    private Optional<Boolean> isPause(Attempt attempt, String id) {
         return attempt.get(layout.claimKey(id))
-                .map(claim -> JobPause.decode(attempt.backend().value(claim)).isPresent());
+                .map(claim -> JobPause.decode(claim.value().bytes()).isPresent());
     }
 
     @Override
@@ -220,8 +220,8 @@ record PrefixQueue<P, T>(
         });
     }
 
-    private Selection<P> folder(String name) {
-        return new Selection<>(port(), layout.span(name), false, 0);
+    private Selection folder(String name) {
+        return new Selection(port(), layout.span(name), false, 0);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.longboat.optimistic;
 
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyVersion;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
@@ -10,18 +12,18 @@ import java.util.function.Consumer;
 
 /// Merges the stored keys of a span with what an attempt had written when the scan began. It reads
 /// in pages, so it holds no cursor that would have to be closed. Confined to the attempt's thread.
-final class RangeScan<P> extends Spliterators.AbstractSpliterator<P> {
-    private final Attempt<P> attempt;
-    private final Backend<P> backend;
+final class RangeScan extends Spliterators.AbstractSpliterator<KeyValue> {
+    private final Attempt attempt;
+    private final Backend backend;
     private final Span span;
     private final boolean reverse;
     private final Pager pager;
     private final Deque<Write> own;
-    private final Deque<P> page = new ArrayDeque<>();
+    private final Deque<KeyValue> page = new ArrayDeque<>();
     private Optional<Span> covered = Optional.empty();
     private long keysLeft;
 
-    RangeScan(Attempt<P> attempt, Span span, boolean reverse, boolean keysOnly, long limit) {
+    RangeScan(Attempt attempt, Span span, boolean reverse, boolean keysOnly, long limit) {
         super(Long.MAX_VALUE, ORDERED | NONNULL);
         this.attempt = attempt;
         this.backend = attempt.backend();
@@ -39,7 +41,7 @@ final class RangeScan<P> extends Spliterators.AbstractSpliterator<P> {
     }
 
     @Override
-    public boolean tryAdvance(Consumer<? super P> action) {
+    public boolean tryAdvance(Consumer<? super KeyValue> action) {
         attempt.checkUsable();
         while (keysLeft > 0) {
             if (page.isEmpty() && pager.hasMore()) {
@@ -49,10 +51,10 @@ final class RangeScan<P> extends Spliterators.AbstractSpliterator<P> {
                 covered = Optional.of(span);
                 return false;
             }
-            Optional<P> next = take();
+            Optional<KeyValue> next = take();
             if (next.isPresent()) {
                 keysLeft--;
-                covered = Optional.of(span.through(backend.version(next.get()).key(), reverse));
+                covered = Optional.of(span.through(next.get().key().stored(), reverse));
                 action.accept(next.get());
                 return true;
             }
@@ -61,13 +63,14 @@ final class RangeScan<P> extends Spliterators.AbstractSpliterator<P> {
     }
 
     /// Passes the next key, and returns it unless the attempt has deleted it.
-    private Optional<P> take() {
+    private Optional<KeyValue> take() {
         if (!page.isEmpty()) {
-            Backend.Version stored = backend.version(page.getFirst());
-            int order =
-                    own.isEmpty() ? -1 : compare(stored.key(), own.getFirst().key());
+            KeyVersion stored = page.getFirst().version();
+            int order = own.isEmpty()
+                    ? -1
+                    : compare(stored.key().stored(), own.getFirst().key());
             if (order < 0) {
-                attempt.reads().add(stored.key(), stored.revision());
+                attempt.reads().add(stored.key().stored(), stored.revision());
                 return Optional.of(page.removeFirst());
             }
             if (order == 0) {

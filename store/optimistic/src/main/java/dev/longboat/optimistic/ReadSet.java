@@ -1,5 +1,7 @@
 package dev.longboat.optimistic;
 
+import dev.longboat.api.Condition;
+import dev.longboat.api.Key;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -7,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /// What an attempt has read. Confined to the attempt's thread; once that has ended, nothing changes
 /// it, and other threads may read it.
@@ -66,12 +67,12 @@ public final class ReadSet {
     }
 
     /// The revision of each key that was read; 0 for a key that did not exist.
-    public NavigableMap<byte[], Long> keys() {
+    NavigableMap<byte[], Long> keys() {
         return Collections.unmodifiableNavigableMap(keys);
     }
 
     /// Returns the parts of ranges that were read, without those that lie inside another.
-    public List<Span> spans() {
+    List<Span> spans() {
         List<Span> widest = new ArrayList<>();
         for (Span span : spans.values()) {
             if (widest.isEmpty() || !widest.getLast().contains(span)) {
@@ -81,22 +82,22 @@ public final class ReadSet {
         return widest;
     }
 
+    /// Returns the conditions under which the reads still hold.
+    ///
+    /// @param revision that at which the spans were read
+    List<Condition> conditions(long revision) {
+        List<Condition> unchanged = new ArrayList<>();
+        keys.forEach(
+                (key, seen) -> unchanged.add(Condition.on(Key.ofStored(key)).revision(Condition.Is.EQUAL, seen)));
+        for (Span span : spans()) {
+            unchanged.add(
+                    new Condition.Numeric(span.keys(), Condition.Field.REVISION, Condition.Is.LESS, revision + 1));
+        }
+        return unchanged;
+    }
+
     boolean isTooLarge() {
         return keys.size() + spans().size() > CHECKS_MAX;
-    }
-
-    boolean overlaps(Span span) {
-        return !span.isEmpty()
-                && (!span.slice(keys).isEmpty() || spans.values().stream().anyMatch(span::overlaps));
-    }
-
-    /// Returns the keys of a span that were read and found.
-    Stream<byte[]> existingKeys(Span span) {
-        return span.isEmpty()
-                ? Stream.empty()
-                : span.slice(keys).entrySet().stream()
-                        .filter(read -> read.getValue() != 0)
-                        .map(Map.Entry::getKey);
     }
 
     boolean conflictsWith(NavigableMap<byte[], ?> writes) {

@@ -42,15 +42,15 @@ final class RunningJobsDriver {
             .unstarted(this::refundAll);
 
     /// Each claim with its age. This and the next field are guarded by the lock.
-    private final Map<ClaimDriver<?>, Countdown> claims = new HashMap<>();
+    private final Map<ClaimDriver, Countdown> claims = new HashMap<>();
 
     /// The latest suspect of `startWorkers`.
-    private @Nullable ClaimDriver<?> suspect;
+    private @Nullable ClaimDriver suspect;
 
     private RunningJobsDriver() {}
 
     /// Adds a claim that is about to be made; false for a suspect during another one's turn.
-    boolean admit(ClaimDriver<?> claim, Countdown timeout) throws InterruptedException {
+    boolean admit(ClaimDriver claim, Countdown timeout) throws InterruptedException {
         lock.lock();
         try {
             if (claim.isSuspect()
@@ -77,16 +77,16 @@ final class RunningJobsDriver {
         }
     }
 
-    private boolean hasTurn(ClaimDriver<?> claim) {
+    private boolean hasTurn(ClaimDriver claim) {
         Duration turn = TURNS.get(Math.clamp(claim.before().crashes() - 2L, 0, TURNS.size() - 1));
         return claim.isRunning() && clockOf(claim).elapsed().compareTo(turn) < 0;
     }
 
-    private Countdown clockOf(ClaimDriver<?> claim) {
+    private Countdown clockOf(ClaimDriver claim) {
         return Objects.requireNonNull(claims.get(claim));
     }
 
-    private boolean isAlone(ClaimDriver<?> claim) {
+    private boolean isAlone(ClaimDriver claim) {
         return claims.keySet().stream()
                 .allMatch(other -> !other.isRunning() || other.id().equals(claim.id()));
     }
@@ -98,13 +98,13 @@ final class RunningJobsDriver {
         }
     }
 
-    private void add(ClaimDriver<?> claim) {
+    private void add(ClaimDriver claim) {
         if (claims.put(claim, new Countdown(ALONE)) == null && claims.size() == 1) {
             changeHooks(() -> Runtime.getRuntime().addShutdownHook(hook));
         }
     }
 
-    void remove(ClaimDriver<?> claim) {
+    void remove(ClaimDriver claim) {
         lock.lock();
         try {
             if (claim.equals(suspect)) {
@@ -129,7 +129,7 @@ final class RunningJobsDriver {
         }
     }
 
-    List<ClaimDriver<?>> all() {
+    List<ClaimDriver> all() {
         lock.lock();
         try {
             return List.copyOf(claims.keySet());

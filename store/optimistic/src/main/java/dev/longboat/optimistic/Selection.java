@@ -1,5 +1,10 @@
 package dev.longboat.optimistic;
 
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.Sweep;
+import dev.longboat.api.View;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -14,30 +19,33 @@ import org.jspecify.annotations.Nullable;
 /// the calling thread, if that has one. Immutable.
 ///
 /// @param revision the moment; 0 for the present
-record Selection<P>(StorePort<P> port, Span span, boolean reverse, long revision) {
+record Selection(StorePort port, Span span, boolean reverse, long revision) {
     private static final Span NO_KEYS = new Span(new byte[1], new byte[1]);
 
-    Selection<P> within(Span narrower) {
-        return new Selection<>(port, narrower, reverse, revision);
+    Selection within(Span narrower) {
+        return new Selection(port, narrower, reverse, revision);
     }
 
-    Selection<P> reversed() {
-        return new Selection<>(port, span, !reverse, revision);
+    Selection reversed() {
+        return new Selection(port, span, !reverse, revision);
     }
 
-    Selection<P> at(long moment) {
-        return new Selection<>(port, span, reverse, moment);
+    Selection at(long moment) {
+        return new Selection(port, span, reverse, moment);
     }
 
     /// Returns this selection at the revision that it shows now. The read needs no other right.
-    Selection<P> pinned() {
+    Selection pinned() {
+        if (revision == 0) {
+            port.transactor().refuseInTransaction("a snapshot of the newest keys");
+        }
         return port.at(revision, backend -> {
             backend.get(span.from());
             return at(backend.revision());
         });
     }
 
-    private @Nullable Attempt<P> attempt() {
+    private @Nullable Attempt attempt() {
         return revision == 0 ? port.transactor().current() : null;
     }
 
@@ -45,9 +53,9 @@ record Selection<P>(StorePort<P> port, Span span, boolean reverse, long revision
         if (!span.contains(key)) {
             return null;
         }
-        Attempt<P> attempt = attempt();
+        Attempt attempt = attempt();
         if (attempt != null) {
-            return attempt.get(key).map(attempt.backend()::value).orElse(null);
+            return attempt.get(key).map(pair -> pair.value().bytes()).orElse(null);
         }
         return port.transactor().shared() == null
                 ? port.get(key, revision)
@@ -58,16 +66,18 @@ record Selection<P>(StorePort<P> port, Span span, boolean reverse, long revision
     /// Runs a read of some keys outside a transaction. Changes of other keys may go on waiting for
     /// their shared commit.
     private <T> T read(Span keys, Supplier<T> reading) {
-        SharedCommits<P> commits = port.transactor().shared();
+        SharedCommits commits = port.transactor().shared();
         return commits == null ? reading.get() : commits.read(revision == 0 ? keys : NO_KEYS, reading);
     }
 
     long count() {
-        Attempt<P> attempt = attempt();
+        Attempt attempt = attempt();
         if (attempt != null) {
-            return attempt.range(span, false, true, 0).count();
+            return attempt.count(span);
         }
-        return span.isEmpty() ? 0 : read(span, () -> port.count(span, revision));
+        return span.isEmpty()
+                ? 0
+                : read(span, () -> port.store().count(RangeQuery.of(span.keys()).in(View.at(revision))));
     }
 
     void requireWritable() {
@@ -77,27 +87,25 @@ record Selection<P>(StorePort<P> port, Span span, boolean reverse, long revision
     }
 
     /// Makes a change in the transaction of the calling thread, or else in a new one.
-    <T> T change(Function<Attempt<P>, T> function) {
+    <T> T change(Function<Attempt, T> function) {
         requireWritable();
         return port.transact(function);
     }
 
     /// Like [#change], for a function that cannot fail once it has written, and so needs no
     /// savepoint in the caller's transaction.
-    <T> T changeAtOnce(Function<Attempt<P>, T> function) {
-        Attempt<P> attempt = attempt();
+    <T> T changeAtOnce(Function<Attempt, T> function) {
+        Attempt attempt = attempt();
         return attempt == null ? change(function) : function.apply(attempt);
     }
 
     void clear() {
         requireWritable();
-        Attempt<P> attempt = attempt();
+        Attempt attempt = attempt();
         if (attempt != null) {
-            attempt.range(span, false, true, 0)
-                    .forEach(pair -> attempt.write(
-                            new Write.Delete(attempt.backend().version(pair).key())));
+            attempt.deleteAll(span);
         } else if (!span.isEmpty()) {
-            port.deleteAll(span);
+            port.store().sweep(span.keys(), new Sweep.Delete());
         }
     }
 
@@ -111,9 +119,12 @@ record Selection<P>(StorePort<P> port, Span span, boolean reverse, long revision
             this(key, value, 0);
         }
 
-        static <P> Row of(Backend<P> backend, P pair, boolean keysOnly) {
-            Backend.Version version = backend.version(pair);
-            return new Row(version.key(), keysOnly ? NO_VALUE : backend.value(pair), version.revision());
+        static Row of(KeyValue pair, boolean keysOnly) {
+            KeyVersion version = pair.version();
+            return new Row(
+                    version.key().stored(),
+                    keysOnly ? NO_VALUE : pair.value().bytes(),
+                    version.isPending() ? 0 : version.revision());
         }
     }
 
@@ -124,10 +135,10 @@ record Selection<P>(StorePort<P> port, Span span, boolean reverse, long revision
 
     /// @param wanted the most rows that the caller will take
     Iterator<Row> rows(boolean keysOnly, long wanted) {
-        Attempt<P> attempt = attempt();
+        Attempt attempt = attempt();
         if (attempt != null) {
             return attempt.range(span, reverse, keysOnly, wanted)
-                    .map(pair -> Row.of(attempt.backend(), pair, keysOnly))
+                    .map(pair -> Row.of(pair, keysOnly))
                     .iterator();
         }
         Pager pager = new Pager(span, reverse, keysOnly);
@@ -146,8 +157,8 @@ record Selection<P>(StorePort<P> port, Span span, boolean reverse, long revision
                 return page.hasNext();
             }
 
-            private List<Row> nextPage(Backend<P> backend) {
-                return pager.next(backend, wanted, 0, pair -> Row.of(backend, pair, keysOnly));
+            private List<Row> nextPage(Backend backend) {
+                return pager.next(backend, wanted, 0, pair -> Row.of(pair, keysOnly));
             }
 
             private void refuseInTransaction() {

@@ -1,5 +1,7 @@
 package dev.longboat.optimistic;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyValue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The thread cannot tell that its changes wait (OC12). The attempt of a later change reads through
 /// them, and any other use of the store that could meet them first causes a [#flush].
-final class SharedCommits<P> {
+final class SharedCommits {
     /// Stands for the revision of a key that a write does not depend on.
     static final long ANY_REVISION = -1;
 
@@ -41,9 +43,9 @@ final class SharedCommits<P> {
     /// With a slow callback, changes would otherwise wait for long and meet more conflicts.
     private static final long WAIT_NANOS_MAX = Duration.ofSeconds(1).toNanos();
 
-    private final Selection<P> selection;
-    private final StorePort<P> port;
-    private final Transactor<P> transactor;
+    private final Selection selection;
+    private final StorePort port;
+    private final Transactor transactor;
 
     /// Inside the caller's transaction nothing waits here, because all shares that one commit.
     private final boolean isInTransaction;
@@ -53,7 +55,7 @@ final class SharedCommits<P> {
 
     private final Set<Long> ownRevisions = new HashSet<>();
 
-    private List<DeferredChange<P>> waiting = new ArrayList<>();
+    private List<DeferredChange> waiting = new ArrayList<>();
 
     /// The last waiting write of each key. A flush replaces the map, as an attempt may use it.
     private NavigableMap<byte[], Write> written = new TreeMap<>(Arrays::compareUnsigned);
@@ -67,7 +69,7 @@ final class SharedCommits<P> {
     /// Why a flush has failed. A callback may have caught the exception, but the call must end.
     private @Nullable RuntimeException failure;
 
-    private SharedCommits(Selection<P> selection) {
+    private SharedCommits(Selection selection) {
         this.selection = selection;
         this.port = selection.port();
         this.transactor = port.transactor();
@@ -77,8 +79,8 @@ final class SharedCommits<P> {
     /// Runs a call, and commits its changes, also if it throws.
     ///
     /// @return whether a key was changed
-    static <P> boolean of(Selection<P> selection, Consumer<SharedCommits<P>> call) {
-        SharedCommits<P> commits = new SharedCommits<>(selection);
+    static boolean of(Selection selection, Consumer<SharedCommits> call) {
+        SharedCommits commits = new SharedCommits(selection);
         if (commits.isInTransaction) {
             call.accept(commits);
         } else {
@@ -87,7 +89,7 @@ final class SharedCommits<P> {
         return commits.changed;
     }
 
-    private void complete(Consumer<SharedCommits<P>> call) {
+    private void complete(Consumer<SharedCommits> call) {
         try {
             call.accept(this);
         } catch (Throwable e) { // Other languages throw checked ones too.
@@ -114,19 +116,19 @@ final class SharedCommits<P> {
     /// Runs a function as a transaction whose commit may be deferred.
     ///
     /// @param function returns whether it has changed a key
-    void change(Function<Attempt<P>, Boolean> function) {
+    void change(Function<Attempt, Boolean> function) {
         selection.requireWritable();
         if (isInTransaction) {
             changed |= port.transact(function);
             return;
         }
         flushIfDue();
-        Function<Attempt<P>, Boolean> afterEarlier = attempt -> {
-            attempt.follow(written);
+        Function<Attempt, Boolean> afterEarlier = attempt -> {
+            attempt.follow(this, written);
             return function.apply(attempt);
         };
-        transactor.run(port.backend(0), afterEarlier, attempt -> {
-            DeferredChange<P> change = new DeferredChange<>(attempt, function);
+        transactor.run(port, afterEarlier, attempt -> {
+            DeferredChange change = new DeferredChange(attempt, function);
             if (attempt.mayCommitLater()) {
                 add(change);
                 return Optional.of(0L);
@@ -140,7 +142,7 @@ final class SharedCommits<P> {
     ///
     /// @param revision the revision that the key must still have, or [#ANY_REVISION]
     /// @param function does the same in a transaction, or decides anew if the key has changed
-    void delete(byte[] key, long revision, Function<Attempt<P>, Boolean> function) {
+    void delete(byte[] key, long revision, Function<Attempt, Boolean> function) {
         selection.requireWritable();
         if (isInTransaction) {
             change(function);
@@ -151,10 +153,10 @@ final class SharedCommits<P> {
             reads.add(key, revision);
         }
         flushIfDue();
-        add(new DeferredChange<>(reads, new Write.Delete(key), function));
+        add(new DeferredChange(reads, new Write.Delete(key), function));
     }
 
-    private void add(DeferredChange<P> change) {
+    private void add(DeferredChange change) {
         int changeKeys = change.keys();
         long changeBytes = change.bytes();
         if (keys + changeKeys > KEYS_MAX || bytes + changeBytes > BYTES_MAX) {
@@ -208,26 +210,45 @@ final class SharedCommits<P> {
         }
     }
 
+    /// Commits the waiting changes, and returns the pair that one of their puts has made; empty if
+    /// it was dropped after a conflict, or has been replaced.
+    Optional<KeyValue> committed(Write write) {
+        flush();
+        long revision = outcomes.getOrDefault(write, DeferredChange.DROPPED);
+        return transactor
+                .apart(() -> port.store().get(Key.ofStored(write.key())))
+                .filter(now -> now.version().revision() == revision);
+    }
+
+    /// Commits the waiting changes, and returns the newest revision, which has them.
+    long flushedRevision() {
+        flush();
+        return transactor.apart(port.store()::revision);
+    }
+
     private void flush() {
         if (failure != null) {
             throw failure;
         } else if (waiting.isEmpty()) {
             return;
         }
-        List<DeferredChange<P>> changes = waiting;
+        List<DeferredChange> changes = waiting;
         waiting = new ArrayList<>();
         written = new TreeMap<>(Arrays::compareUnsigned);
         keys = 0;
         bytes = 0;
         try {
-            transactor.outside(() -> commitInParts(changes));
+            transactor.apart(() -> {
+                commitInParts(changes);
+                return true;
+            });
         } catch (RuntimeException e) {
             failure = e;
             throw e;
         }
     }
 
-    private void commitInParts(List<DeferredChange<P>> changes) {
+    private void commitInParts(List<DeferredChange> changes) {
         try {
             if (commit(changes).isPresent()) {
                 return;
@@ -238,7 +259,7 @@ final class SharedCommits<P> {
             }
         }
         if (changes.size() == 1) {
-            DeferredChange<P> stale = changes.getFirst();
+            DeferredChange stale = changes.getFirst();
             stale.writes.forEach(write -> outcomes.put(write, DeferredChange.DROPPED));
             changed |= port.transact(stale.function);
         } else {
@@ -247,12 +268,12 @@ final class SharedCommits<P> {
         }
     }
 
-    /// Commits changes as one transaction, like [Backend#commit].
-    private Optional<Long> commit(List<DeferredChange<P>> changes) {
+    /// Commits changes as one transaction. Returns nothing after a conflict.
+    private Optional<Long> commit(List<DeferredChange> changes) {
         ReadSet reads = new ReadSet();
         NavigableMap<byte[], Write> writes = new TreeMap<>(Arrays::compareUnsigned);
         long oldest = 0;
-        for (DeferredChange<P> change : changes) {
+        for (DeferredChange change : changes) {
             change.catchUp(outcomes, ownRevisions);
             if (change.isStale() || !reads.addAll(change.reads)) {
                 return Optional.empty();
@@ -262,11 +283,11 @@ final class SharedCommits<P> {
                 oldest = change.revision();
             }
         }
-        Optional<Long> committed = port.at(oldest, backend -> backend.commit(reads, writes.values()));
+        Optional<Long> committed = port.commit(reads, oldest, writes.values(), true);
         committed.ifPresent(revision -> {
             changed |= revision != 0;
             ownRevisions.add(revision);
-            for (DeferredChange<P> change : changes) {
+            for (DeferredChange change : changes) {
                 change.writes.forEach(write -> outcomes.put(write, write instanceof Write.Put ? revision : 0));
             }
         });

@@ -1,13 +1,28 @@
 package dev.longboat.optimistic;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
 import java.util.Arrays;
 import java.util.NavigableMap;
 
-/// A range of keys, in the order of unsigned bytes. Immutable.
+/// A range of keys in the form of [Key#stored()], in the order of unsigned bytes. Immutable.
 ///
 /// @param from the first key
-/// @param to the key before which it ends; empty if it has no end
+/// @param to the key before which it ends
 public record Span(byte[] from, byte[] to) {
+    public static Span of(KeyRange keys) {
+        return new Span(keys.storedFrom(), keys.storedTo());
+    }
+
+    /// Returns the keys that begin with a user's bytes. The first is the key of just these bytes.
+    static Span prefix(byte[] bytes) {
+        return new Span(Key.of(bytes).stored(), KeyRange.prefix(bytes).storedTo());
+    }
+
+    public KeyRange keys() {
+        return KeyRange.ofStored(from, to);
+    }
+
     /// Returns the span of one key.
     public static Span only(byte[] key) {
         return new Span(key, successor(key));
@@ -18,8 +33,7 @@ public record Span(byte[] from, byte[] to) {
     }
 
     boolean contains(Span other) {
-        return Arrays.compareUnsigned(from, other.from) <= 0
-                && (to.length == 0 || (other.to.length != 0 && Arrays.compareUnsigned(other.to, to) <= 0));
+        return Arrays.compareUnsigned(from, other.from) <= 0 && Arrays.compareUnsigned(other.to, to) <= 0;
     }
 
     boolean contains(byte[] key) {
@@ -41,7 +55,7 @@ public record Span(byte[] from, byte[] to) {
     }
 
     private boolean endsAfter(byte[] key) {
-        return to.length == 0 || Arrays.compareUnsigned(key, to) < 0;
+        return Arrays.compareUnsigned(key, to) < 0;
     }
 
     /// Returns the part that a scan has read when it has come to a key.
@@ -56,7 +70,7 @@ public record Span(byte[] from, byte[] to) {
 
     /// Returns a view of the entries in this span, which must not be empty.
     <V> NavigableMap<byte[], V> slice(NavigableMap<byte[], V> all) {
-        return to.length == 0 ? all.tailMap(from, true) : all.subMap(from, true, to, false);
+        return all.subMap(from, true, to, false);
     }
 
     private static byte[] successor(byte[] key) {

@@ -1,51 +1,97 @@
 package dev.longboat.optimistic;
 
+import dev.longboat.api.Commit;
+import dev.longboat.api.InvalidRequestException;
+import dev.longboat.api.KeptLease;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.Operation;
+import dev.longboat.api.Outcome;
+import dev.longboat.api.StoreClosedException;
+import dev.longboat.api.StoreException;
+import dev.longboat.api.StoreFailedException;
+import dev.longboat.api.Transaction;
+import dev.longboat.api.View;
+import dev.longboat.api.Watch;
+import dev.longboat.api.WatchQuery;
+import dev.longboat.concurrent.TypedStore;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.concurrent.CompletableFuture;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// What maps, locks and queues need of the engine or the client. Keys are in the form that its
-/// [Backend] takes, and the revision 0 stands for the newest. Safe for concurrent use.
-///
-/// @param <P> as in [Backend]
-public interface StorePort<P> {
-    Transactor<P> transactor();
+/// What transactions, maps, locks and queues need of a store. Keys are in the form of
+/// [Key#stored()], and the revision 0 stands for the newest. Safe for concurrent use.
+public interface StorePort {
+    Transactor transactor();
 
-    /// Returns a new backend whose first attempt reads at a revision.
-    Backend<P> backend(long revision);
+    /// Returns the store, in a view whose reads are linearizable.
+    TypedStore store();
 
-    /// Returns a new backend that awaits the outcome of a commit in spite of an interrupt.
-    Backend<P> uninterruptibleBackend();
+    /// Returns a new backend that reads at a revision.
+    Backend backend(long revision);
 
-    /// Returns the keys that begin with a user's bytes. The first is the key of just these bytes.
-    Span prefix(byte[] bytes);
+    /// Returns the store's own exception for a call that ends here, and has written nothing.
+    default RuntimeException failure(Reason reason, String message) {
+        return switch (reason) {
+            case CONFLICT -> new InvalidRequestException(InvalidRequestException.Reason.CONFLICT, message);
+            case TOO_LARGE ->
+                new InvalidRequestException(InvalidRequestException.Reason.TRANSACTION_TOO_LARGE, message);
+            case INTERRUPTED -> new CancellationException(message);
+            case CLOSED -> new StoreClosedException(message);
+        };
+    }
 
-    /// Reads one value by the store's fastest way; null if the key does not exist.
-    byte @Nullable [] get(byte[] key, long revision);
+    /// Commits the outcome of a function: up to 25,000 conditions on the revisions of keys and
+    /// ranges, and puts and deletes of single keys.
+    ///
+    /// @param isInterruptible whether an interrupt may end the wait, and leave the outcome unknown
+    default Commit commit(Transaction transaction, boolean isInterruptible) {
+        return store().commit(transaction);
+    }
 
-    long count(Span span, long revision);
+    /// Begins the watch of a waiter.
+    ///
+    /// @param isEndless whether the wait has no end of its own
+    default Watch watch(WatchQuery query, boolean isEndless) {
+        return store().watch(query);
+    }
 
-    long revisionAt(Instant time);
+    /// Grants the lease of a lock or a job, and renews it until it is closed.
+    default KeptLease keepLease(Duration ttl) {
+        return store().keepLease(ttl);
+    }
 
-    /// Deletes any number of keys, in several revisions.
-    void deleteAll(Span span);
-
-    /// Watches a span until it has changed after a revision. Returns false after the timeout.
-    boolean awaitChange(Span span, long revision, Countdown timeout) throws InterruptedException;
-
-    /// Grants a lease, and renews it until it is closed.
-    RenewedLease keepLease(Duration ttl);
-
-    FailureKind kindOf(RuntimeException failure);
+    /// Whether a call that has changed nothing may succeed if a waiter makes it again.
+    default boolean mayRepeat(StoreException failure) {
+        return failure.kind() == StoreException.Kind.UNAVAILABLE;
+    }
 
     /// Whether a failure says that the store is away or full, and nothing about the request.
-    boolean isOutage(Throwable failure);
+    default boolean isOutage(Throwable failure) {
+        return failure instanceof StoreException known
+                && (known.kind() == StoreException.Kind.UNAVAILABLE || known.kind() == StoreException.Kind.EXHAUSTED);
+    }
 
-    /// Whether a commit has certainly written nothing, and a part of it might be accepted.
-    default boolean isRefusal(RuntimeException failure) {
-        return kindOf(failure) == FailureKind.ABORTED;
+    /// Whether a wait without a timeout goes on while the store is away.
+    default boolean outwaitsOutages() {
+        return false;
+    }
+
+    /// Returns the value of a lock or a claim, which is only for people.
+    default String holder() {
+        return "pid " + ProcessHandle.current().pid();
+    }
+
+    /// Why a call ends without a commit.
+    enum Reason {
+        CONFLICT,
+        TOO_LARGE,
+        INTERRUPTED,
+        CLOSED
     }
 
     /// What a caller who waits must know of a failure.
@@ -61,33 +107,69 @@ public interface StorePort<P> {
         OTHER
     }
 
-    /// A lease that is renewed in the background. Safe for concurrent use.
-    interface RenewedLease extends AutoCloseable {
-        long id();
+    // Ports leave the methods below as they are.
 
-        /// Whether it is certainly alive, by this machine's clock.
-        boolean isHeld();
+    /// An embedded store that has failed stays so, and can never tell an outcome.
+    default FailureKind kindOf(RuntimeException failure) {
+        if (!(failure instanceof StoreException known) || failure instanceof StoreFailedException) {
+            return failure instanceof CancellationException ? FailureKind.ABORTED : FailureKind.OTHER;
+        } else if (known.outcome() != Outcome.NOT_APPLIED) {
+            return FailureKind.OUTCOME_UNKNOWN;
+        } else if (known.kind() == StoreException.Kind.CONFLICT) {
+            return FailureKind.CONFLICT;
+        }
+        return mayRepeat(known) ? FailureKind.UNAVAILABLE : FailureKind.ABORTED;
+    }
 
-        /// Completes with the reason before the store ends the lease.
-        CompletableFuture<String> lost();
+    /// Whether a commit has certainly written nothing, and a part of it might be accepted.
+    default boolean isRefusal(RuntimeException failure) {
+        FailureKind kind = kindOf(failure);
+        return kind == FailureKind.ABORTED || kind == FailureKind.CONFLICT;
+    }
 
-        /// Whether it is lost because the store has said that it no longer exists.
-        boolean hasEnded();
+    /// Reads one value by the store's fastest way; null if the key does not exist.
+    default byte @Nullable [] get(byte[] key, long revision) {
+        Optional<KeyValue> found = store().get(Key.ofStored(key), View.at(revision));
+        return found.isPresent() ? found.get().value().bytes() : null;
+    }
 
-        /// Revokes it, unless it has ended.
-        @Override
-        void close();
+    /// Commits writes if the reads still hold, as [ReadSet] describes.
+    ///
+    /// @param revision that at which the spans were read
+    /// @return the new revision, or 0 if the writes changed nothing; empty after a conflict
+    default Optional<Long> commit(ReadSet reads, long revision, Collection<Write> writes, boolean isInterruptible) {
+        List<Operation> operations = writes.stream().map(Write::operation).toList();
+        Commit commit = commit(new Transaction(reads.conditions(revision), operations, List.of()), isInterruptible);
+        return commit.succeeded() ? Optional.of(commit.changed() ? commit.revision() : 0) : Optional.empty();
+    }
+
+    /// Watches a span until it has changed after a revision. Returns false after the timeout.
+    default boolean awaitChange(Span span, long revision, Countdown timeout) throws InterruptedException {
+        WatchQuery query = WatchQuery.of(span.keys()).from(revision + 1).withoutValues();
+        try (Watch watch = watch(query, timeout.isEndless())) {
+            while (!timeout.isOver()) {
+                if (!watch.next(Duration.ofNanos(timeout.leftNanos())).events().isEmpty()) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (RuntimeException e) {
+            if (Thread.interrupted()) {
+                throw (InterruptedException) new InterruptedException("interrupted while waiting").initCause(e);
+            }
+            throw e;
+        }
     }
 
     /// Runs a function in the transaction of the calling thread, or else in a new one.
-    default <T> T transact(Function<Attempt<P>, T> function) {
-        Attempt<P> current = transactor().current();
-        return current == null ? transactor().run(backend(0), function).value() : current.nested(function);
+    default <T> T transact(Function<Attempt, T> function) {
+        Attempt current = transactor().current();
+        return current == null ? transactor().run(this, true, function).result() : current.nested(function);
     }
 
     /// Runs a function once on a new backend, outside of any transaction.
-    default <T> T at(long revision, Function<Backend<P>, T> function) {
-        Backend<P> backend = backend(revision);
+    default <T> T at(long revision, Function<Backend, T> function) {
+        Backend backend = backend(revision);
         try {
             return function.apply(backend);
         } finally {

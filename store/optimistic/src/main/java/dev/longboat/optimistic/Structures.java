@@ -1,9 +1,12 @@
 package dev.longboat.optimistic;
 
+import dev.longboat.api.KeptLease;
+import dev.longboat.api.KeyValue;
 import dev.longboat.concurrent.Codec;
 import dev.longboat.concurrent.FencedLock;
 import dev.longboat.concurrent.JobQueue;
 import dev.longboat.concurrent.StoreMap;
+import dev.longboat.concurrent.Transacted;
 import dev.longboat.concurrent.TypedStore;
 import java.time.Duration;
 import java.util.Comparator;
@@ -14,36 +17,42 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /// The maps, locks and queues of one store or client, which hands its calls on to this class. Safe
 /// for concurrent use.
-///
-/// @param <P> as in [Backend]
-public final class Structures<P> implements TypedStore {
+public final class Structures {
     private static final Duration NOTICE_WAIT = Duration.ofSeconds(1);
     private static final Duration RELEASE_WAIT = Duration.ofSeconds(3);
 
-    private final StorePort<P> port;
-    private final Waiters<P> waiters;
-    private final Locks<P> locks;
+    private final StorePort port;
+    private final Transactor transactor;
+    private final Waiters waiters;
+    private final Locks locks;
     private final LeaseDriver leases;
     private final Overlaps overlaps;
-    private final JobClaims<P> claims;
+    private final JobClaims claims;
     private final AtomicBoolean hasWarned = new AtomicBoolean();
 
-    public Structures(StorePort<P> port) {
+    public Structures(StorePort port) {
         this.port = port;
-        this.waiters = new Waiters<>(port);
+        this.transactor = port.transactor();
+        this.waiters = new Waiters(port);
         this.leases = new LeaseDriver(port);
-        this.overlaps = new Overlaps(
-                port.transactor().misuse, port.transactor().lockLeases.values());
-        this.locks = new Locks<>(port, waiters, leases, overlaps);
-        this.claims = new JobClaims<>(port, waiters, leases);
+        this.overlaps = transactor.overlaps;
+        this.locks = new Locks(port, waiters, leases, overlaps);
+        this.claims = new JobClaims(port, waiters, leases);
     }
 
-    @Override
-    public <K, V> StoreMap<K, V> map(String prefix, Codec<K> keys, Codec<V> values) {
+    public Transactor transactor() {
+        return transactor;
+    }
+
+    TypedStore store() {
+        return port.store();
+    }
+
+    <K, V> StoreMap<K, V> map(String prefix, Codec<K> keys, Codec<V> values) {
         Span span = span(prefix);
         if (Character.isLetterOrDigit(prefix.codePointBefore(prefix.length()))) {
             throw new IllegalArgumentException("the map " + prefix
@@ -52,11 +61,10 @@ public final class Structures<P> implements TypedStore {
         }
         MapLayout<K, V> layout = new MapLayout<>(prefix, span.from(), keys, values);
         overlaps.add("map", prefix);
-        return new PrefixMap<>(waiters, layout, new Selection<>(port, span, false, 0));
+        return new PrefixMap<>(waiters, layout, new Selection(port, span, false, 0));
     }
 
-    @Override
-    public <T> JobQueue<T> queue(String name, Codec<T> jobs) {
+    <T> JobQueue<T> queue(String name, Codec<T> jobs) {
         Objects.requireNonNull(jobs, "the codec of the jobs is null");
         String prefix = name.isEmpty() || name.endsWith("/") ? name : name + "/";
         QueueLayout layout = new QueueLayout(prefix, span(prefix).from());
@@ -64,37 +72,32 @@ public final class Structures<P> implements TypedStore {
         return new PrefixQueue<>(claims, layout, jobs, new SearchHints(), OptionalInt.empty(), FencedLock.TTL_DEFAULT);
     }
 
-    @Override
-    public TypedStore strict(boolean refuses) {
-        port.transactor().misuse.strict(refuses);
-        return this;
-    }
-
     /// Deletes the first key of a prefix as soon as there is one, and returns it.
-    public Optional<P> takeFirst(String prefix, Duration timeout) throws InterruptedException {
-        return waiters.take(span(prefix), false, timeout, (backend, pair) -> pair);
+    Optional<KeyValue> takeFirst(String prefix, Duration timeout) throws InterruptedException {
+        return waiters.take(span(prefix), false, timeout, JoinedCalls::loaded);
     }
 
-    private Span span(String prefix) {
+    private static Span span(String prefix) {
         if (prefix.isEmpty()) {
             throw new IllegalArgumentException("an empty prefix has every key of the store; give one such as job/");
         }
-        return port.prefix(Codec.TEXT.encode(prefix));
+        return Span.prefix(Codec.TEXT.encode(prefix));
     }
 
-    @Override
-    public <T> T atomically(Supplier<T> function) {
-        return port.transact(attempt -> function.get());
+    /// Runs a function in the transaction of the calling thread, or else in a new one.
+    <T> Transacted<T> transact(Function<Attempt, T> function) {
+        Attempt current = transactor.current();
+        return current == null ? transactor.run(port, true, function) : Transacted.pending(current.nested(function));
     }
 
-    @Override
-    public FencedLock lock(String name) throws InterruptedException {
-        return locks.lock(name);
+    Locks locks() {
+        return locks;
     }
 
-    @Override
-    public Optional<FencedLock> tryLock(byte[] name, Duration timeout, Duration ttl) throws InterruptedException {
-        return locks.tryLock(name, timeout, ttl);
+    /// Returns a lease of [StorePort#keepLease] that ends with the store's close, as a lock does.
+    public KeptLease keepLease(Duration ttl) {
+        transactor.refuseInTransaction("the grant of a lease");
+        return leases.grant(ttl);
     }
 
     /// Stops the workers, reports all locks and claims as lost, and then releases them. What is not
@@ -102,7 +105,7 @@ public final class Structures<P> implements TypedStore {
     ///
     /// @param mayWait whether the calling thread may wait for the holders and the store
     public void close(boolean mayWait) {
-        List<LockDriver<P>> held = locks.held();
+        List<LockDriver> held = locks.held();
         warnOf(held);
         List<CompletableFuture<Void>> jobs = claims.close();
         leases.loseAll();
@@ -111,9 +114,8 @@ public final class Structures<P> implements TypedStore {
         await(leases.revokeAll(), mayWait ? RELEASE_WAIT : Duration.ZERO);
     }
 
-    /// This comes before the notice of the loss, which may end the program. A strict store only
-    /// warns too, because a close must not fail.
-    private void warnOf(List<LockDriver<P>> held) {
+    /// This comes before the notice of the loss, which may end the program.
+    private void warnOf(List<LockDriver> held) {
         Optional<String> first = held.stream().map(LockDriver::name).min(Comparator.naturalOrder());
         if (first.isPresent() && !hasWarned.getAndSet(true)) {
             System.getLogger(TypedStore.class.getPackageName())

@@ -1,13 +1,13 @@
 package dev.longboat.optimistic;
 
+import dev.longboat.concurrent.Transacted;
 import java.time.Duration;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Runs the transactions of one store or client, each until it commits. Safe for concurrent use.
@@ -15,9 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// Among themselves they take turns in a [ClaimQueue], as soon as their keys are known. After a
 /// conflict at the store they back off. The pause is a multiple of the time that the attempt took,
 /// so it fits a local disk and a distant cluster alike.
-///
-/// @param <P> as in [Backend]
-public final class Transactor<P> {
+public final class Transactor {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final long PAUSE_NANOS_MIN = Duration.ofMillis(1).toNanos();
 
@@ -32,23 +30,20 @@ public final class Transactor<P> {
     private final Pacing pacing;
     private final ClaimQueue queue = new ClaimQueue();
 
-    final Misuse misuse = new Misuse();
+    final Overlaps overlaps = new Overlaps();
 
-    /// The names of the locks that this store or client holds, by their leases.
-    final Map<Long, String> lockLeases = new ConcurrentHashMap<>();
-
-    /// The function that each thread is running.
+    /// The attempt whose function each thread is running.
     @SuppressWarnings("ThreadLocalUsage") // Each store has its own, and it is empty between transactions.
-    private final ThreadLocal<@Nullable Running<P>> running = new ThreadLocal<>();
+    private final ThreadLocal<@Nullable Attempt> running = new ThreadLocal<>();
 
     /// The call in which each thread lets changes share their commits, and how many there are.
     @SuppressWarnings("ThreadLocalUsage") // As above.
-    private final ThreadLocal<@Nullable SharedCommits<P>> shared = new ThreadLocal<>();
+    private final ThreadLocal<@Nullable SharedCommits> shared = new ThreadLocal<>();
 
     private final AtomicInteger sharingCalls = new AtomicInteger();
 
-    /// @param outer the transaction from whose function this one was begun
-    private record Running<P>(Attempt<P> attempt, @Nullable Running<P> outer) {}
+    /// Spares a program without transactions the look at its thread.
+    private volatile boolean hasRun;
 
     public Transactor() {
         this(new PacingDriver());
@@ -58,32 +53,37 @@ public final class Transactor<P> {
         this.pacing = pacing;
     }
 
-    /// What a function has returned, and the revision of its changes, or 0 if there are none.
-    public record Result<T>(T value, long revision) {}
-
     /// Runs a function until its writes are committed. Any exception of the function or of the
     /// commit ends the transaction.
-    public <T> Result<T> run(Backend<P> backend, Function<Attempt<P>, T> function) {
+    ///
+    /// @param isInterruptible as for [StorePort#commit(dev.longboat.api.Transaction, boolean)]
+    <T> Transacted<T> run(StorePort port, boolean isInterruptible, Function<Attempt, T> function) {
         beforeUse();
         return run(
-                backend,
+                port,
                 function,
-                attempt -> backend.commit(attempt.reads(), attempt.writes().values()));
+                attempt -> port.commit(
+                        attempt.reads(),
+                        attempt.spansRevision(),
+                        attempt.writes().values(),
+                        isInterruptible));
     }
 
-    /// @param committing is called in place of [Backend#commit]
-    <T> Result<T> run(
-            Backend<P> backend, Function<Attempt<P>, T> function, Function<Attempt<P>, Optional<Long>> committing) {
-        return new Run<>(backend, function, committing).untilCommitted();
+    /// @param committing returns the revision, 0 if nothing has changed, or nothing for a conflict
+    <T> Transacted<T> run(StorePort port, Function<Attempt, T> function, Function<Attempt, Optional<Long>> committing) {
+        if (!hasRun) {
+            hasRun = true;
+        }
+        return new Run<>(port, function, committing).untilCommitted();
     }
 
     /// Must be called before the calling thread reads or writes the store. If the thread is in the
     /// callback of a call that changes many keys, this commits that call's changes so far (OC12).
     public void beforeUse() {
-        SharedCommits<P> commits = shared();
+        SharedCommits commits = shared();
         if (commits != null) {
-            Running<P> innermost = running.get();
-            if (innermost == null || !innermost.attempt().isReading()) {
+            Attempt attempt = current();
+            if (attempt == null || !attempt.isReading()) {
                 commits.beforeUse();
             }
         }
@@ -91,14 +91,14 @@ public final class Transactor<P> {
 
     /// Returns the changes of the calling thread that wait for a commit, if it has such a call.
     @Nullable
-    SharedCommits<P> shared() {
+    SharedCommits shared() {
         return sharingCalls.get() == 0 ? null : shared.get();
     }
 
     /// Runs a call whose changes share their commits.
-    void sharing(SharedCommits<P> commits, Runnable call) {
+    void sharing(SharedCommits commits, Runnable call) {
         beforeUse();
-        SharedCommits<P> outer = shared.get();
+        SharedCommits outer = shared.get();
         shared.set(commits);
         sharingCalls.incrementAndGet();
         try {
@@ -109,14 +109,21 @@ public final class Transactor<P> {
         }
     }
 
-    /// Runs a block that is no part of what the calling thread is running.
-    void outside(Runnable block) {
-        Running<P> transaction = running.get();
-        SharedCommits<P> commits = shared.get();
+    /// Runs a call that stays outside the transaction of the calling thread, such as the release of
+    /// a lease.
+    public <T> T outside(Supplier<T> call) {
+        beforeUse();
+        return apart(call);
+    }
+
+    /// Like [#outside], and leaves the changes that wait for a shared commit as they are.
+    <T> T apart(Supplier<T> call) {
+        Attempt transaction = running.get();
+        SharedCommits commits = shared.get();
         running.remove();
         shared.remove();
         try {
-            block.run();
+            return call.get();
         } finally {
             running.set(transaction);
             shared.set(commits);
@@ -129,81 +136,70 @@ public final class Transactor<P> {
 
     /// Returns the attempt whose function the calling thread is running.
     @Nullable
-    Attempt<P> current() {
-        Running<P> innermost = running.get();
-        if (innermost != null && innermost.outer() != null) {
-            throw new IllegalStateException(
-                    "a transact inside another transaction commits by itself, so a map or a lock"
-                            + " cannot be part of both: use atomically for the inner one");
-        }
-        return innermost == null ? null : innermost.attempt();
+    Attempt current() {
+        return hasRun ? running.get() : null;
     }
 
     /// Whether the calling thread is running the function of a transaction.
     public boolean isRunning() {
-        return running.get() != null;
+        return current() != null;
     }
 
-    /// Must be called before the calling thread sends a change of keys to the store.
+    /// Begins a call that cannot be part of a transaction. It includes [#beforeUse].
     ///
-    /// @throws IllegalStateException if that would bypass its transaction, and the store is strict
-    public void beforeWrite() {
-        beforeUse();
+    /// @param call its name in a sentence, such as `an undo`
+    /// @throws IllegalStateException if the calling thread is running a transaction (OC4)
+    public void refuseInTransaction(String call) {
         if (isRunning()) {
-            misuse.report(
-                    "writes outside the running transaction: such a write is repeated if the function runs again,"
-                            + " and stays if it throws. Write through a map, a queue or the tx of transact, or move the"
-                            + " call out of the function",
-                    IllegalStateException::new);
+            throw refusal(call);
         }
+        beforeUse();
     }
 
-    /// Is told of each write that the calling thread sends to the store (OC4).
-    ///
-    /// @param keys what it has changed; asked only after a conflict
-    public void noteWrite(Supplier<Stream<Span>> keys) {
-        for (Running<P> each = running.get(); each != null; each = each.outer()) {
-            each.attempt().note(new StrayWrite(keys, new Throwable("the write outside the transaction")));
-        }
+    static IllegalStateException refusal(String call) {
+        return new IllegalStateException(call + " cannot be part of the running transaction, whose function may run"
+                + " again and is taken back if it throws: make this call before or after the transaction");
     }
 
     /// One transaction with all its attempts. Confined to its thread.
     private final class Run<T> {
-        private final Backend<P> backend;
-        private final Function<Attempt<P>, T> function;
-        private final Function<Attempt<P>, Optional<Long>> committing;
+        private final StorePort port;
+        private final Function<Attempt, T> function;
+        private final Function<Attempt, Optional<Long>> committing;
         private final long beganNanos = pacing.nanos();
-        private final OwnConflicts ownConflicts = new OwnConflicts();
+        private final List<Runnable> endActions = new ArrayList<>();
         private ClaimQueue.@Nullable Claim claim;
 
         private long queuedNanos;
         private long attemptBeganNanos;
         private int conflicts;
 
-        Run(Backend<P> backend, Function<Attempt<P>, T> function, Function<Attempt<P>, Optional<Long>> committing) {
+        Run(StorePort port, Function<Attempt, T> function, Function<Attempt, Optional<Long>> committing) {
             this.committing = committing;
-            this.backend = backend;
+            this.port = port;
             this.function = function;
         }
 
-        Result<T> untilCommitted() {
+        Transacted<T> untilCommitted() {
             try {
-                Optional<Result<T>> result = Optional.empty();
+                Optional<Transacted<T>> result = Optional.empty();
                 while (result.isEmpty()) {
                     result = attempt();
                 }
                 return result.get();
             } finally {
                 leaveQueue();
+                endActions.forEach(Runnable::run);
             }
         }
 
         /// Runs the function once. Without a result, it returns when it is time for the next run.
-        private Optional<Result<T>> attempt() {
+        private Optional<Transacted<T>> attempt() {
             attemptBeganNanos = elapsedNanos();
-            Attempt<P> attempt = new Attempt<>(backend, this::claimFirstKey);
+            Backend backend = port.backend(0);
+            Attempt attempt = new Attempt(backend, this::claimFirstKey, endActions);
             try {
-                Optional<Result<T>> result = apply(attempt);
+                Optional<Transacted<T>> result = apply(attempt);
                 if (result.isPresent()) {
                     if (attempt.writes().isEmpty()) {
                         return result;
@@ -211,59 +207,44 @@ public final class Transactor<P> {
                     checkSize(attempt.reads());
                     attempt.writes().values().forEach(this::refuseOnALock);
                     if (awaitTurn(attempt.footprint())) {
-                        noteOwnConflict(attempt);
                         return Optional.empty();
                     }
                     Optional<Long> revision = committing.apply(attempt);
                     if (revision.isPresent()) {
                         queue.noteCommit();
                         attempt.committed();
-                        return Optional.of(new Result<>(result.get().value(), revision.get()));
+                        return Optional.of(new Transacted<>(result.get().result(), revision.get()));
                     }
                 }
             } finally {
                 backend.release();
             }
-            if (!noteOwnConflict(attempt)) {
-                backOff();
-                awaitTurn(attempt.footprint());
-            }
+            backOff();
+            awaitTurn(attempt.footprint());
             return Optional.empty();
         }
 
-        /// Returns whether the function has caused its conflict, so that no waiting would help. It
-        /// then gives up its turn, or its next write might wait for those who wait for it.
-        private boolean noteOwnConflict(Attempt<P> attempt) {
-            boolean isOwn = ownConflicts.note(attempt.reads(), attempt.strayWrites());
-            if (isOwn) {
-                countConflict();
-                leaveQueue();
-            }
-            return isOwn;
-        }
-
         /// Returns what the function returns, or nothing if it has lost its revision.
-        private Optional<Result<T>> apply(Attempt<P> attempt) {
-            Running<P> outer = running.get();
-            running.set(new Running<>(attempt, outer));
+        private Optional<Transacted<T>> apply(Attempt attempt) {
+            running.set(attempt);
             try {
                 T value = function.apply(attempt);
-                return attempt.isStale() ? Optional.empty() : Optional.of(new Result<>(value, 0));
+                return attempt.isStale() ? Optional.empty() : Optional.of(new Transacted<>(value, 0));
             } catch (Exception e) { // Other languages throw checked ones too.
                 if (attempt.isStale()) {
                     return Optional.empty();
                 }
                 throw e;
             } finally {
-                running.set(outer);
+                running.remove();
                 attempt.end();
             }
         }
 
         private void checkSize(ReadSet reads) {
             if (reads.isTooLarge()) {
-                throw backend.failure(
-                        Backend.Reason.TOO_LARGE,
+                throw port.failure(
+                        StorePort.Reason.TOO_LARGE,
                         "a transaction that writes may read at most " + ReadSet.CHECKS_MAX
                                 + " keys and ranges: give its ranges a limit, and do the work in several");
             }
@@ -271,7 +252,7 @@ public final class Transactor<P> {
 
         /// An update keeps the lease of its key, so the release of the lock would delete it.
         private void refuseOnALock(Write write) {
-            String lock = write instanceof Write.Put put ? lockLeases.get(put.lease()) : null;
+            String lock = write instanceof Write.Put put ? overlaps.lockOn(put.lease()) : null;
             if (lock != null) {
                 throw new IllegalStateException("the key " + lock
                         + " is a lock, and cannot hold data too; nothing was written. Name the lock otherwise, such as lock/"
@@ -310,11 +291,11 @@ public final class Transactor<P> {
         private void countConflict() {
             conflicts++;
             if (elapsedNanos() >= TIMEOUT.toNanos()) {
-                throw backend.failure(
-                        Backend.Reason.CONFLICT,
+                throw port.failure(
+                        StorePort.Reason.CONFLICT,
                         "the transaction is not committed, because what it read kept changing for "
                                 + TIMEOUT.toSeconds() + " s (conflicts: " + conflicts
-                                + "): read fewer keys, and write only through the function's argument");
+                                + "): read fewer keys, and let no other thread change them for the function");
             }
         }
 
@@ -340,8 +321,8 @@ public final class Transactor<P> {
 
         private RuntimeException interrupted() {
             Thread.currentThread().interrupt();
-            return backend.failure(
-                    Backend.Reason.INTERRUPTED, "interrupted while waiting; the transaction has written nothing");
+            return port.failure(
+                    StorePort.Reason.INTERRUPTED, "interrupted while waiting; the transaction has written nothing");
         }
     }
 }

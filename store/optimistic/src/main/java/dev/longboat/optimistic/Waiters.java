@@ -1,5 +1,6 @@
 package dev.longboat.optimistic;
 
+import dev.longboat.api.KeyValue;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -8,7 +9,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -18,8 +18,8 @@ import java.util.function.Supplier;
 /// A waiter tries, watches from the revision of that try, and tries again after a change, so it
 /// misses nothing (OC5). Those that want the same keys stand in a line, and only the first does
 /// this. So any number of threads cost the store one watch, and a change wakes one of them.
-final class Waiters<P> {
-    private final StorePort<P> port;
+final class Waiters {
+    private final StorePort port;
     private final Map<List<Object>, Line> lines = new ConcurrentHashMap<>();
 
     private record Line(Semaphore head, int length) {}
@@ -37,27 +37,23 @@ final class Waiters<P> {
         }
     }
 
-    Waiters(StorePort<P> port) {
+    Waiters(StorePort port) {
         this.port = port;
     }
 
     /// Deletes the first key of a span as soon as there is one.
     ///
     /// @param action makes the result, in the same transaction
-    <T> Optional<T> take(Span span, boolean reverse, Duration timeout, BiFunction<Backend<P>, P, T> action)
+    <T> Optional<T> take(Span span, boolean reverse, Duration timeout, Function<KeyValue, T> action)
             throws InterruptedException {
         if (span.isEmpty()) {
             return Optional.empty();
         }
-        Function<Attempt<P>, Try<T>> taking = attempt -> attempt.take(span, reverse)
-                .map(pair -> Try.got(action.apply(attempt.backend(), pair)))
+        Function<Attempt, Try<T>> taking = attempt -> attempt.take(span, reverse)
+                .map(pair -> Try.got(action.apply(pair)))
                 .orElseGet(() -> Try.missedAt(attempt.backend().revision()));
         return await(
-                span,
-                timeout,
-                () -> port.transactor()
-                        .run(port.uninterruptibleBackend(), taking)
-                        .value());
+                span, timeout, () -> port.transactor().run(port, false, taking).result());
     }
 
     /// Tries at least once, and again whenever the span has changed, until the timeout.
@@ -130,7 +126,7 @@ final class Waiters<P> {
         boolean isInterrupted = Thread.currentThread().isInterrupted();
         return switch (port.kindOf(failure)) {
             case CONFLICT -> !countdown.isOver();
-            case UNAVAILABLE -> isInterrupted || !(countdown.isOver() || countdown.isEndless());
+            case UNAVAILABLE -> isInterrupted || (countdown.isEndless() ? port.outwaitsOutages() : !countdown.isOver());
             case ABORTED -> isInterrupted;
             case OUTCOME_UNKNOWN, OTHER -> false;
         };

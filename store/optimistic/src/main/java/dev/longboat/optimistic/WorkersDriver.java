@@ -25,14 +25,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 ///
 /// Each `job-worker` claims a job, lets a `job-handler` thread run it, and ends the try. So nothing
 /// that a handler throws, and no handler that hangs, takes a worker away.
-final class WorkersDriver<P, T> implements JobWorkers {
+final class WorkersDriver<T> implements JobWorkers {
     private static final Duration CLAIM_WAIT = Duration.ofSeconds(30);
     private static final Duration INTERRUPT_WAIT = Duration.ofSeconds(1);
     private static final Duration RELEASE_WAIT = Duration.ofSeconds(5);
     private static final long REST_MILLIS = 1000;
     private static final int HUNG_HANDLERS_MAX = 100;
 
-    private final PrefixQueue<P, T> queue;
+    private final PrefixQueue<T> queue;
     private final WorkerOptions options;
     private final RetryPolicy policy;
     private final JobHandler<T> handler;
@@ -43,7 +43,7 @@ final class WorkersDriver<P, T> implements JobWorkers {
     private final Set<Thread> busyHandlers = ConcurrentHashMap.newKeySet();
 
     /// The running jobs, each with what its worker waits for.
-    private final Map<LeasedJob<P, T>, CompletableFuture<Void>> running = new ConcurrentHashMap<>();
+    private final Map<LeasedJob<T>, CompletableFuture<Void>> running = new ConcurrentHashMap<>();
 
     /// The workers that have no job, and so may be interrupted. Guarded by this object's monitor.
     private final Set<Thread> idle = new HashSet<>();
@@ -53,7 +53,7 @@ final class WorkersDriver<P, T> implements JobWorkers {
     private volatile boolean isAborted;
     private volatile boolean hasCutShort;
 
-    WorkersDriver(PrefixQueue<P, T> queue, WorkerOptions options, JobHandler<T> handler) {
+    WorkersDriver(PrefixQueue<T> queue, WorkerOptions options, JobHandler<T> handler) {
         this.queue = queue;
         this.options = options;
         this.policy = RetryPolicy.ofWorkers(queue.tries(), options);
@@ -107,7 +107,7 @@ final class WorkersDriver<P, T> implements JobWorkers {
         }
     }
 
-    private Optional<LeasedJob<P, T>> claim(boolean shouldRest) throws InterruptedException {
+    private Optional<LeasedJob<T>> claim(boolean shouldRest) throws InterruptedException {
         synchronized (this) {
             if (isStopping) {
                 return Optional.empty();
@@ -120,7 +120,7 @@ final class WorkersDriver<P, T> implements JobWorkers {
                 throw new IllegalStateException(HUNG_HANDLERS_MAX + " handlers hang beyond their time limit and ignore"
                         + " their interrupts: give the calls that they make a timeout");
             }
-            Optional<LeasedJob<P, T>> job = queue.claims().claim(queue, policy, CLAIM_WAIT);
+            Optional<LeasedJob<T>> job = queue.claims().claim(queue, policy, CLAIM_WAIT);
             if (isTroubled.getAndSet(false)) {
                 LOGGER.log(Level.INFO, this + " take jobs again");
             }
@@ -133,7 +133,7 @@ final class WorkersDriver<P, T> implements JobWorkers {
         }
     }
 
-    private void run(LeasedJob<P, T> job) {
+    private void run(LeasedJob<T> job) {
         CompletableFuture<Void> wakeUp = new CompletableFuture<>();
         try {
             running.put(job, wakeUp);
@@ -146,7 +146,7 @@ final class WorkersDriver<P, T> implements JobWorkers {
         }
     }
 
-    private void supervise(LeasedJob<P, T> job, CompletableFuture<Void> wakeUp) {
+    private void supervise(LeasedJob<T> job, CompletableFuture<Void> wakeUp) {
         CompletableFuture<Optional<Throwable>> outcome = new CompletableFuture<>();
         CompletableFuture<Void> returned = outcome.thenRun(() -> wakeUp.complete(null));
         Future<?> task = handlers.submit(() -> outcome.complete(handle(job)));
@@ -175,7 +175,7 @@ final class WorkersDriver<P, T> implements JobWorkers {
         }
     }
 
-    private Optional<Throwable> handle(LeasedJob<P, T> job) {
+    private Optional<Throwable> handle(LeasedJob<T> job) {
         try {
             busyHandlers.add(Thread.currentThread());
             job.claim().runOnThisThread();

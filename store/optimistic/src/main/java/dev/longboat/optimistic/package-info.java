@@ -4,28 +4,31 @@
 ///
 /// **Nouns.** A [Transactor] runs a function until an [Attempt] commits. The attempt has a
 /// [ReadSet] and buffers each [Write]; a [RangeScan] lays these over the stored keys of a [Span]. A
-/// [Backend] is the store or the client, and [Pacing] the clock for the backoff. [TextValues] and
-/// [KeyRenewal] hold the rules for counters and for renewals by key.
+/// [Backend] reads the store, and [Pacing] is the clock for the backoff. Every store is an
+/// [AbstractStore], whose calls join an attempt as [JoinedCalls], a [JoinedCursor] or a
+/// [JoinedCommit].
 ///
 /// [Structures] builds on these through a [StorePort]. A [PrefixMap] shows a [Selection] of keys by
 /// a [MapLayout], and changes many keys through [SharedCommits].
 /// [Locks] takes locks, and [Waiters] wait for those and for the heads of queues.
 /// A [PrefixQueue] stores jobs by a [QueueLayout], and a [JobSearch] makes one a [LeasedJob]. A
 /// [RetryPolicy] judges its [JobState], and sets its [JobPause] after a failure. The
-/// [LeaseDriver] has the leases of locks and jobs. [Misuse] reports stray writes and [Overlaps].
+/// [LeaseDriver] has the leases of locks and jobs. [Overlaps] keeps their names apart.
 ///
 /// **Files.** None.
 ///
 /// **Threads.** A transaction runs on the caller's thread. It holds no lock, but may wait in the
 /// [ClaimQueue] for transactions whose [Footprint] overlaps its own. `lock-guard` watches the key
 /// of a held lock, `lock-lost` tells of its loss, and `lock-release` frees it at the store's close.
+/// `lock-lease` renews a lease in a store of this process ([LeaseRenewalDriver]).
 /// [WorkersDriver], [ClaimDriver] and [RunningJobsDriver] have the threads named `job-…`.
 ///
 /// **Invariants.**
 /// - OC1. An attempt sees one revision, overlaid with its own writes.
 /// - OC2. It commits only if no key or part of a range that it has read has changed.
 /// - OC3. A function runs again only if its last attempt has certainly written nothing.
-/// - OC4. It fails early if its own thread keeps changing what it has read ([OwnConflicts]).
+/// - OC4. A call of its thread joins it or is refused, unless it reads the past, renews, or
+///   releases a lease.
 /// - OC5. A waiter misses no change, and asks the store nothing while there is none.
 /// - OC6. A lock has one holder at a time, and each has a higher token than the last.
 /// - OC7. A job has one claim at a time, and only a commit under that claim finishes it.

@@ -1,12 +1,40 @@
 package dev.longboat.optimistic;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import dev.longboat.api.Commit;
+import dev.longboat.api.Condition;
+import dev.longboat.api.HistoryPage;
+import dev.longboat.api.HistoryQuery;
+import dev.longboat.api.KeptLease;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.Lease;
+import dev.longboat.api.LeaseStatus;
+import dev.longboat.api.NewValue;
+import dev.longboat.api.Operation;
+import dev.longboat.api.Outcome;
+import dev.longboat.api.RangeCursor;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.Revert;
+import dev.longboat.api.Reverted;
+import dev.longboat.api.StoreException;
+import dev.longboat.api.Sweep;
+import dev.longboat.api.Transaction;
+import dev.longboat.api.Undo;
+import dev.longboat.api.Undone;
+import dev.longboat.api.Value;
+import dev.longboat.api.View;
+import dev.longboat.api.Watch;
+import dev.longboat.api.WatchBatch;
+import dev.longboat.api.WatchEvent;
+import dev.longboat.api.WatchQuery;
+import dev.longboat.concurrent.TypedStore;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -17,23 +45,32 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Predicate;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// A store in memory that keeps every revision, counts its reads, and fails on order. Guarded by
 /// its monitor.
-final class MemoryPort implements StorePort<MemoryPort.Pair> {
-    record Pair(Write.Put put, long revision) {}
-
+final class MemoryPort implements StorePort {
     /// A failure that was ordered.
-    static final class Failure extends RuntimeException {
+    static final class Failure extends StoreException {
         private static final long serialVersionUID = 1L;
-        private final FailureKind kind;
+        private final Kind kind;
+        private final Outcome outcome;
 
-        Failure(FailureKind kind, String message) {
+        Failure(Kind kind, Outcome outcome, String message) {
             super(message);
             this.kind = kind;
+            this.outcome = outcome;
+        }
+
+        @Override
+        public Kind kind() {
+            return kind;
+        }
+
+        @Override
+        public Outcome outcome() {
+            return outcome;
         }
     }
 
@@ -48,12 +85,12 @@ final class MemoryPort implements StorePort<MemoryPort.Pair> {
     final Semaphore watches = new Semaphore(0);
 
     volatile Runnable beforeWatch = () -> {};
-    final CompletableFuture<String> leaseLoss = new CompletableFuture<>();
+    volatile LongFunction<Optional<Duration>> renewal = _ -> Optional.empty();
+    final CompletableFuture<StoreException> leaseLoss = new CompletableFuture<>();
 
     private final AtomicLong leases = new AtomicLong();
-    private final List<NavigableMap<byte[], Pair>> revisions =
-            new ArrayList<>(List.of(new TreeMap<>(Arrays::compareUnsigned)));
-    private final Transactor<Pair> transactor = new Transactor<>(new Pacing() {
+    private final List<NavigableMap<Key, KeyValue>> revisions = new ArrayList<>(List.of(new TreeMap<>()));
+    private final Transactor transactor = new Transactor(new Pacing() {
         @Override
         public long nanos() {
             return pausedNanos.get();
@@ -64,173 +101,109 @@ final class MemoryPort implements StorePort<MemoryPort.Pair> {
             pausedNanos.addAndGet(nanosMax);
         }
     });
+    private final Structures structures = new Structures(this);
+    private final TypedStore store = new MemoryStore();
 
     /// Writes as another process would.
     void rivalPuts(String key, String value) {
-        apply(List.of(new Write.Put(key.getBytes(UTF_8), value.getBytes(UTF_8), 0, 0)));
+        apply(List.of(Operation.put(key, value)));
     }
 
-    private synchronized long apply(Collection<? extends Write> writes) {
-        NavigableMap<byte[], Pair> next = new TreeMap<>(revisions.getLast());
+    synchronized void apply(List<? extends Operation> writes) {
+        NavigableMap<Key, KeyValue> next = new TreeMap<>(revisions.getLast());
         revisions.add(next);
-        writes.forEach(write ->
-                next.compute(write.key(), (_, _) -> write instanceof Write.Put put ? new Pair(put, newest()) : null));
+        for (Operation write : writes) {
+            if (write instanceof Operation.Put(Key key, NewValue.Bytes(byte[] bytes), long lease, long _)) {
+                KeyVersion version = new KeyVersion(key, newest(), 0, 1, 1, 1, 1, lease, "", bytes.length);
+                next.put(key, new KeyValue(version, Value.wrap(bytes)));
+            } else {
+                next.keySet().removeIf(((Operation.Delete) write).keys()::contains);
+            }
+        }
         notifyAll();
-        return newest();
     }
 
     private synchronized long newest() {
         return revisions.size();
     }
 
-    private synchronized List<Pair> pairs(Span span, long revision) {
-        return List.copyOf(span.slice(revisions.get((int) (revision == 0 ? newest() : revision) - 1))
+    private synchronized List<KeyValue> pairs(KeyRange keys, long revision) {
+        return List.copyOf(revisions
+                .get((int) (revision == 0 ? newest() : revision) - 1)
+                .subMap(Key.ofStored(keys.storedFrom()), Key.ofStored(keys.storedTo()))
                 .values());
     }
 
-    private long revisionOf(byte[] key) {
-        return pairs(Span.only(key), 0).stream().mapToLong(Pair::revision).sum();
+    private boolean holds(Condition condition) {
+        Condition.Numeric wanted = (Condition.Numeric) condition;
+        long revision = pairs(wanted.keys(), 0).stream()
+                .mapToLong(pair -> pair.version().revision())
+                .max()
+                .orElse(0);
+        return wanted.is().holds(Long.compare(revision, wanted.operand()));
     }
 
-    private synchronized Optional<Long> commitIf(ReadSet seen, long revision, Collection<Write> writes) {
-        if (writes.size() > writesMax) {
-            throw new Failure(FailureKind.ABORTED, "too many writes");
+    private synchronized Commit commitIf(Transaction transaction) {
+        if (transaction.then().size() > writesMax) {
+            throw new Failure(StoreException.Kind.INVALID, Outcome.NOT_APPLIED, "too many writes");
         }
-        boolean holds = seen.keys().entrySet().stream().allMatch(read -> revisionOf(read.getKey()) == read.getValue())
-                && seen.spans().stream()
-                        .flatMap(span -> pairs(span, 0).stream())
-                        .allMatch(pair -> pair.revision() <= revision);
-        Optional<Long> done = holds ? Optional.of(apply(writes)) : Optional.empty();
+        boolean holds = transaction.conditions().stream().allMatch(this::holds);
+        if (holds) {
+            apply(transaction.then());
+        }
         if (losesNextResponse.getAndSet(false)) {
-            throw new Failure(FailureKind.OUTCOME_UNKNOWN, "no response");
+            throw new Failure(StoreException.Kind.UNAVAILABLE, Outcome.UNKNOWN, "no response");
         }
-        return done;
+        return new Commit(newest(), holds, holds, List.of());
     }
 
     @Override
-    public Transactor<Pair> transactor() {
+    public Transactor transactor() {
         return transactor;
     }
 
     @Override
-    public Backend<Pair> backend(long first) {
-        return new Backend<>() {
+    public TypedStore store() {
+        return store;
+    }
+
+    @Override
+    public Backend backend(long first) {
+        return new Backend() {
             private long pinned = first;
 
             @Override
-            public Optional<Pair> get(byte[] key) {
+            public Optional<KeyValue> get(byte[] key) {
                 return range(Span.only(key), false, false, 1).findFirst();
             }
 
             @Override
-            public Stream<Pair> range(Span span, boolean reverse, boolean keysOnly, int limit) {
+            public Stream<KeyValue> range(Span span, boolean reverse, boolean keysOnly, int limit) {
                 reads.incrementAndGet();
-                pinned = pinned == 0 ? newest() : pinned;
-                return (reverse ? pairs(span, pinned).reversed() : pairs(span, pinned))
-                        .stream().limit(limit);
+                List<KeyValue> found = pairs(span.keys(), revision());
+                return (reverse ? found.reversed() : found).stream().limit(limit);
             }
 
             @Override
             public long revision() {
+                pinned = pinned == 0 ? newest() : pinned;
                 return pinned;
-            }
-
-            @Override
-            public Optional<Long> commit(ReadSet seen, Collection<Write> writes) {
-                return commitIf(seen, pinned, writes);
-            }
-
-            @Override
-            public void release() {
-                pinned = 0;
-            }
-
-            @Override
-            public boolean isStale(RuntimeException failure) {
-                return false;
-            }
-
-            @Override
-            public Version version(Pair pair) {
-                return new Version(pair.put().key(), pair.revision(), pair.put().lease(), value(pair).length);
-            }
-
-            @Override
-            public byte[] value(Pair pair) {
-                return pair.put().value();
-            }
-
-            @Override
-            public Pair pending(Write.Put put) {
-                return new Pair(put, 0);
-            }
-
-            @Override
-            public RuntimeException failure(Reason reason, String message) {
-                return new Failure(reason == Reason.CONFLICT ? FailureKind.CONFLICT : FailureKind.ABORTED, message);
             }
         };
     }
 
-    @Override
-    public Backend<Pair> uninterruptibleBackend() {
-        return backend(0);
-    }
-
-    @Override
-    public Span prefix(byte[] bytes) {
-        byte[] end = bytes.clone();
-        end[end.length - 1]++;
-        return new Span(bytes, end);
-    }
-
-    @Override
-    public byte @Nullable [] get(byte[] key, long revision) {
-        return backend(revision).get(key).map(pair -> pair.put().value()).orElse(null);
-    }
-
-    @Override
-    public long count(Span span, long revision) {
-        return pairs(span, revision).size();
-    }
-
-    @Override
-    public long revisionAt(Instant time) {
-        throw new UnsupportedOperationException("this store has no clock");
-    }
-
-    @Override
-    public void deleteAll(Span span) {
-        delete(span, _ -> true);
-    }
-
-    private synchronized void delete(Span span, Predicate<Write.Put> filter) {
-        apply(pairs(span, 0).stream()
-                .map(Pair::put)
-                .filter(filter)
-                .map(put -> new Write.Delete(put.key()))
-                .toList());
-    }
-
-    @Override
-    public synchronized boolean awaitChange(Span span, long revision, Countdown timeout) throws InterruptedException {
-        beforeWatch.run();
-        watches.release();
-        while (pairs(span, revision).equals(pairs(span, 0))) {
-            if (timeout.isOver()) {
-                return false;
+    private synchronized boolean awaitChange(KeyRange keys, long revision, Duration patience) {
+        try {
+            if (pairs(keys, revision).equals(pairs(keys, 0))) {
+                TimeUnit.NANOSECONDS.timedWait(this, patience.toNanos());
             }
-            TimeUnit.NANOSECONDS.timedWait(this, timeout.leftNanos());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
         }
-        return true;
+        return !pairs(keys, revision).equals(pairs(keys, 0));
     }
 
-    @Override
-    public RenewedLease keepLease(Duration ttl) {
-        return new Lease(this, leases.incrementAndGet(), leaseLoss);
-    }
-
-    private record Lease(MemoryPort store, long id, CompletableFuture<String> lost) implements RenewedLease {
+    private record Kept(MemoryPort port, Lease lease, CompletableFuture<StoreException> lost) implements KeptLease {
         @Override
         public boolean isHeld() {
             return !lost.isDone();
@@ -243,18 +216,142 @@ final class MemoryPort implements StorePort<MemoryPort.Pair> {
 
         @Override
         public void close() {
-            store.delete(new Span(new byte[0], new byte[0]), put -> put.lease() == id);
+            port.store.revoke(lease.id());
         }
     }
 
-    @Override
-    public boolean isOutage(Throwable failure) {
-        return failure instanceof Failure ordered
-                && (ordered.kind == FailureKind.UNAVAILABLE || ordered.kind == FailureKind.OUTCOME_UNKNOWN);
-    }
+    /// Has the calls that a port needs, and all that join a transaction.
+    private final class MemoryStore extends AbstractStore {
+        @Override
+        protected Structures structures() {
+            return structures;
+        }
 
-    @Override
-    public FailureKind kindOf(RuntimeException failure) {
-        return failure instanceof Failure ordered ? ordered.kind : FailureKind.OTHER;
+        @Override
+        protected Optional<KeyValue> getAlone(Key key, View view) {
+            return backend(view.revision()).get(key.stored());
+        }
+
+        @Override
+        protected long countAlone(RangeQuery query) {
+            return pairs(query.selector(), query.view().revision()).size();
+        }
+
+        @Override
+        protected RangeCursor rangeAlone(RangeQuery query) {
+            return new JoinedCursor(new Attempt(backend(0), _ -> {}, List.of()), query);
+        }
+
+        @Override
+        protected long revisionAlone() {
+            return newest();
+        }
+
+        @Override
+        protected Commit commitAlone(Transaction transaction) {
+            return commitIf(transaction);
+        }
+
+        @Override
+        public KeptLease keepLease(Duration ttl) {
+            return new Kept(MemoryPort.this, new Lease(leases.incrementAndGet(), ttl, 1), leaseLoss);
+        }
+
+        @Override
+        public Optional<Duration> renew(long lease) {
+            return renewal.apply(lease);
+        }
+
+        @Override
+        public long revoke(long lease) {
+            transactor.refuseInTransaction("a revocation");
+            synchronized (MemoryPort.this) {
+                List<Operation.Delete> ends = pairs(KeyRange.all(), 0).stream()
+                        .filter(pair -> pair.version().lease() == lease)
+                        .map(pair -> Operation.delete(pair.key()))
+                        .toList();
+                apply(ends);
+                return ends.size();
+            }
+        }
+
+        /// Its batches tell only that something has changed.
+        @Override
+        public Watch watch(WatchQuery query) {
+            beforeWatch.run();
+            watches.release();
+            long before = query.fromRevision() - 1;
+            return new AbstractWatch(before) {
+                @Override
+                protected WatchBatch await(Duration patience) {
+                    WatchEvent some = new WatchEvent.Deleted(before + 1, Key.of("some"), 0, 0, "", Optional.empty());
+                    return new WatchBatch(
+                            awaitChange(query.keys(), before, patience) ? List.of(some) : List.of(), before);
+                }
+
+                @Override
+                protected boolean isClosed() {
+                    return false;
+                }
+
+                @Override
+                public void close() {}
+            };
+        }
+
+        @Override
+        protected Optional<KeyVersion> getStreamAlone(Key key, View view, OutputStream sink) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        protected long sweepAlone(KeyRange range, Sweep sweep) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public KeyVersion putStream(Key key, InputStream source) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public CompletableFuture<Commit> commitAsync(Transaction transaction) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Lease grant(Duration ttl) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Optional<LeaseStatus> lease(long id) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public long revisionAt(Instant time) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public HistoryPage history(HistoryQuery query) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Undone undo(Undo undo) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Reverted revert(Revert revert) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public void close() {
+            structures.close(true);
+        }
     }
 }

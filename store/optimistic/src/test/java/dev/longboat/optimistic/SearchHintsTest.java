@@ -16,8 +16,8 @@ final class SearchHintsTest {
     private static final Duration DAY = Duration.ofDays(1);
 
     private final MemoryPort port = new MemoryPort();
-    private final TypedStore store = new Structures<>(port);
-    private final PrefixQueue<?, String> queue = (PrefixQueue<?, String>) store.queue("jobs/", Codec.TEXT);
+    private final TypedStore store = port.store();
+    private final PrefixQueue<String> queue = (PrefixQueue<String>) store.queue("jobs/", Codec.TEXT);
     private final String first = queue.add("first");
     private final String second = queue.add("second");
 

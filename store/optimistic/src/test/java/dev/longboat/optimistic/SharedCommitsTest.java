@@ -3,8 +3,10 @@ package dev.longboat.optimistic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longboat.api.RangeQuery;
 import dev.longboat.concurrent.Codec;
 import dev.longboat.concurrent.StoreMap;
+import dev.longboat.concurrent.TypedStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /// Tests how shared commits meet refusals, unknown outcomes and slow callbacks (OC11, OC12).
 final class SharedCommitsTest {
     private final MemoryPort port = new MemoryPort();
-    private final StoreMap<Long, Long> map = new Structures<>(port).map("n/", Codec.LONG, Codec.DECIMAL);
+    private final StoreMap<Long, Long> map = port.store().map("n/", Codec.LONG, Codec.DECIMAL);
     private final List<Long> calls = new ArrayList<>();
 
     SharedCommitsTest() {
@@ -34,6 +36,37 @@ final class SharedCommitsTest {
         map.replaceAll(this::increment);
 
         assertThat(List.copyOf(map.values())).hasSize(10).containsOnly(1L);
+        assertThat(calls).hasSize(10);
+    }
+
+    @Test
+    void callsOfTheStoreInACallback_shareItsCommit() {
+        long before = port.store().revision();
+
+        map.replaceAll((key, value) -> {
+            port.store().put("log/" + key, "seen");
+            return increment(key, value);
+        });
+
+        assertThat(port.store().revision()).isEqualTo(before + 1);
+        assertThat(port.store().count(RangeQuery.prefix("log/"))).isEqualTo(10);
+        assertThat(calls).hasSize(10);
+    }
+
+    @Test
+    void callback_seesTheRevisionsOfEarlierChanges_andRunsOnce() {
+        TypedStore store = port.store();
+        List<Long> revisions = new ArrayList<>();
+
+        map.replaceAll((key, value) -> {
+            store.get("last").ifPresent(last -> revisions.add(last.version().revision()));
+            assertThat(map.asOf(store.revision()).get(0L)).isEqualTo(key == 0 ? 0 : 1);
+            store.put("last", "" + key);
+            return increment(key, value);
+        });
+
+        assertThat(revisions).hasSize(9).isSorted().doesNotHaveDuplicates();
+        assertThat(List.copyOf(map.values())).containsOnly(1L);
         assertThat(calls).hasSize(10);
     }
 

@@ -1,37 +1,36 @@
 package dev.longboat.optimistic;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longboat.api.Lifetime;
+import dev.longboat.api.Operation;
+import dev.longboat.api.StoreException;
 import dev.longboat.concurrent.Codec;
 import dev.longboat.concurrent.StoreMap;
 import dev.longboat.concurrent.TypedStore;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// When a function runs again, and what it sees.
 final class TransactorTest {
     private final MemoryPort port = new MemoryPort();
-    private final TypedStore store = new Structures<>(port);
+    private final TypedStore store = port.store();
     private final StoreMap<String, String> map = store.map("m/", Codec.TEXT, Codec.TEXT);
     private final AtomicInteger runs = new AtomicInteger();
-
-    private void putPastTheTransaction(String key) {
-        port.rivalPuts(key, "stray");
-        port.transactor().noteWrite(() -> Stream.of(Span.only(key.getBytes(UTF_8))));
-    }
 
     /// OC1, with more keys than a page has.
     @ParameterizedTest
@@ -60,74 +59,66 @@ final class TransactorTest {
         }
     }
 
-    /// OC2. Writes of the own thread that have caused no conflict change nothing about that.
+    /// OC2.
     @Test
     void rivalsWrite_runsTheFunctionAgain() {
         store.atomically(() -> {
-            putPastTheTransaction("m/early");
             map.set("seen", map.keySet().toString());
-            putPastTheTransaction("log");
             if (runs.incrementAndGet() == 1) {
                 port.rivalPuts("m/rival", "");
             }
         });
         assertThat(runs).hasValue(2);
-        assertThat(map.get("seen")).isEqualTo("[early, rival]");
-    }
-
-    /// OC4, for a key that is read before the write, one that is read after it, and a range.
-    @ParameterizedTest
-    @ValueSource(strings = {"m/a", "m/b", "m/z"})
-    void ownWrite_inEveryRun_endsTheTransactionEarly(String key) {
-        assertThatThrownBy(() -> store.atomically(() -> {
-                    runs.incrementAndGet();
-                    map.put("a", "lost");
-                    putPastTheTransaction(key);
-                    map.put("b", "" + map.from("x").size());
-                }))
-                .hasMessageContaining("Those writes stay");
-        assertThat(runs).hasValueBetween(11, 12); // The run that creates the key need not count.
-        assertThat(map.values()).containsExactly("stray");
+        assertThat(map.get("seen")).isEqualTo("[rival]");
     }
 
     @Test
-    void ownWrite_ofANewKeyInEveryRun_endsTheTransaction() {
-        assertThatThrownBy(() -> store.atomically(() -> {
-                    map.set("count", "" + map.size());
-                    putPastTheTransaction("m/" + runs.incrementAndGet());
+    void endlessConflicts_endAfterThirtySeconds() {
+        assertThatThrownBy(() -> store.transact(tx -> {
+                    port.pausedNanos.addAndGet(Duration.ofMillis(10).toNanos());
+                    tx.increment("m/n");
+                    port.rivalPuts("m/n", "5");
                 }))
-                .hasMessageContaining("101 runs");
-        assertThat(map).hasSize(101).doesNotContainKey("count");
+                .isInstanceOfSatisfying(
+                        StoreException.class, e -> assertThat(e.kind()).isEqualTo(StoreException.Kind.CONFLICT));
+        assertThat(Duration.ofNanos(port.pausedNanos.get()).toSeconds()).isBetween(30L, 31L);
+        assertThat(map.get("n")).isEqualTo("5");
     }
 
-    @ParameterizedTest
-    @CsvSource({"1, 1", "1, 10", "100, 100"})
-    void ownWrites_thatSettle_letItCommit(int keys, int writingRuns) {
-        IntStream.range(0, keys).forEach(key -> map.set("" + key, "old"));
-        store.atomically(() -> {
-            map.set("count", "" + map.size());
-            if (runs.incrementAndGet() <= writingRuns) {
-                putPastTheTransaction("m/" + runs.get() % keys);
-                putPastTheTransaction("m/" + runs.get() % keys);
+    /// The holder of the turn lets a minute pass as soon as the other thread waits for it.
+    @Test
+    void waitForATurn_doesNotCountTowardsTheTimeout() {
+        FutureTask<Long> later = new FutureTask<>(() -> store.transact(tx -> {
+            long sum = tx.increment("n");
+            if (runs.incrementAndGet() == 1) {
+                port.rivalPuts("n", "10");
             }
-        });
-        assertThat(runs).hasValue(writingRuns + 1);
-        assertThat(map.get("count")).isEqualTo("" + keys);
+            return sum;
+        }));
+        Thread waiter = new Thread(later);
+        assertThatThrownBy(() -> store.transact(tx -> {
+                    tx.increment("n");
+                    waiter.start();
+                    while (waiter.isAlive() && waiter.getState() != Thread.State.TIMED_WAITING) {
+                        Thread.onSpinWait();
+                    }
+                    port.pausedNanos.addAndGet(Duration.ofMinutes(1).toNanos());
+                    throw new CancellationException();
+                }))
+                .isInstanceOf(CancellationException.class);
+        assertThat(later).succeedsWithin(Duration.ofMinutes(5)).isEqualTo(11L);
     }
 
     @Test
-    void ownWrite_thatARivalCallsForAgainAndAgain_isNoRepetition() {
-        store.atomically(() -> {
-            String seen = map.getOrDefault("a", "");
-            map.set("seen", seen);
-            if (!seen.equals("stray")) {
-                putPastTheTransaction("m/a");
-            } else if (runs.incrementAndGet() < 20) {
-                port.rivalPuts("m/a", "reset");
-            }
-        });
-        assertThat(runs).hasValue(20);
-        assertThat(map.get("seen")).isEqualTo("stray");
+    void renewal_followsTheKeyToItsNewLease() {
+        Operation.Put put = Operation.put("k", "");
+        port.apply(List.of(put.living(Lifetime.ofLease(7))));
+        assertThat(store.renew("k")).isEmpty();
+        port.renewal = lease -> {
+            port.apply(List.of(put.living(Lifetime.ofLease(8))));
+            return Optional.of(Duration.ofDays(1)).filter(_ -> lease == 8);
+        };
+        assertThat(store.renew("k")).isPresent();
     }
 
     /// OC3.
@@ -168,9 +159,6 @@ final class TransactorTest {
     void mapThatWouldBypassItsTransaction_isRefused() {
         Stream<String> early = map.keySet().stream();
         assertThatThrownBy(() -> store.atomically(early::toList)).hasMessageContaining("made before");
-        assertThatThrownBy(() -> store.atomically(() ->
-                        port.transactor().run(port.backend(0), _ -> map.merge("a", "", String::concat))))
-                .hasMessageContaining("use atomically");
         assertThat(map).isEmpty();
     }
 

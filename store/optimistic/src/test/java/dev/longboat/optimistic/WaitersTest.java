@@ -3,6 +3,10 @@ package dev.longboat.optimistic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longboat.api.NotLeadingException;
+import dev.longboat.api.Outcome;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.StoreException;
 import dev.longboat.concurrent.ClaimedJob;
 import dev.longboat.concurrent.Codec;
 import dev.longboat.concurrent.FencedLock;
@@ -10,7 +14,6 @@ import dev.longboat.concurrent.JobLostException;
 import dev.longboat.concurrent.JobQueue;
 import dev.longboat.concurrent.StoreMap;
 import dev.longboat.concurrent.TypedStore;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +34,7 @@ final class WaitersTest {
     private static final Duration HANG = Duration.ofMinutes(5);
 
     private final MemoryPort port = new MemoryPort();
-    private final TypedStore store = new Structures<>(port);
+    private final TypedStore store = port.store();
     private final StoreMap<String, String> map = store.map("m/", Codec.TEXT, Codec.TEXT);
 
     @Test
@@ -65,7 +68,7 @@ final class WaitersTest {
         AtomicInteger tries = new AtomicInteger();
         Consumer<Object> failingTwice = _ -> {
             if (tries.incrementAndGet() <= 2) {
-                throw new MemoryPort.Failure(StorePort.FailureKind.UNAVAILABLE, "away");
+                throw new MemoryPort.Failure(StoreException.Kind.UNAVAILABLE, Outcome.NOT_APPLIED, "away");
             }
         };
         map.set("a", "job");
@@ -88,22 +91,22 @@ final class WaitersTest {
 
     @Test
     void oneKey_isNotBothALockAndData() throws InterruptedException {
-        try (FencedLock lock = store.lock("m/a")) {
-            assertThatThrownBy(() -> map.merge("a", "oars", String::concat)).hasMessageContaining("is a lock");
+        try (FencedLock lock = store.lock("a")) {
+            assertThatThrownBy(() -> store.update("a", _ -> "oars")).hasMessageContaining("is a lock");
             lock.requireHeld();
         }
-        map.set("a", "oars");
-        assertThatThrownBy(() -> store.lock("m/a")).hasMessageContaining("holds data");
+        port.rivalPuts("a", "oars");
+        assertThatThrownBy(() -> store.lock("a")).hasMessageContaining("holds data");
     }
 
     @Test
     void claimWithoutAResponse_isTakenBack_andMadeAnew() throws InterruptedException {
         port.losesNextResponse.set(true);
-        try (FencedLock lock = store.tryLock("m/l", Duration.ZERO).orElseThrow()) {
+        try (FencedLock lock = store.tryLock("l", Duration.ZERO).orElseThrow()) {
             lock.requireHeld();
             assertThat(lock.token()).as("after a put and its end").isEqualTo(4);
         }
-        assertThat(map).isEmpty();
+        assertThat(store.get("l")).isEmpty();
     }
 
     @Test
@@ -111,17 +114,17 @@ final class WaitersTest {
         port.beforeWatch = () -> {
             throw new IllegalStateException("the history is trimmed");
         };
-        try (FencedLock lock = store.lock("m/l")) {
-            port.rivalPuts("m/l", "rival");
+        try (FencedLock lock = store.lock("l")) {
+            port.rivalPuts("l", "rival");
             assertThat(lock.lost()).succeedsWithin(HANG);
         }
-        assertThat(map.get("l")).isEqualTo("rival");
+        assertThat(store.get("l").orElseThrow().value().text()).isEqualTo("rival");
     }
 
     @Test
     void lock_whoseLeaseIsNotRenewed_isLost() throws InterruptedException {
         try (FencedLock lock = store.lock("l")) {
-            port.leaseLoss.complete("no leader");
+            port.leaseLoss.complete(NotLeadingException.before().withMessage("no leader"));
             assertThat(lock.isHeld()).isFalse();
             assertThat(lock.lost().join()).hasMessage("the lock l is lost: no leader");
         }
@@ -142,8 +145,7 @@ final class WaitersTest {
             assertThatThrownBy(job::finish).isInstanceOf(JobLostException.class);
         }
         // The worker's probe is left, because no key of this port expires.
-        assertThat(port.count(port.prefix(new byte[] {'q'}), 0))
-                .isEqualTo(port.count(port.prefix("q/probe/".getBytes(StandardCharsets.UTF_8)), 0));
+        assertThat(store.count(RangeQuery.prefix("q"))).isEqualTo(store.count(RangeQuery.prefix("q/probe/")));
     }
 
     @Test

@@ -71,6 +71,6 @@ public record PrefixTrim(Key prefix, long seconds, long horizon, long droppedBel
 
     @Override
     public String toString() {
-        return rule().map(RetentionRule::toString).orElse(prefix.text()) + " trimmed to " + horizon;
+        return rule().map(RetentionRule::toString).orElseGet(prefix::toString) + " trimmed to " + horizon;
     }
 }

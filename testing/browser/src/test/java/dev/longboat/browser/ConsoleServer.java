@@ -2,10 +2,10 @@ package dev.longboat.browser;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.Value;
 import dev.longboat.client.ClientOptions;
-import dev.longboat.client.Key;
 import dev.longboat.client.LongboatClient;
-import dev.longboat.client.Value;
 import dev.longboat.rig.Child;
 import dev.longboat.rig.Ports;
 import dev.longboat.server.LbServer;

@@ -2,10 +2,10 @@ package dev.longboat.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longboat.client.KeyRange;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.Operation;
+import dev.longboat.api.Transaction;
 import dev.longboat.client.LongboatClient;
-import dev.longboat.client.Operation;
-import dev.longboat.client.Transaction;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +40,7 @@ final class ConsoleTest {
             page.click("Import 6 keys");
             page.sees(".receipt", "Imported 6 keys");
             page.open("overview");
-            client.commit(Transaction.of(new Operation.DeleteRange(KeyRange.prefix("harbour/"))));
+            client.commit(Transaction.of(new Operation.Delete(KeyRange.prefix("harbour/"))));
             page.sees("td", "Somebody deleted 6 keys");
             page.open("browse?prefix=harbour/");
             page.sees(".empty", "The last keys were deleted");

@@ -4,12 +4,12 @@ import static dev.longboat.browser.ConsolePage.soon;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longboat.client.HistoryQuery;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyEvent;
+import dev.longboat.api.HistoryQuery;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyEvent;
+import dev.longboat.api.Value;
+import dev.longboat.client.AccessCalls.Token;
 import dev.longboat.client.LongboatClient;
-import dev.longboat.client.Token;
-import dev.longboat.client.Value;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import static dev.longboat.browser.ConsolePage.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.longboat.client.FileUse;
+import dev.longboat.api.FileUse;
 import dev.longboat.client.LongboatClient;
 import java.io.IOException;
 import java.math.BigDecimal;

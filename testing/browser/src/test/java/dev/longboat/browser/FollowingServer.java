@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.longboat.api.HistoryQuery;
+import dev.longboat.api.Key;
 import dev.longboat.cli.LbClient;
 import dev.longboat.cli.language.Words;
 import dev.longboat.cli.process.ProcessEnvironment;
-import dev.longboat.client.HistoryQuery;
-import dev.longboat.client.Key;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.rig.EtcdApi;
 import dev.longboat.rig.ServerProcess;

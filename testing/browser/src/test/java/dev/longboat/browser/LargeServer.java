@@ -3,10 +3,10 @@ package dev.longboat.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.longboat.client.Key;
+import dev.longboat.api.Key;
+import dev.longboat.api.Operation;
+import dev.longboat.api.Transaction;
 import dev.longboat.client.LongboatClient;
-import dev.longboat.client.Operation;
-import dev.longboat.client.Transaction;
 import dev.longboat.rig.ServerProcess;
 import dev.longboat.rig.ServerSettings;
 import dev.longboat.rig.Tool;

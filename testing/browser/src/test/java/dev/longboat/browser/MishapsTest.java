@@ -5,12 +5,12 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.file.StandardOpenOption.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyRange;
-import dev.longboat.client.Lifetime;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.Lifetime;
+import dev.longboat.api.Operation;
+import dev.longboat.api.Transaction;
 import dev.longboat.client.LongboatClient;
-import dev.longboat.client.Operation;
-import dev.longboat.client.Transaction;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -132,7 +132,7 @@ final class MishapsTest {
             client.put("harbour/boat", "a boat");
             client.put(Operation.put("harbour/pilot", "on duty").living(Lifetime.of(Duration.ofHours(1))));
             long before = client.stat().revision();
-            client.commit(Transaction.of(new Operation.DeleteRange(KeyRange.prefix("harbour/"))));
+            client.commit(Transaction.of(new Operation.Delete(KeyRange.prefix("harbour/"))));
             page.open("browse?prefix=harbour/&revert=1&at=r" + before);
             page.sees(".plan-items .quiet", "had a lease then or their past is no longer kept: harbour/pilot.");
 

@@ -3,16 +3,16 @@ package dev.longboat.browser;
 import static dev.longboat.browser.ConsolePage.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.Lifetime;
+import dev.longboat.api.Operation;
+import dev.longboat.api.Value;
+import dev.longboat.api.Watch;
+import dev.longboat.api.WatchEvent;
+import dev.longboat.api.WatchQuery;
 import dev.longboat.cli.LbClient;
 import dev.longboat.client.ClientOptions;
-import dev.longboat.client.Key;
-import dev.longboat.client.Lifetime;
 import dev.longboat.client.LongboatClient;
-import dev.longboat.client.Operation;
-import dev.longboat.client.Value;
-import dev.longboat.client.Watch;
-import dev.longboat.client.WatchEvent;
-import dev.longboat.client.WatchQuery;
 import dev.longboat.rig.Child;
 import dev.longboat.rig.Ports;
 import dev.longboat.rig.Tool;
@@ -268,8 +268,8 @@ final class ProxyTest {
         page.click("Replace by a file");
         page.choose(file);
         long lease = production.grant(Duration.ofHours(1)).id();
-        production.put(
-                new Operation.Put(Key.of("odd"), Value.wrap(new byte[] {(byte) 0xe9}), Lifetime.ofLease(lease), false));
+        production.put(Operation.put(Key.of("odd"), Value.wrap(new byte[] {(byte) 0xe9}))
+                .living(Lifetime.ofLease(lease)));
         page.sees(".pair .tools", "not UTF-8");
         soon(() -> assertThat(page.texts("dialog button:enabled")).contains("Save"));
         page.click("Save");

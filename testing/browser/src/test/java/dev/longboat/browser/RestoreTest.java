@@ -2,8 +2,8 @@ package dev.longboat.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longboat.api.Value;
 import dev.longboat.client.LongboatClient;
-import dev.longboat.client.Value;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;

@@ -1,15 +1,15 @@
 package dev.longboat.browser;
 
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.LargeChange;
+import dev.longboat.api.Operation;
+import dev.longboat.api.Transaction;
 import dev.longboat.client.AccessCalls;
 import dev.longboat.client.ClientOptions;
 import dev.longboat.client.Grant;
-import dev.longboat.client.KeyRange;
-import dev.longboat.client.LargeChange;
 import dev.longboat.client.LongboatClient;
-import dev.longboat.client.Operation;
 import dev.longboat.client.Right;
 import dev.longboat.client.Role;
-import dev.longboat.client.Transaction;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

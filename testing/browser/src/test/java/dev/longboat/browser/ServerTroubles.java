@@ -4,11 +4,11 @@ import static dev.longboat.browser.ConsolePage.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longboat.api.KeyRange;
 import dev.longboat.certs.Authority;
 import dev.longboat.certs.Certificates;
 import dev.longboat.certs.KeyedCertificate;
 import dev.longboat.client.Grant;
-import dev.longboat.client.KeyRange;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.Right;
 import dev.longboat.client.Role;

@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
-import dev.longboat.client.Operation;
-import dev.longboat.client.Transaction;
+import dev.longboat.api.Key;
+import dev.longboat.api.Operation;
+import dev.longboat.api.Transaction;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.etcdproto.KVGrpc;
@@ -341,7 +342,7 @@ final class UndoInEtcdTest {
             own.restartAfter(
                     data -> {
                         try (Store store = Store.open(data, StoreOptions.defaults())) {
-                            store.trimTo(dev.longboat.api.Key.of("/f/jobs/"), store.revision());
+                            store.trimTo(Key.of("/f/jobs/"), store.revision());
                             store.backup(directory.resolve("backup"));
                         }
                     },

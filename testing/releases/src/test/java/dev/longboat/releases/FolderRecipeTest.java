@@ -2,10 +2,10 @@ package dev.longboat.releases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longboat.client.KeyValue;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.Operation;
+import dev.longboat.api.RangeCursor;
 import dev.longboat.client.LongboatClient;
-import dev.longboat.client.Operation;
-import dev.longboat.client.RangeCursor;
 import dev.longboat.testkit.SeaweedFs;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -3,11 +3,11 @@ package dev.longboat.releases;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.longboat.client.HistoryQuery;
-import dev.longboat.client.Key;
+import dev.longboat.api.HistoryQuery;
+import dev.longboat.api.Key;
+import dev.longboat.api.RangeCursor;
+import dev.longboat.api.Value;
 import dev.longboat.client.LongboatClient;
-import dev.longboat.client.RangeCursor;
-import dev.longboat.client.Value;
 import dev.longboat.rig.Answer;
 import dev.longboat.rig.Change;
 import dev.longboat.rig.Connection;

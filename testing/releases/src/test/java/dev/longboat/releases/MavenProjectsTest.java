@@ -64,7 +64,7 @@ final class MavenProjectsTest {
         }
         assertThat(artifacts)
                 .map(artifact -> String.valueOf(artifact.getFileName()))
-                .contains("longboat-bom", "longboat-engine", "longboat-client")
+                .contains("longboat-bom", "longboat-api", "longboat-engine", "longboat-client")
                 .doesNotContain("longboat", "longboat-testkit");
         for (Path artifact : artifacts) {
             String files = artifact.resolve(version) + "/" + artifact.getFileName() + "-" + version;
@@ -111,7 +111,7 @@ final class MavenProjectsTest {
                 if (args.length > 1) {
                     options = options.withTrust(Path.of(args[1]));
                     try (LongboatClient guest = LongboatClient.connect(args[0], options)) {
-                        Login login = guest.access().login("root", args[2], java.time.Duration.ofHours(1));
+                        AccessCalls.Login login = guest.access().login("root", args[2], java.time.Duration.ofHours(1));
                         options = options.withToken(login.token());
                     }
                 }

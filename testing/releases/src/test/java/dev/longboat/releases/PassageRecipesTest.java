@@ -2,13 +2,13 @@ package dev.longboat.releases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.Lease;
+import dev.longboat.api.Lifetime;
+import dev.longboat.api.Operation;
+import dev.longboat.api.View;
 import dev.longboat.client.ClientOptions;
-import dev.longboat.client.Key;
-import dev.longboat.client.Lease;
-import dev.longboat.client.Lifetime;
 import dev.longboat.client.LongboatClient;
-import dev.longboat.client.Operation;
-import dev.longboat.client.View;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,8 +3,8 @@ package dev.longboat.releases;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.longboat.api.Key;
 import dev.longboat.cli.LbClient;
-import dev.longboat.client.Key;
 import dev.longboat.rig.Child;
 import dev.longboat.rig.Peer;
 import dev.longboat.rig.ServerProcess;

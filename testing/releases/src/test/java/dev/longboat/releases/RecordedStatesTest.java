@@ -15,7 +15,7 @@ import dev.longboat.api.View;
 import dev.longboat.backup.ObjectStore;
 import dev.longboat.backup.internal.BackupListing;
 import dev.longboat.backup.internal.IndexHeader;
-import dev.longboat.client.HealthCondition;
+import dev.longboat.client.ClusterCalls.HealthCondition;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.concurrent.Codec;
 import dev.longboat.concurrent.FailedJob;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.longboat.cli.contexts.Contexts;
 import dev.longboat.client.ClientOptions;
 import dev.longboat.client.ClusterCalls;
-import dev.longboat.client.ClusterStatus;
+import dev.longboat.client.ClusterCalls.ClusterStatus;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package dev.longboat.releases;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.longboat.client.Key;
+import dev.longboat.api.Key;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.rig.Mosquitto;
 import dev.longboat.rig.Relay;

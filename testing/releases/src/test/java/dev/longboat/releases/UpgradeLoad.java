@@ -3,11 +3,11 @@ package dev.longboat.releases;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.longboat.client.Lifetime;
+import dev.longboat.api.Lifetime;
+import dev.longboat.api.Operation;
+import dev.longboat.api.RangeCursor;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.Operation;
-import dev.longboat.client.RangeCursor;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

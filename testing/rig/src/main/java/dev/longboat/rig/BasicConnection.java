@@ -1,7 +1,7 @@
 package dev.longboat.rig;
 
 import com.google.protobuf.UnsafeByteOperations;
-import dev.longboat.client.Value;
+import dev.longboat.api.Value;
 import dev.longboat.proto.keyvalue.GetPrefixRequest;
 import dev.longboat.proto.keyvalue.GetRequest;
 import dev.longboat.proto.keyvalue.GetResponse;
@@ -29,7 +29,7 @@ public final class BasicConnection extends StubConnection implements BlockingCon
         return stub.set(SetRequest.newBuilder()
                         .setKey(change.key())
                         .setValue(UnsafeByteOperations.unsafeWrap(
-                                change.value().orElseThrow(change::unknown).buffer()))
+                                change.value().orElseThrow(change::unknown).bytes()))
                         .build())
                 .getSuccess();
     }

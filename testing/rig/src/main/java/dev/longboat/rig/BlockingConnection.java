@@ -1,6 +1,6 @@
 package dev.longboat.rig;
 
-import dev.longboat.client.Value;
+import dev.longboat.api.Value;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

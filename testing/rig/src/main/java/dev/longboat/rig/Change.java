@@ -1,6 +1,6 @@
 package dev.longboat.rig;
 
-import dev.longboat.client.Value;
+import dev.longboat.api.Value;
 import java.util.Optional;
 
 /// What a write does to one key. Immutable.

@@ -1,6 +1,6 @@
 package dev.longboat.rig;
 
-import dev.longboat.client.Value;
+import dev.longboat.api.Value;
 import java.io.Closeable;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.longboat.rig;
 
-import dev.longboat.client.Value;
+import dev.longboat.api.Value;
 import dev.longboat.proto.kvs.ChaveValor;
 import dev.longboat.proto.kvs.ChaveVersao;
 import dev.longboat.proto.kvs.KVSGrpc;

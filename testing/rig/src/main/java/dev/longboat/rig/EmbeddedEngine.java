@@ -16,7 +16,7 @@ import java.util.ServiceLoader;
 /// that several can be measured in turn. Safe for concurrent use.
 public interface EmbeddedEngine {
     /// Opens a store with the default options of its build.
-    BlockingConnection open(Path directory);
+    StoreBytes open(Path directory);
 
     /// Loads the engine of the build that has this `bin/lbserver`.
     ///
@@ -51,8 +51,8 @@ public interface EmbeddedEngine {
     /// The engine that the loader of this class finds. Immutable.
     record Linked() implements EmbeddedEngine {
         @Override
-        public BlockingConnection open(Path directory) {
-            return new StoreConnection(Store.open(directory, StoreOptions.defaults()));
+        public StoreBytes open(Path directory) {
+            return new StoreBytes.Linked(Store.open(directory, StoreOptions.defaults()));
         }
     }
 
@@ -65,8 +65,8 @@ public interface EmbeddedEngine {
 
         @Override
         protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-            boolean callsEngine = name.equals(Linked.class.getName()) || name.equals(StoreConnection.class.getName());
-            if (callsEngine || name.matches("dev\\.longboat\\.(?!rig\\.|client\\.).*")) {
+            boolean callsEngine = name.equals(Linked.class.getName()) || name.equals(StoreBytes.Linked.class.getName());
+            if (callsEngine || name.matches("dev\\.longboat\\.(?!rig\\.).*")) {
                 throw new ClassNotFoundException(name);
             }
             return super.loadClass(name, resolve);

@@ -5,7 +5,7 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.UnknownFieldSet.Field;
 import com.google.protobuf.UnsafeByteOperations;
-import dev.longboat.client.Value;
+import dev.longboat.api.Value;
 import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
@@ -66,7 +66,7 @@ final class EtcdConnection extends StubConnection {
 
     private static UnknownFieldSet.Builder request(Change change) {
         UnknownFieldSet.Builder request = of(change.key());
-        change.value().ifPresent(value -> request.addField(2, bytes(UnsafeByteOperations.unsafeWrap(value.buffer()))));
+        change.value().ifPresent(value -> request.addField(2, bytes(UnsafeByteOperations.unsafeWrap(value.bytes()))));
         return request;
     }
 

@@ -1,6 +1,6 @@
 package dev.longboat.rig;
 
-import dev.longboat.client.Value;
+import dev.longboat.api.Value;
 
 /// What a read finds under a key. Immutable.
 ///

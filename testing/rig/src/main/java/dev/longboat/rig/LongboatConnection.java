@@ -1,20 +1,19 @@
 package dev.longboat.rig;
 
+import dev.longboat.api.Condition;
+import dev.longboat.api.Key;
+import dev.longboat.api.Operation;
+import dev.longboat.api.RangeCursor;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.Transaction;
+import dev.longboat.api.Value;
+import dev.longboat.api.View;
 import dev.longboat.client.ClientOptions;
-import dev.longboat.client.Condition;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyValue;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
 import dev.longboat.client.Multiplexing;
-import dev.longboat.client.Operation;
-import dev.longboat.client.RangeCursor;
-import dev.longboat.client.RangeQuery;
 import dev.longboat.client.Session;
 import dev.longboat.client.SessionOptions;
-import dev.longboat.client.Transaction;
-import dev.longboat.client.Value;
-import dev.longboat.client.View;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,9 +89,11 @@ public final class LongboatConnection implements Connection {
                     ask(open -> open.commit(transaction), alone -> alone.commit(transaction)),
                     result -> new Answer.Done(result.revision(), result.succeeded()));
         } else if (first.isDelete()) {
+            // Only a commit tells the revision of a delete, which the labs check.
+            Transaction delete = Transaction.of(Operation.delete(key));
             newest = answer(
-                    ask(open -> open.delete(key), alone -> alone.delete(Operation.delete(key))),
-                    result -> new Answer.Done(result.revision(), result.deleted()));
+                    ask(open -> open.commit(delete), alone -> alone.commit(delete)),
+                    result -> new Answer.Done(result.revision(), result.changed()));
         } else {
             Operation.Put set = Operation.put(key, first.value().orElseThrow());
             boolean tooLong = session.isPresent() && set.value().size() > SESSION_VALUE_BYTES_MAX;
@@ -164,13 +165,14 @@ public final class LongboatConnection implements Connection {
         return read(Key.of(key), View.at(revision));
     }
 
-    /// Reads a key. If the value is too long for a session, which then leaves it out, it is read by
-    /// a call of its own.
+    /// Reads a key. If the value is too long for the answer, which then leaves it out, it is read
+    /// by a call of its own.
     private CompletableFuture<Optional<Held>> read(Key key, View view) {
         return ask(open -> open.get(key, view), alone -> alone.get(key, view))
-                .thenCompose(found -> found.filter(KeyValue::valueOmitted)
+                .thenCompose(found -> found.filter(pair -> !pair.value().isLoaded())
                         .map(pair ->
-                                client.async().get(key, View.at(pair.version().revision())))
+                                session.isPresent() ? View.at(pair.version().revision()) : view)
+                        .map(again -> client.async().get(key, again))
                         .orElseGet(() -> CompletableFuture.completedFuture(found)))
                 .thenApply(found ->
                         found.map(pair -> new Held(pair.value(), pair.version().revision())));

@@ -1,6 +1,6 @@
 package dev.longboat.rig;
 
-import dev.longboat.client.Key;
+import dev.longboat.api.Key;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

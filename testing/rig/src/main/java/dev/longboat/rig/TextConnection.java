@@ -1,7 +1,7 @@
 package dev.longboat.rig;
 
 import com.google.gson.JsonParser;
-import dev.longboat.client.Value;
+import dev.longboat.api.Value;
 import java.io.BufferedReader;
 import java.io.EOFException;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.longboat.rig;
 
-import dev.longboat.client.Value;
+import dev.longboat.api.Value;
 import dev.longboat.proto.project.KeyRange;
 import dev.longboat.proto.project.KeyRequest;
 import dev.longboat.proto.project.KeyValueRequest;

@@ -3,7 +3,7 @@ package dev.longboat.rig;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import dev.longboat.client.Value;
+import dev.longboat.api.Value;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,11 +41,12 @@ final class EmbeddedEngineTest {
                                 .collect(Collectors.joining(" ")));
         new JarOutputStream(Files.newOutputStream(build.resolve("lib/longboat-all.jar")), manifest).close();
 
-        try (BlockingConnection store = EmbeddedEngine.of(launcher).open(build.resolve("data"))) {
-            store.apply(Change.set("key", Value.wrap(new byte[] {7})));
+        try (StoreConnection connection =
+                new StoreConnection(EmbeddedEngine.of(launcher).open(build.resolve("data")))) {
+            connection.apply(Change.set("key", Value.wrap(new byte[] {7})));
 
-            assertThat(store.get("key").orElseThrow().bytes()).containsExactly(7);
-            assertThat(store).isNotInstanceOf(StoreConnection.class);
+            assertThat(connection.get("key").orElseThrow().bytes()).containsExactly(7);
+            assertThat(connection.store()).isNotInstanceOf(StoreBytes.Linked.class);
         }
     }
 

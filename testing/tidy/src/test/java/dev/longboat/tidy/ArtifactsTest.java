@@ -53,7 +53,7 @@ final class ArtifactsTest {
     @Test
     void client_andAllThatItNeeds_areCompiledForJava21() {
         assertThat(withAllItNeeds("longboat-client"))
-                .contains("longboat-proto")
+                .contains("longboat-api", "longboat-optimistic", "longboat-proto")
                 .allSatisfy(artifact -> assertThat(pom(directory(artifact))).contains("<maven.compiler.release>21<"));
         assertThat(pom(ROOT)).as("it would override the property").doesNotContain("<release>");
     }

@@ -2,7 +2,7 @@ package dev.longboat.cli.contexts;
 
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.process.UsageException;
-import dev.longboat.client.Login;
+import dev.longboat.client.AccessCalls.Login;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.longboat.cli.contexts;
 
-import dev.longboat.client.Login;
+import dev.longboat.client.AccessCalls.Login;
 import java.util.Collections;
 
 /// A server, and who the user is there. Immutable.

@@ -1,12 +1,12 @@
 package dev.longboat.cli.output;
 
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyValue;
-import dev.longboat.client.KeyVersion;
-import dev.longboat.client.PrefixHorizon;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.PrefixHorizon;
+import dev.longboat.api.WatchEvent;
 import dev.longboat.client.ServerStat;
 import dev.longboat.client.SurveyCalls.WaitingRule;
-import dev.longboat.client.WatchEvent;
 import java.io.IOException;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -83,10 +83,11 @@ public final class ClassicReport implements Report {
 
     @Override
     public void change(WatchEvent event, boolean keysOnly) throws IOException {
-        String value =
-                event instanceof WatchEvent.Put put && !keysOnly && !put.now().valueOmitted()
-                        ? ": " + ShownText.block(put.now().value())
-                        : "";
+        String value = event instanceof WatchEvent.Put put
+                        && !keysOnly
+                        && put.now().value().isLoaded()
+                ? ": " + ShownText.block(put.now().value())
+                : "";
         stdout.line((event instanceof WatchEvent.Put ? "  + " : "  - ") + ShownText.of(event.key()) + value);
     }
 

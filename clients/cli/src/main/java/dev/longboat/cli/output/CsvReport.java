@@ -1,15 +1,15 @@
 package dev.longboat.cli.output;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyEvent;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.PrefixHorizon;
+import dev.longboat.api.Value;
+import dev.longboat.api.WatchEvent;
 import dev.longboat.cli.process.ProcessEnvironment;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyEvent;
-import dev.longboat.client.KeyValue;
-import dev.longboat.client.KeyVersion;
-import dev.longboat.client.PrefixHorizon;
 import dev.longboat.client.ServerStat;
 import dev.longboat.client.SurveyCalls.WaitingRule;
-import dev.longboat.client.Value;
-import dev.longboat.client.WatchEvent;
 import java.io.IOException;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -195,7 +195,7 @@ public final class CsvReport implements Report {
     }
 
     private static List<Object> cells(KeyValue pair) {
-        if (pair.valueOmitted()) {
+        if (!pair.value().isLoaded()) {
             return List.of("", "");
         }
         Value value = pair.value();

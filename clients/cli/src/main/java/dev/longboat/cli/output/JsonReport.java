@@ -1,14 +1,14 @@
 package dev.longboat.cli.output;
 
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyEvent;
-import dev.longboat.client.KeyValue;
-import dev.longboat.client.KeyVersion;
-import dev.longboat.client.PrefixHorizon;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyEvent;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.PrefixHorizon;
+import dev.longboat.api.Value;
+import dev.longboat.api.WatchEvent;
 import dev.longboat.client.ServerStat;
 import dev.longboat.client.SurveyCalls.WaitingRule;
-import dev.longboat.client.Value;
-import dev.longboat.client.WatchEvent;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -81,7 +81,7 @@ public final class JsonReport implements Report {
 
     @Override
     public void found(KeyValue pair) throws IOException {
-        document(json -> pair(json, pair));
+        document(json -> pair(json, pair, false));
     }
 
     @Override
@@ -223,7 +223,7 @@ public final class JsonReport implements Report {
             public void row(KeyValue pair) throws IOException {
                 stdout.text(first ? listing.first : listing.between);
                 first = false;
-                object(json -> pair(json, pair));
+                object(json -> pair(json, pair, keysOnly));
             }
 
             @Override
@@ -255,7 +255,7 @@ public final class JsonReport implements Report {
                 case WatchEvent.Put put -> {
                     json.writeStringProperty("event", "put");
                     json.writeNumberProperty("at_revision", put.revision());
-                    pair(json, put.now());
+                    pair(json, put.now(), keysOnly);
                 }
                 case WatchEvent.Deleted deleted -> {
                     json.writeStringProperty("event", "deleted");
@@ -269,15 +269,15 @@ public final class JsonReport implements Report {
             if (event.previous().isPresent()) {
                 json.writeName("previous");
                 json.writeStartObject();
-                pair(json, event.previous().get());
+                pair(json, event.previous().get(), keysOnly);
                 json.writeEndObject();
             }
         });
     }
 
-    private static void pair(JsonGenerator json, KeyValue pair) {
+    private static void pair(JsonGenerator json, KeyValue pair, boolean keysOnly) {
         version(json, pair.version());
-        if (!pair.valueOmitted()) {
+        if (!keysOnly && pair.value().isLoaded()) {
             value(json, pair.value());
         }
     }

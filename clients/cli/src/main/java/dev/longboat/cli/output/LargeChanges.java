@@ -1,8 +1,7 @@
 package dev.longboat.cli.output;
 
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyRange;
-import dev.longboat.client.LargeChange;
+import dev.longboat.api.LargeChange;
+import dev.longboat.api.Value;
 import java.time.Instant;
 import java.util.List;
 
@@ -17,17 +16,10 @@ public final class LargeChanges {
                     Instant.ofEpochMilli(change.stampMs()),
                     change.revision(),
                     change.author(),
-                    prefix(change.keys()),
+                    Value.wrap(change.keys().first()),
                     change.puts(),
                     change.deletes());
         }
         return rows;
-    }
-
-    private static Key prefix(KeyRange keys) {
-        return switch (keys) {
-            case KeyRange.Prefix(Key prefix) -> prefix;
-            case KeyRange.Between between -> between.from();
-        };
     }
 }

@@ -1,13 +1,13 @@
 package dev.longboat.cli.output;
 
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyValue;
-import dev.longboat.client.KeyVersion;
-import dev.longboat.client.PrefixHorizon;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.PrefixHorizon;
+import dev.longboat.api.Value;
+import dev.longboat.api.WatchEvent;
 import dev.longboat.client.ServerStat;
 import dev.longboat.client.SurveyCalls.WaitingRule;
-import dev.longboat.client.Value;
-import dev.longboat.client.WatchEvent;
 import java.io.IOException;
 import java.time.ZoneId;
 import java.util.List;
@@ -44,7 +44,7 @@ public final class RawReport implements Report {
             @Override
             public void row(KeyValue pair) throws IOException {
                 stdout.bytes(pair.key());
-                if (!keysOnly && !pair.valueOmitted()) {
+                if (!keysOnly && pair.value().isLoaded()) {
                     stdout.text("\t").bytes(pair.value());
                 }
                 stdout.text("\n");
@@ -59,7 +59,9 @@ public final class RawReport implements Report {
     public void change(WatchEvent event, boolean keysOnly) throws IOException {
         stdout.text(event.revision() + (event instanceof WatchEvent.Put ? "\tput\t" : "\tdeleted\t"))
                 .bytes(event.key());
-        if (event instanceof WatchEvent.Put put && !keysOnly && !put.now().valueOmitted()) {
+        if (event instanceof WatchEvent.Put put
+                && !keysOnly
+                && put.now().value().isLoaded()) {
             stdout.text("\t").bytes(put.now().value());
         }
         stdout.text("\n");

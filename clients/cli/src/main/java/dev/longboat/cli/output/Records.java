@@ -1,7 +1,7 @@
 package dev.longboat.cli.output;
 
-import dev.longboat.client.Key;
-import dev.longboat.client.Value;
+import dev.longboat.api.Key;
+import dev.longboat.api.Value;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.longboat.cli.output;
 
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyEvent;
-import dev.longboat.client.KeyValue;
-import dev.longboat.client.KeyVersion;
-import dev.longboat.client.PrefixHorizon;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyEvent;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.PrefixHorizon;
+import dev.longboat.api.WatchEvent;
 import dev.longboat.client.ServerStat;
 import dev.longboat.client.SurveyCalls.WaitingRule;
-import dev.longboat.client.WatchEvent;
 import java.io.IOException;
 import java.util.List;
 

@@ -1,11 +1,13 @@
 package dev.longboat.cli.output;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.Value;
+import dev.longboat.api.internal.Utf8;
 import dev.longboat.cli.process.UsageException;
-import dev.longboat.client.Key;
-import dev.longboat.client.Value;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.Optional;
 
 /// Converts bytes to text that is safe to show on a terminal, and back. Control characters and
 /// invisible characters are written as `\n`, `\t`, `\r` or `\xNN`, and a backslash as `\\`. Some
@@ -18,11 +20,11 @@ public final class ShownText {
     private ShownText() {}
 
     public static String of(Key key) {
-        return shown(key.isText(), key.text(), key.bytes());
+        return of(key.bytes());
     }
 
     public static String of(Value value) {
-        return shown(value.isText(), value.text(), value.bytes());
+        return of(value.bytes());
     }
 
     /// Returns text that somebody else may have chosen, such as a note or the name of a user.
@@ -41,16 +43,21 @@ public final class ShownText {
     /// Returns text as it is, even if it has several lines. Anything that is not text is returned
     /// in one escaped line.
     public static String block(Value value) {
-        String text = value.text();
-        return value.isText() && text.codePoints().allMatch(c -> c == '\n' || c == '\t' || isShown(c))
-                ? text
-                : of(value);
+        return Utf8.decode(value.bytes(), 0)
+                .filter(text -> text.codePoints().allMatch(c -> c == '\n' || c == '\t' || isShown(c)))
+                .orElseGet(() -> of(value));
     }
 
-    private static String shown(boolean isText, String text, byte[] bytes) {
+    /// Returns bytes as text, with U+FFFD in the place of what is not UTF-8.
+    public static String lossy(byte[] bytes) {
+        return new String(bytes, StandardCharsets.UTF_8);
+    }
+
+    public static String of(byte[] bytes) {
+        Optional<String> text = Utf8.decode(bytes, 0);
         StringBuilder shown = new StringBuilder();
-        if (isText) {
-            text.codePoints().forEach(c -> appendCharacter(shown, c));
+        if (text.isPresent()) {
+            text.get().codePoints().forEach(c -> appendCharacter(shown, c));
         } else {
             for (byte b : bytes) {
                 appendByte(shown, b);

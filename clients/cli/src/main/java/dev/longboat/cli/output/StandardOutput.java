@@ -1,7 +1,7 @@
 package dev.longboat.cli.output;
 
-import dev.longboat.client.Key;
-import dev.longboat.client.Value;
+import dev.longboat.api.Key;
+import dev.longboat.api.Value;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

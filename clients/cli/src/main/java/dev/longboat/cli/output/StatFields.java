@@ -1,8 +1,8 @@
 package dev.longboat.cli.output;
 
+import dev.longboat.api.PrefixHorizon;
 import dev.longboat.cli.language.Phrase;
-import dev.longboat.client.NodeState;
-import dev.longboat.client.PrefixHorizon;
+import dev.longboat.client.ClusterCalls.NodeState;
 import dev.longboat.client.ServerStat;
 import dev.longboat.client.SurveyCalls.WaitingRule;
 import java.time.Duration;

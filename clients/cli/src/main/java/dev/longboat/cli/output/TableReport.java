@@ -1,15 +1,15 @@
 package dev.longboat.cli.output;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyEvent;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.PrefixHorizon;
+import dev.longboat.api.WatchEvent;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.language.Words;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyEvent;
-import dev.longboat.client.KeyValue;
-import dev.longboat.client.KeyVersion;
-import dev.longboat.client.PrefixHorizon;
 import dev.longboat.client.ServerStat;
 import dev.longboat.client.SurveyCalls.WaitingRule;
-import dev.longboat.client.WatchEvent;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -183,7 +183,7 @@ public final class TableReport implements Report {
     }
 
     private String shown(KeyValue pair) {
-        return pair.valueOmitted() ? words.told("(too long to show)") : cut(ShownText.of(pair.value()));
+        return pair.value().isLoaded() ? cut(ShownText.of(pair.value())) : words.told("(too long to show)");
     }
 
     private static String cut(String value) {

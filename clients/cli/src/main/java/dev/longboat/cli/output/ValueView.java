@@ -1,6 +1,6 @@
 package dev.longboat.cli.output;
 
-import dev.longboat.client.Value;
+import dev.longboat.api.Value;
 import java.io.StringWriter;
 import java.util.HexFormat;
 import java.util.Locale;

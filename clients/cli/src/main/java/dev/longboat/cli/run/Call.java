@@ -1,5 +1,10 @@
 package dev.longboat.cli.run;
 
+import dev.longboat.api.Freshness;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.PrefixHorizon;
+import dev.longboat.api.Value;
 import dev.longboat.cli.contexts.Target;
 import dev.longboat.cli.language.Words;
 import dev.longboat.cli.output.OutputFormat;
@@ -11,16 +16,11 @@ import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.ProcessEnvironment;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.source.Backup;
+import dev.longboat.cli.source.GivenKeys;
 import dev.longboat.cli.source.KeySource;
 import dev.longboat.cli.source.ServerSource;
-import dev.longboat.client.Freshness;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyRange;
 import dev.longboat.client.LongboatClient;
-import dev.longboat.client.PrefixHorizon;
 import dev.longboat.client.Progress;
-import dev.longboat.client.SkippingCalls;
-import dev.longboat.client.Value;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -74,12 +74,12 @@ public record Call(
 
     /// Returns the parts of a range that are not left out.
     public List<KeyRange> kept(KeyRange keys) {
-        return keys.without(KeySource.prefixes(skipped));
+        return keys.without(leftOut());
     }
 
-    /// Returns the server's calls about the past, without what is left out.
-    public SkippingCalls skippingCalls() {
-        return client.survey().without(skipped);
+    /// Returns the prefixes that are left out.
+    public List<Key> leftOut() {
+        return KeySource.prefixes(skipped);
     }
 
     /// Returns the server's keys, also while a backup is read.
@@ -100,14 +100,23 @@ public record Call(
     }
 
     public Key key(String argument) {
-        return Key.of(bytes(argument));
+        return GivenKeys.key(bytes(argument));
+    }
+
+    public KeyRange prefix(String argument) {
+        return KeyRange.prefix(bytes(argument));
+    }
+
+    /// Returns a range that has no end if `to` is empty.
+    public KeyRange between(String from, String to) {
+        return GivenKeys.between(bytes(from), bytes(to));
     }
 
     public Value value(String argument) {
         return Value.wrap(bytes(argument));
     }
 
-    private byte[] bytes(String argument) {
+    public byte[] bytes(String argument) {
         return options.escapes() ? ShownText.bytes(argument) : argument.getBytes(StandardCharsets.UTF_8);
     }
 

@@ -1,5 +1,6 @@
 package dev.longboat.cli.run;
 
+import dev.longboat.api.BackupException;
 import dev.longboat.api.CorruptionException;
 import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.ResourceExhaustedException;
@@ -44,8 +45,12 @@ public record Failure(ExitCode code, Phrase phrase) {
                 new Failure(ExitCode.UNAVAILABLE, target.otherLogin().orElseThrow());
             case LongboatException known -> ofServer(known, meaning(known, target), target, words);
             case SweepStoppedException midway -> ofServer(midway.failure(), midway.phrase(), target, words);
-            case RevisionException _, InvalidRequestException _ ->
-                new Failure(ExitCode.REFUSED, Phrase.of("%s: %s", Phrase.of("refused"), said));
+            case InvalidRequestException unsent ->
+                new Failure(
+                        ExitCode.REFUSED,
+                        line(Phrase.of("refused"), unsent.reason().name(), said, words));
+            case RevisionException _ -> refusedByBackup(said);
+            case BackupException _ when failure.getCause() instanceof InvalidRequestException -> refusedByBackup(said);
             case CorruptionException _ -> new Failure(ExitCode.DAMAGED, Phrase.of("damaged: %s", said));
             case ResourceExhaustedException _ -> new Failure(ExitCode.EXHAUSTED, Phrase.of("no capacity: %s", said));
             case ContextException unusable -> new Failure(ExitCode.LOCAL_FILE, unusable.phrase());
@@ -60,17 +65,19 @@ public record Failure(ExitCode code, Phrase phrase) {
         };
     }
 
+    private static Failure refusedByBackup(String said) {
+        return new Failure(ExitCode.REFUSED, Phrase.of("%s: %s", Phrase.of("refused"), said));
+    }
+
     private static Failure ofServer(LongboatException failure, Phrase meaning, Target target, Words words) {
-        StringBuilder line = new StringBuilder(words.told(meaning));
-        String explained = words.meaning(failure.reason());
-        if (!explained.isEmpty()) {
-            line.append(": ").append(explained);
-        }
-        line.append(": ").append(withoutAddress(String.valueOf(failure.getMessage()), target));
-        if (!failure.reason().isEmpty()) {
-            line.append(" (").append(failure.reason()).append(')');
-        }
-        return new Failure(ExitCode.of(failure), Phrase.exactly(line.toString()));
+        String said = withoutAddress(String.valueOf(failure.getMessage()), target);
+        return new Failure(ExitCode.of(failure), line(meaning, failure.reason(), said, words));
+    }
+
+    private static Phrase line(Phrase meaning, String reason, String said, Words words) {
+        String explained = words.meaning(reason);
+        return Phrase.exactly(words.told(meaning) + (explained.isEmpty() ? "" : ": " + explained) + ": " + said
+                + (reason.isEmpty() ? "" : " (" + reason + ")"));
     }
 
     /// Removes the server's address from the beginning of the client's message. The line already

@@ -1,12 +1,12 @@
 package dev.longboat.cli.shell;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.RangeCursor;
+import dev.longboat.api.RangeQuery;
 import dev.longboat.cli.contexts.Target;
 import dev.longboat.client.ClientOptions;
-import dev.longboat.client.Key;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.RangeCursor;
-import dev.longboat.client.RangeQuery;
 import dev.longboat.client.Spreading;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,22 +1,19 @@
 package dev.longboat.cli.source;
 
-import dev.longboat.client.FolderPage;
-import dev.longboat.client.FolderQuery;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyEvent;
-import dev.longboat.client.KeyRange;
-import dev.longboat.client.KeyValue;
-import dev.longboat.client.KeyVersion;
-import dev.longboat.client.PrefixHorizon;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyEvent;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.View;
 import dev.longboat.client.Progress;
-import dev.longboat.client.RangeQuery;
-import dev.longboat.client.View;
-import java.io.ByteArrayInputStream;
+import dev.longboat.client.SurveyCalls.FolderPage;
+import dev.longboat.client.SurveyCalls.FolderQuery;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -44,12 +41,12 @@ public interface Backup extends KeySource, AutoCloseable {
 
     /// Opens the value of a key that the view sees.
     default InputStream openValue(Key key, View view) {
-        return new ByteArrayInputStream(get(key, view).orElseThrow().value().bytes());
+        return unread(key, view).orElseThrow().value().open();
     }
 
     @Override
-    default FolderPage folder(Key prefix, long revision, int limit, List<PrefixHorizon> skipped) {
-        return BackupFolder.firstPage(this, FolderQuery.of(prefix).at(revision).limit(limit), skipped);
+    default FolderPage folder(FolderQuery query) {
+        return BackupFolder.firstPage(this, query);
     }
 
     @Override
@@ -67,14 +64,15 @@ public interface Backup extends KeySource, AutoCloseable {
     @Override
     default Optional<KeyVersion> getStream(Key key, View view, OutputStream sink, Progress progress)
             throws IOException {
-        Optional<KeyValue> found =
-                first(RangeQuery.of(KeyRange.only(key)).in(view).withoutValues());
+        Optional<KeyValue> found = unread(key, view);
         if (found.isPresent()) {
-            try (InputStream value = openValue(key, view)) {
-                value.transferTo(sink);
-            }
+            found.get().value().writeTo(sink);
         }
         return found.map(KeyValue::version);
+    }
+
+    private Optional<KeyValue> unread(Key key, View view) {
+        return first(RangeQuery.of(KeyRange.only(key)).in(view).withoutValues());
     }
 
     /// Returns the first pair that a query selects.

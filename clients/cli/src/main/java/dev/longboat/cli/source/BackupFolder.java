@@ -1,16 +1,15 @@
 package dev.longboat.cli.source;
 
-import dev.longboat.client.FolderEntry;
-import dev.longboat.client.FolderPage;
-import dev.longboat.client.FolderQuery;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyEvent;
-import dev.longboat.client.KeyRange;
-import dev.longboat.client.KeyValue;
-import dev.longboat.client.PrefixHorizon;
-import dev.longboat.client.RangeQuery;
-import dev.longboat.client.Tally;
-import dev.longboat.client.View;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyEvent;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.Tally;
+import dev.longboat.api.View;
+import dev.longboat.client.SurveyCalls.FolderEntry;
+import dev.longboat.client.SurveyCalls.FolderPage;
+import dev.longboat.client.SurveyCalls.FolderQuery;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -24,18 +23,20 @@ final class BackupFolder {
     private static final int ENTRIES_MAX = 1000;
 
     private final FolderQuery query;
+    private final byte[] prefix;
     private final List<FolderEntry> entries = new ArrayList<>();
-    private Tally holds = new Tally(0, 0, true);
-    private Key next = Key.of("");
+    private Tally holds = Tally.NONE;
+    private Optional<Key> next = Optional.empty();
 
     private BackupFolder(FolderQuery query) {
         this.query = query;
+        this.prefix = query.prefix().map(Key::bytes).orElse(new byte[0]);
     }
 
-    static FolderPage firstPage(Backup backup, FolderQuery query, List<PrefixHorizon> skipped) {
+    static FolderPage firstPage(Backup backup, FolderQuery query) {
         BackupFolder folder = new BackupFolder(query);
-        RangeQuery keys = RangeQuery.of(new KeyRange.Prefix(query.prefix())).in(View.at(query.revision()));
-        try (Stream<KeyValue> pairs = backup.without(skipped).range(keys.withoutValues())) {
+        RangeQuery keys = RangeQuery.of(KeyRange.prefix(folder.prefix)).in(View.at(query.revision()));
+        try (Stream<KeyValue> pairs = new SkippingSource(backup, query.leftOut()).range(keys.withoutValues())) {
             pairs.forEachOrdered(folder::add);
         }
         long revision = query.revision() == 0 ? backup.revision() : query.revision();
@@ -43,33 +44,31 @@ final class BackupFolder {
     }
 
     private void add(KeyValue pair) {
-        holds = plus(holds, pair);
+        Tally one = new Tally(1, pair.version().valueBytes(), true);
+        holds = holds.plus(one);
         Optional<Key> inner = innerFolder(pair.key().bytes());
         if (!entries.isEmpty()
                 && entries.getLast() instanceof FolderEntry.Folder last
                 && inner.equals(Optional.of(last.prefix()))) {
-            entries.set(entries.size() - 1, new FolderEntry.Folder(last.prefix(), plus(last.holds(), pair), 0));
+            entries.set(
+                    entries.size() - 1,
+                    new FolderEntry.Folder(last.prefix(), last.holds().plus(one), 0));
         } else if (entries.size() < Math.min(query.limit(), ENTRIES_MAX)) {
             entries.add(
                     inner.isPresent()
-                            ? new FolderEntry.Folder(
-                                    inner.get(), new Tally(1, pair.version().valueBytes(), true), 0)
+                            ? new FolderEntry.Folder(inner.get(), one, 0)
                             : new FolderEntry.Leaf(new KeyEvent.Put(pair), FolderEntry.Since.SAME));
-        } else if (next.size() == 0) {
-            next = inner.orElse(pair.key());
+        } else if (next.isEmpty()) {
+            next = Optional.of(inner.orElse(pair.key()));
         }
     }
 
     private Optional<Key> innerFolder(byte[] key) {
-        for (int at = query.prefix().size(); at < key.length; at++) {
+        for (int at = prefix.length; at < key.length; at++) {
             if (key[at] == '/') {
-                return Optional.of(Key.of(Arrays.copyOf(key, at + 1)));
+                return Optional.of(GivenKeys.key(Arrays.copyOf(key, at + 1)));
             }
         }
         return Optional.empty();
-    }
-
-    private static Tally plus(Tally tally, KeyValue pair) {
-        return new Tally(tally.keys() + 1, tally.valueBytes() + pair.version().valueBytes(), true);
     }
 }

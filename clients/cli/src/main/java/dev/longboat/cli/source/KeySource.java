@@ -1,29 +1,27 @@
 package dev.longboat.cli.source;
 
-import dev.longboat.client.FolderPage;
-import dev.longboat.client.HistoryPage;
-import dev.longboat.client.HistoryQuery;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyRange;
-import dev.longboat.client.KeyValue;
-import dev.longboat.client.KeyVersion;
-import dev.longboat.client.PrefixHorizon;
+import dev.longboat.api.HistoryPage;
+import dev.longboat.api.HistoryQuery;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.PrefixHorizon;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.View;
 import dev.longboat.client.Progress;
-import dev.longboat.client.RangeQuery;
-import dev.longboat.client.View;
+import dev.longboat.client.SurveyCalls.FolderPage;
+import dev.longboat.client.SurveyCalls.FolderQuery;
 import dev.longboat.concurrent.JobQueue;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.security.DigestOutputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Keys and their past. Each method reads like the client's method of the same name. Confined to
-/// the main thread.
+/// Keys and their past. Each method reads like the client's method of the same name, so a value
+/// is loaded unless the query leaves it out. Confined to the main thread.
 public interface KeySource {
     long revisionAt(Instant time);
 
@@ -44,7 +42,7 @@ public interface KeySource {
     HistoryPage history(HistoryQuery query);
 
     /// Returns the first page of a folder, without deleted keys.
-    FolderPage folder(Key prefix, long revision, int limit, List<PrefixHorizon> skipped);
+    FolderPage folder(FolderQuery query);
 
     default List<PrefixHorizon> prefixHorizons() {
         return List.of();
@@ -54,7 +52,7 @@ public interface KeySource {
         return revision == 0
                 ? List.of()
                 : prefixHorizons().stream()
-                        .filter(it -> it.hasForgotten(keys, revision))
+                        .filter(it -> revision < it.oldestRevision() && keys.overlaps(it.keys()))
                         .toList();
     }
 
@@ -75,16 +73,5 @@ public interface KeySource {
     /// Returns a queue whose jobs are not decoded; empty for a snapshot of etcd, which has none.
     default Optional<JobQueue<byte[]>> queue(String name) {
         return Optional.empty();
-    }
-
-    /// Returns the SHA-256 of a value of any length.
-    default byte[] digest(Key key, View view) throws IOException {
-        try (DigestOutputStream sink =
-                new DigestOutputStream(OutputStream.nullOutputStream(), MessageDigest.getInstance("SHA-256"))) {
-            var _ = getStream(key, view, sink, Progress.SILENT);
-            return sink.getMessageDigest().digest();
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
     }
 }

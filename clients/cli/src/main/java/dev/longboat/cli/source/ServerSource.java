@@ -1,19 +1,20 @@
 package dev.longboat.cli.source;
 
-import dev.longboat.client.FolderPage;
-import dev.longboat.client.FolderQuery;
-import dev.longboat.client.HistoryPage;
-import dev.longboat.client.HistoryQuery;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyRange;
-import dev.longboat.client.KeyValue;
-import dev.longboat.client.KeyVersion;
+import dev.longboat.api.HistoryPage;
+import dev.longboat.api.HistoryQuery;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.PrefixHorizon;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.Value;
+import dev.longboat.api.View;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.PrefixHorizon;
 import dev.longboat.client.Progress;
-import dev.longboat.client.RangeQuery;
-import dev.longboat.client.View;
+import dev.longboat.client.SurveyCalls.FolderPage;
+import dev.longboat.client.SurveyCalls.FolderQuery;
 import dev.longboat.concurrent.Codec;
 import dev.longboat.concurrent.JobQueue;
 import java.io.IOException;
@@ -51,9 +52,13 @@ public record ServerSource(LongboatClient client) implements KeySource {
         return client.count(query);
     }
 
+    /// Also loads a value that is too long for one answer.
     @Override
     public Optional<KeyValue> get(Key key, View view) {
-        return client.get(key, view);
+        return client.get(key, view)
+                .map(pair -> pair.value().isLoaded()
+                        ? pair
+                        : new KeyValue(pair.version(), Value.wrap(pair.value().bytes())));
     }
 
     /// The keys are often neighbours, so one short range has most of them. It leaves out long
@@ -66,10 +71,11 @@ public record ServerSource(LongboatClient client) implements KeySource {
         }
         int limit = 2 * rest.size();
         List<KeyValue> span;
-        try (Stream<KeyValue> pairs = range(RangeQuery.of(new KeyRange.Between(rest.first(), rest.last()))
-                .in(view)
-                .limit(limit)
-                .valueBytesMax(NEIGHBOUR_BYTES_MAX))) {
+        try (Stream<KeyValue> pairs = range(
+                RangeQuery.of(KeyRange.between(rest.first().bytes(), rest.last().bytes()))
+                        .in(view)
+                        .limit(limit)
+                        .valueBytesMax(NEIGHBOUR_BYTES_MAX))) {
             span = pairs.toList();
         } catch (LongboatException.InvalidRequest _) {
             return getEach(rest, view); // A forgotten prefix may lie between the keys.
@@ -97,10 +103,8 @@ public record ServerSource(LongboatClient client) implements KeySource {
     }
 
     @Override
-    public FolderPage folder(Key prefix, long revision, int limit, List<PrefixHorizon> skipped) {
-        return client.survey()
-                .without(skipped)
-                .folder(FolderQuery.of(prefix).at(revision).limit(limit));
+    public FolderPage folder(FolderQuery query) {
+        return client.survey().folder(query);
     }
 
     @Override

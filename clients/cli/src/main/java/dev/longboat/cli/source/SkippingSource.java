@@ -1,16 +1,17 @@
 package dev.longboat.cli.source;
 
-import dev.longboat.client.FolderPage;
-import dev.longboat.client.HistoryPage;
-import dev.longboat.client.HistoryQuery;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyRange;
-import dev.longboat.client.KeyValue;
-import dev.longboat.client.KeyVersion;
-import dev.longboat.client.PrefixHorizon;
+import dev.longboat.api.HistoryPage;
+import dev.longboat.api.HistoryQuery;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.PrefixHorizon;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.View;
 import dev.longboat.client.Progress;
-import dev.longboat.client.RangeQuery;
-import dev.longboat.client.View;
+import dev.longboat.client.SurveyCalls.FolderPage;
+import dev.longboat.client.SurveyCalls.FolderQuery;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Instant;
@@ -83,8 +84,8 @@ record SkippingSource(KeySource whole, List<Key> skipped) implements KeySource {
     }
 
     @Override
-    public FolderPage folder(Key prefix, long revision, int limit, List<PrefixHorizon> leftOut) {
-        return whole.folder(prefix, revision, limit, leftOut);
+    public FolderPage folder(FolderQuery query) {
+        return whole.folder(query);
     }
 
     /// Reads one part after the other. The iterator of a `flatMap` would hold a whole part in

@@ -2,24 +2,26 @@ package dev.longboat.cli.source;
 
 import dev.longboat.api.BackupException;
 import dev.longboat.api.EventCursor;
+import dev.longboat.api.HistoryPage;
+import dev.longboat.api.HistoryQuery;
+import dev.longboat.api.InvalidRequestException;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyEvent;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.PrefixHorizon;
+import dev.longboat.api.RangeQuery;
 import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.StoreException;
+import dev.longboat.api.Value;
+import dev.longboat.api.View;
 import dev.longboat.backup.BackupCatalogue;
 import dev.longboat.backup.FinishedBackup;
 import dev.longboat.backup.StagedDirectory;
 import dev.longboat.backup.internal.MomentLostException;
 import dev.longboat.cli.output.ByteCount;
-import dev.longboat.client.HistoryPage;
-import dev.longboat.client.HistoryQuery;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyEvent;
-import dev.longboat.client.KeyRange;
-import dev.longboat.client.KeyValue;
-import dev.longboat.client.PrefixHorizon;
 import dev.longboat.client.Progress;
-import dev.longboat.client.RangeQuery;
-import dev.longboat.client.View;
 import dev.longboat.concurrent.Codec;
 import dev.longboat.concurrent.JobQueue;
 import dev.longboat.disk.Clock;
@@ -33,7 +35,6 @@ import dev.longboat.engine.StorePorts;
 import dev.longboat.engine.StoreVerifier;
 import dev.longboat.upgrade.Upgrade;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -55,7 +56,9 @@ public final class StoreBackup implements Backup {
     /// The space for what the store writes when it is opened.
     private static final long SPARE_BYTES = 16 << 20;
 
-    private static final int PAGE_EVENTS_MAX = 1000;
+    /// As the longest value to return, this leaves all of them out.
+    private static final long NO_VALUES = -1;
+
     private static final int PAGE_BYTES_MAX = 4 << 20;
 
     private final ScratchDisk disk;
@@ -160,7 +163,7 @@ public final class StoreBackup implements Backup {
 
     /// A revert leaves a key alone if its old version is lost, or had a lease.
     private long leftAloneByRevert(KeyRange keys, long revision) {
-        return store.foreseeRevert(EngineTypes.range(keys), revision).unknown();
+        return store.foreseeRevert(keys, revision).unknown();
     }
 
     @Override
@@ -180,9 +183,7 @@ public final class StoreBackup implements Backup {
 
     @Override
     public List<PrefixHorizon> prefixHorizons() {
-        return store.prefixHorizons().all().stream()
-                .map(it -> new PrefixHorizon(Key.of(it.prefix().bytes()), it.age(), it.oldestRevision()))
-                .toList();
+        return store.prefixHorizons().all();
     }
 
     @Override
@@ -197,22 +198,33 @@ public final class StoreBackup implements Backup {
 
     @Override
     public Stream<KeyValue> range(RangeQuery query) {
-        long valueBytesMax = query.keysOnly() ? EngineTypes.NO_VALUES : query.valueBytesMax();
-        return store.range(EngineTypes.query(query)).stream().map(pair -> EngineTypes.pair(pair, valueBytesMax));
+        return store.range(query).stream()
+                .map(pair -> listed(pair, query.keysOnly() ? NO_VALUES : query.valueBytesMax()));
+    }
+
+    /// Loads a value or leaves it out, wherever the store has it.
+    private static KeyValue listed(KeyValue pair, long valueBytesMax) {
+        return pair.version().valueBytes() > valueBytesMax
+                ? LeftOutValue.of(pair.version(), pair::value)
+                : new KeyValue(pair.version(), Value.wrap(pair.value().bytes()));
+    }
+
+    private static KeyEvent listed(KeyEvent event, long valueBytesMax) {
+        return event instanceof KeyEvent.Put(KeyValue pair) ? new KeyEvent.Put(listed(pair, valueBytesMax)) : event;
+    }
+
+    /// Refuses a key that no store can have.
+    private static Key checked(Key given) {
+        try {
+            return Key.of(given.bytes());
+        } catch (InvalidRequestException e) {
+            throw new BackupException(String.valueOf(e.getMessage()), e);
+        }
     }
 
     @Override
     public Optional<KeyValue> get(Key key, View view) {
-        return store.get(EngineTypes.key(key), EngineTypes.view(view))
-                .map(pair -> EngineTypes.pair(pair, Long.MAX_VALUE));
-    }
-
-    @Override
-    public InputStream openValue(Key key, View view) {
-        return store.get(EngineTypes.key(key), EngineTypes.view(view))
-                .orElseThrow()
-                .value()
-                .open();
+        return store.get(checked(key), view).map(pair -> listed(pair, Long.MAX_VALUE));
     }
 
     @Override
@@ -222,32 +234,30 @@ public final class StoreBackup implements Backup {
 
     @Override
     public HistoryPage history(HistoryQuery query) {
-        int limit = query.limit() == 0 ? PAGE_EVENTS_MAX : Math.min(query.limit(), PAGE_EVENTS_MAX);
-        long before = query.beforeRevision() == 0 ? Long.MAX_VALUE : query.beforeRevision();
+        var _ = checked(query.key());
+        HistoryPage whole = store.history(query);
         List<KeyEvent> page = new ArrayList<>();
         long bytes = 0;
-        try (Snapshot snapshot = store.snapshot(EngineTypes.view(query.view()))) {
-            for (var event : snapshot.history(EngineTypes.key(query.key()), before, limit + 1)) {
-                if (page.size() == limit || bytes > PAGE_BYTES_MAX) {
-                    return new HistoryPage(page, true);
-                }
-                page.add(EngineTypes.event(event, query.keysOnly() ? EngineTypes.NO_VALUES : PAGE_BYTES_MAX));
-                bytes += page.getLast() instanceof KeyEvent.Put(KeyValue pair)
-                        ? pair.version().valueBytes()
-                        : 0;
+        for (KeyEvent event : whole.events()) {
+            if (bytes > PAGE_BYTES_MAX) {
+                return new HistoryPage(page, true);
             }
+            page.add(listed(event, query.keysOnly() ? NO_VALUES : PAGE_BYTES_MAX));
+            bytes += event instanceof KeyEvent.Put(KeyValue pair)
+                    ? pair.version().valueBytes()
+                    : 0;
         }
-        return new HistoryPage(page, false);
+        return new HistoryPage(page, whole.more());
     }
 
     @Override
     public Stream<KeyEvent> lastEvents(KeyRange keys) {
         try (Snapshot snapshot = store.snapshot()) {
-            EventCursor events = snapshot.events(EngineTypes.range(keys), 0);
+            EventCursor events = snapshot.events(keys, 0);
             return Stream.generate(events::next)
                     .takeWhile(isThere -> isThere)
                     .map(_ -> {
-                        KeyEvent last = EngineTypes.event(events.current(), EngineTypes.NO_VALUES);
+                        KeyEvent last = listed(events.current(), NO_VALUES);
                         events.skipKey();
                         return last;
                     })

@@ -2,7 +2,7 @@ package dev.longboat.cli.output;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longboat.client.Value;
+import dev.longboat.api.Value;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,6 @@
 package dev.longboat.client.internal;
 
 import dev.longboat.client.ClusterCalls;
-import dev.longboat.client.Key;
 import dev.longboat.proto.internal.RecordingState;
 import java.util.Objects;
 import java.util.Optional;
@@ -27,10 +26,10 @@ public interface WriteBackCalls {
     RecordingState recording();
 
     /// Returns the prefix of the copied keys; empty unless the server can revert them in etcd.
-    Optional<Key> prefix();
+    Optional<byte[]> prefix();
 
     /// Fails unless the copy has all that etcd has below a prefix, within a few seconds.
-    void requireCurrent(Key prefix);
+    void requireCurrent(byte[] prefix);
 
     /// Passes an encoded `TxnRequest` on to etcd, and returns the encoded `TxnResponse`. It may
     /// compare, put and delete copied keys, and read up to 32 of them.

@@ -67,7 +67,7 @@ final class RevertOperations {
     private static void foresee(RevertRequest request, Responder responder) {
         int limit = (int) Math.min(Numbers.notNegative("items_limit", request.getItemsLimit()), ITEMS_MAX);
         Revert revert = wish(request, responder.store());
-        Preview preview = Preview.of(responder.store(), revert, skipped(request.getSkipPrefixesList()), limit);
+        Preview preview = Preview.of(responder.store(), revert, limit);
         RevertResponse.Builder response = response(preview.counts(), revert);
         PageBudget budget = new PageBudget(response.build().getSerializedSize());
         preview.items().stream()
@@ -79,7 +79,7 @@ final class RevertOperations {
 
     private static void carryOut(RevertRequest request, Responder responder) {
         Revert revert = wish(request, responder.store());
-        Reverted reverted = responder.store().revert(revert, skipped(request.getSkipPrefixesList()));
+        Reverted reverted = responder.store().revert(revert);
         Writing.tell(
                 responder,
                 () -> responder.done(Reply.of(response(reverted, revert).build())));
@@ -102,7 +102,12 @@ final class RevertOperations {
     private static Revert wish(RevertRequest request, GuardedStore store) {
         KeyRange keys = keys(request);
         long unchangedSince = Numbers.notNegative("unchanged_since", request.getUnchangedSince());
-        return new Revert(keys, revision(request, store), request.getKeepNewer(), unchangedSince);
+        return new Revert(
+                keys,
+                revision(request, store),
+                request.getKeepNewer(),
+                unchangedSince,
+                skipped(request.getSkipPrefixesList()));
     }
 
     private static KeyRange keys(RevertRequest request) {
@@ -182,11 +187,7 @@ final class RevertOperations {
             return;
         }
         turns.write(responder, () -> {
-            UndoBatch batch = responder
-                    .store()
-                    .undos()
-                    .without(skipped(request.getSkipPrefixesList()))
-                    .batch(undoOf(request));
+            UndoBatch batch = responder.store().undos().batch(undoOf(request));
             UndoBatchResponse.Builder response = UndoBatchResponse.newBuilder().setUndone(undoResponse(batch.undone()));
             batch.next().ifPresent(next -> response.setNext(ByteString.copyFrom(next.bytes())));
             Writing.tell(responder, () -> responder.done(Reply.of(response.build())));
@@ -195,8 +196,7 @@ final class RevertOperations {
 
     private static void foreseeUndo(UndoBatchRequest request, Responder responder) {
         int limit = (int) Math.min(Numbers.notNegative("items_limit", request.getItemsLimit()), ITEMS_MAX);
-        UndoPreview preview =
-                UndoPreview.of(responder.store(), undoOf(request), skipped(request.getSkipPrefixesList()), limit);
+        UndoPreview preview = UndoPreview.of(responder.store(), undoOf(request), limit);
         UndoBatchResponse.Builder response = UndoBatchResponse.newBuilder().setUndone(undoResponse(preview.counts()));
         PageBudget budget = new PageBudget(response.build().getSerializedSize());
         preview.items().stream()
@@ -210,7 +210,7 @@ final class RevertOperations {
         List<Revisions.Span> spans = request.getRevisionsList().stream()
                 .map(span -> new Revisions.Span(span.getFirst(), span.getLast()))
                 .toList();
-        return new Undo(new Revisions(spans), Keys.range(request.getRange()));
+        return new Undo(new Revisions(spans), Keys.range(request.getRange()), skipped(request.getSkipPrefixesList()));
     }
 
     private static UndoResponse undoResponse(Undone undone) {

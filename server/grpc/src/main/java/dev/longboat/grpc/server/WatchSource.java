@@ -5,7 +5,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
-import dev.longboat.api.WatchBatch;
+import dev.longboat.api.internal.PinnedBatch;
 import dev.longboat.calls.CallResources;
 import dev.longboat.calls.CallStatistics;
 import dev.longboat.calls.ConnectionBudget;
@@ -17,7 +17,7 @@ import dev.longboat.calls.Numbers;
 import dev.longboat.calls.ProgressReports;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.calls.Reply;
-import dev.longboat.engine.Watch;
+import dev.longboat.engine.StoreWatch;
 import dev.longboat.grpc.method.ReplySource;
 import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.proto.v1.KeyVersion;
@@ -44,10 +44,10 @@ public final class WatchSource implements ReplySource {
     private final CallStatistics statistics;
     private final WatchRequest request;
     private final Runnable signal;
-    private final Watch watch;
+    private final StoreWatch watch;
     private final ProgressReports.Series progress;
 
-    private @Nullable WatchBatch batch;
+    private @Nullable PinnedBatch batch;
     private long batchBytesMax = BATCH_BYTES;
     private long batchBytes;
     private int next;
@@ -118,7 +118,7 @@ public final class WatchSource implements ReplySource {
         if (draining.begun()) {
             throw new RefusedException(Failure.of(ErrorReason.SERVER_STOPPING, "the server is stopping"));
         }
-        WatchBatch left = batch;
+        PinnedBatch left = batch;
         if (left == null) {
             left = watch.pollPart(batchBytesMax);
             batchBytes = batchBytesMax;
@@ -172,14 +172,14 @@ public final class WatchSource implements ReplySource {
 
     /// Makes the first message of a watch from now on. It has no events, because callers wait for
     /// it only to know that the watch has begun.
-    private Reply beginning(WatchBatch first) {
+    private Reply beginning(PinnedBatch first) {
         long before = first.events().getFirst().revision() - 1;
         return said(WatchResponse.newBuilder().setRevision(before).build());
     }
 
     /// Makes a message of the next events, as many as fit, with the revision up to which everything
     /// has been told.
-    private Reply message(WatchBatch from) {
+    private Reply message(PinnedBatch from) {
         List<dev.longboat.api.WatchEvent> events = from.events();
         WatchResponse.Builder message = WatchResponse.newBuilder();
         long bytes = 0;
@@ -234,7 +234,7 @@ public final class WatchSource implements ReplySource {
     }
 
     private void letGo() {
-        WatchBatch left = batch;
+        PinnedBatch left = batch;
         batch = null;
         if (left != null) {
             left.close();

@@ -3,10 +3,10 @@ package dev.longboat.grpc.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.api.Key;
-import dev.longboat.api.WatchBatch;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.api.internal.PinnedBatch;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.engine.Watch;
+import dev.longboat.engine.StoreWatch;
 import dev.longboat.proto.v1.WatchRequest;
 import java.util.List;
 import java.util.Optional;
@@ -115,8 +115,8 @@ final class WatchSourceTest {
                 assertThat(watch.next()).isPresent();
             }
 
-            try (Watch other = service.store.watch(WatchQuery.prefix("k").from(2));
-                    WatchBatch batch = other.poll()) {
+            try (StoreWatch other = service.store.watch(WatchQuery.prefix("k").from(2));
+                    PinnedBatch batch = other.poll()) {
                 assertThat(batch.events()).as("keys in half of 128 KiB").hasSizeGreaterThan(25);
             } finally {
                 many.forEach(WatchSource::close);

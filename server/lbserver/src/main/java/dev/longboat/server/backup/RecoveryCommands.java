@@ -5,10 +5,8 @@ import dev.longboat.backup.internal.BackupIndex;
 import dev.longboat.disk.internal.Platform;
 import dev.longboat.s3.BackupLocation;
 import dev.longboat.server.config.BackupConfig;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Optional;
 
 /// Writes the commands that are advised after damage, so that a shell can run them as they are, in
@@ -27,8 +25,9 @@ public record RecoveryCommands(BackupConfig backups) {
 
     /// Returns the command that brings a missing key back; empty if the key cannot be typed.
     public Optional<String> revert(long backup, Key key) {
-        return Optional.of(key.text())
-                .filter(text -> Arrays.equals(text.getBytes(StandardCharsets.UTF_8), key.bytes()))
+        return Optional.of(key)
+                .filter(Key::isText)
+                .map(Key::text)
                 .filter(text -> text.chars().noneMatch(Character::isISOControl))
                 .map(text -> "lbclient revert --only-missing --yes --backup " + select(backup)
                         + (text.startsWith("-") ? " -- " : " ") + word(text));

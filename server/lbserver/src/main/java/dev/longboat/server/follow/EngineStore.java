@@ -10,20 +10,20 @@ import dev.longboat.api.KeyVersion;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Order;
+import dev.longboat.api.RangeCursor;
 import dev.longboat.api.RangeQuery;
 import dev.longboat.api.Retention;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
-import dev.longboat.api.WatchBatch;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.api.internal.PinnedBatch;
 import dev.longboat.engine.Caller;
-import dev.longboat.engine.RangeCursor;
 import dev.longboat.engine.Sequence;
 import dev.longboat.engine.Snapshot;
 import dev.longboat.engine.Store;
-import dev.longboat.engine.Watch;
+import dev.longboat.engine.StoreWatch;
 import dev.longboat.etcdproto.internal.copy.CopyStatus;
 import dev.longboat.etcdproto.internal.copy.CopyStore;
 import dev.longboat.etcdproto.internal.copy.Sides;
@@ -160,14 +160,14 @@ record EngineStore(Store store) implements CopyStore {
 
     @Override
     public Feed watch(ByteString prefix, long fromRevision) {
-        Watch watch = store.watch(WatchQuery.of(KeyRange.prefix(prefix.toByteArray()))
+        StoreWatch watch = store.watch(WatchQuery.of(KeyRange.prefix(prefix.toByteArray()))
                 .from(fromRevision)
                 .withPrevious());
         return new Feed(() -> next(watch), watch::close);
     }
 
-    private static Changes next(Watch watch) {
-        try (WatchBatch batch = watch.next(POLL)) {
+    private static Changes next(StoreWatch watch) {
+        try (PinnedBatch batch = watch.poll(POLL)) {
             return new Changes(batch.events().stream().map(EngineStore::change).toList(), batch.revision());
         }
     }

@@ -5,8 +5,8 @@ import com.google.protobuf.BytesValue;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.View;
-import dev.longboat.api.WatchBatch;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.api.internal.PinnedBatch;
 import dev.longboat.calls.CallResources;
 import dev.longboat.calls.Limits;
 import dev.longboat.calls.OneByOne;
@@ -14,7 +14,7 @@ import dev.longboat.calls.ReaderPool;
 import dev.longboat.calls.Reply;
 import dev.longboat.console.LiveCopies;
 import dev.longboat.engine.Store;
-import dev.longboat.engine.Watch;
+import dev.longboat.engine.StoreWatch;
 import dev.longboat.etcdproto.internal.copy.Checkpoint;
 import dev.longboat.etcdproto.internal.copy.CopiedKeys;
 import dev.longboat.etcdproto.internal.copy.CopyStatus;
@@ -106,9 +106,9 @@ public final class RecordingService implements BindableService {
     private boolean hasForeignChange(CopiedKeys keys, long checked) {
         long newest = store.revision();
         for (KeyRange range : LiveCopies.ranges(keys, KeyRange.all())) {
-            try (Watch watch = store.watch(WatchQuery.of(range).from(checked + 1))) {
+            try (StoreWatch watch = store.watch(WatchQuery.of(range).from(checked + 1))) {
                 for (long reached = checked; reached < newest; ) {
-                    try (WatchBatch batch = watch.poll()) {
+                    try (PinnedBatch batch = watch.poll()) {
                         if (batch.events().stream().anyMatch(it -> !putsCheckpoint(keys, it.revision()))) {
                             return true;
                         }

@@ -93,7 +93,7 @@ record KeptSettings(StoreSettings settings, TrimSettings trim, List<RetentionRul
                 rules.isEmpty()
                         ? "none"
                         : rules.stream()
-                                .map(rule -> rule.prefix().text() + "=" + text(rule.age()))
+                                .map(rule -> rule.prefix() + "=" + text(rule.age()))
                                 .collect(Collectors.joining(","));
             case DELETED_KEYS -> trim.dropsDeletedKeys() ? "drop" : "keep";
             case ETCD_HISTORY -> trim.compactedHistory().map(KeptSettings::text).orElse("all");

@@ -2,6 +2,9 @@ package dev.longboat.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.RetentionRule;
+import dev.longboat.api.StoreSettings;
 import dev.longboat.api.TrimSettings;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.SealedText;
@@ -23,6 +26,7 @@ import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -234,5 +238,13 @@ final class ClusterSetupTest {
         restart(n1, "ETCD_PORT=0");
 
         assertThat(store.trimSettings()).isEqualTo(TrimSettings.defaults());
+    }
+
+    @Test
+    void ruleForABinaryPrefix_isShownWithEscapes() {
+        RetentionRule rule = new RetentionRule(Key.of(new byte[] {(byte) 0xff}), Duration.ofHours(1));
+        KeptSettings kept = new KeptSettings(StoreSettings.defaults(), TrimSettings.defaults(), List.of(rule));
+
+        assertThat(kept.text(Setting.RETENTION_FOR)).isEqualTo("\\xff=1h");
     }
 }

@@ -1,10 +1,10 @@
 package dev.longboat.bench.backup;
 
-import dev.longboat.client.Key;
+import dev.longboat.api.Key;
+import dev.longboat.api.Operation;
+import dev.longboat.api.Value;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.Operation;
-import dev.longboat.client.Value;
 import dev.longboat.rig.Ports;
 import dev.longboat.rig.ServerProcess;
 import dev.longboat.rig.ServerSettings;

@@ -1,8 +1,8 @@
 package dev.longboat.bench.backup;
 
+import dev.longboat.api.RangeQuery;
 import dev.longboat.bench.load.Bytes;
 import dev.longboat.client.LongboatClient;
-import dev.longboat.client.RangeQuery;
 import dev.longboat.rig.Ports;
 import dev.longboat.rig.Scratch;
 import java.io.Closeable;

@@ -19,12 +19,16 @@ final class LmdbBatches implements BatchStore {
     private final Dbi<byte[]> pairs;
 
     LmdbBatches(Path directory) {
-        env = Env.create(ByteArrayProxy.PROXY_BA)
-                .setMapSize(MAP_BYTES)
-                .setMaxDbs(1)
-                .setMaxReaders(BatchOptions.THREADS_MAX + 1)
-                .open(directory.toFile());
-        pairs = env.openDbi("pairs", DbiFlags.MDB_CREATE);
+        env = Env.builder(ByteArrayProxy.PROXY_BA)
+                .mapSize(MAP_BYTES)
+                .maxDbs(1)
+                .maxReaders(BatchOptions.THREADS_MAX + 1)
+                .open(directory);
+        pairs = env.dbiBuilder()
+                .name("pairs")
+                .defaultComparator()
+                .flags(DbiFlags.MDB_CREATE)
+                .open();
     }
 
     @Override

@@ -1,13 +1,14 @@
 package dev.longboat.bench.batches;
 
 import dev.longboat.api.Key;
+import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
-import dev.longboat.api.RangeQuery;
+import dev.longboat.api.Order;
 import dev.longboat.api.Transaction;
-import dev.longboat.engine.RangeCursor;
+import dev.longboat.engine.Snapshot;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import java.nio.file.Path;
@@ -51,9 +52,10 @@ final class LongboatBatches implements BatchStore {
     @Override
     public void scan(byte[] from, long limit, BiConsumer<byte[], byte[]> reader) {
         KeyRange keys = from.length == 0 ? KeyRange.all() : KeyRange.from(from);
-        try (RangeCursor pairs = store.range(RangeQuery.of(keys).limit(limit))) {
-            while (pairs.hasNext()) {
-                KeyValue pair = pairs.next();
+        try (Snapshot snapshot = store.snapshot();
+                KeyCursor pairs = snapshot.range(keys, Order.ASCENDING)) {
+            for (long read = 0; (limit == 0 || read < limit) && pairs.next(); read++) {
+                KeyValue pair = pairs.current();
                 reader.accept(pair.key().bytes(), pair.value().bytes());
             }
         }

@@ -1,5 +1,6 @@
 package dev.longboat.bench.cluster;
 
+import dev.longboat.api.Freshness;
 import dev.longboat.bench.load.Clients;
 import dev.longboat.bench.load.Insistence;
 import dev.longboat.bench.load.LiveLine;
@@ -9,7 +10,6 @@ import dev.longboat.bench.load.Workload;
 import dev.longboat.bench.results.Grid;
 import dev.longboat.bench.results.Tables;
 import dev.longboat.client.ClientOptions;
-import dev.longboat.client.Freshness;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.rig.Cluster;
 import dev.longboat.rig.LongboatConnection;

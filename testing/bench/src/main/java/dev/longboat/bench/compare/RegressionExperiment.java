@@ -1,5 +1,6 @@
 package dev.longboat.bench.compare;
 
+import dev.longboat.api.Key;
 import dev.longboat.bench.load.Clients;
 import dev.longboat.bench.load.LiveLine;
 import dev.longboat.bench.load.Workload;
@@ -7,7 +8,6 @@ import dev.longboat.bench.results.Results;
 import dev.longboat.bench.results.Row;
 import dev.longboat.bench.results.Sheet;
 import dev.longboat.bench.systems.Contestant;
-import dev.longboat.client.Key;
 import dev.longboat.rig.Scratch;
 import dev.longboat.rig.ServerProcess;
 import dev.longboat.rig.ServerSettings;

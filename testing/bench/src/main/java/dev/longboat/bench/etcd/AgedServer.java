@@ -1,6 +1,6 @@
 package dev.longboat.bench.etcd;
 
-import dev.longboat.client.Key;
+import dev.longboat.api.Key;
 import dev.longboat.rig.Scratch;
 import dev.longboat.rig.ServerProcess;
 import java.io.Closeable;

@@ -1,8 +1,8 @@
 package dev.longboat.bench.etcd;
 
+import dev.longboat.api.Key;
 import dev.longboat.bench.load.Bytes;
 import dev.longboat.bench.load.ResidentMemory;
-import dev.longboat.client.Key;
 import dev.longboat.rig.EtcdApi;
 import dev.longboat.rig.MemoryLimit;
 import dev.longboat.rig.Scratch;

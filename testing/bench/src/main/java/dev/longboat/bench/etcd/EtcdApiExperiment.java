@@ -1,11 +1,11 @@
 package dev.longboat.bench.etcd;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.Value;
 import dev.longboat.bench.etcd.EtcdBenchmark.Load;
 import dev.longboat.bench.load.ResidentMemory;
 import dev.longboat.bench.results.Grid;
 import dev.longboat.bench.results.Tables;
-import dev.longboat.client.Key;
-import dev.longboat.client.Value;
 import dev.longboat.rig.Change;
 import dev.longboat.rig.Connection;
 import dev.longboat.rig.EtcdApi;

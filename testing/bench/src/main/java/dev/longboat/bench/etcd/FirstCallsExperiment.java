@@ -1,8 +1,8 @@
 package dev.longboat.bench.etcd;
 
+import dev.longboat.api.Key;
 import dev.longboat.bench.results.Grid;
 import dev.longboat.bench.results.Tables;
-import dev.longboat.client.Key;
 import dev.longboat.rig.Cluster;
 import dev.longboat.rig.EtcdApi;
 import dev.longboat.rig.EtcdCluster;

@@ -1,6 +1,6 @@
 package dev.longboat.bench.etcd;
 
-import dev.longboat.client.Key;
+import dev.longboat.api.Key;
 import dev.longboat.rig.Cluster;
 import dev.longboat.rig.EtcdApi;
 import dev.longboat.rig.EtcdCluster;

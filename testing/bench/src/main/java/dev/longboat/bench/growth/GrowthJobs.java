@@ -6,21 +6,21 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
+import dev.longboat.api.RangeCursor;
 import dev.longboat.api.Transaction;
-import dev.longboat.api.WatchBatch;
+import dev.longboat.api.Value;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.api.internal.PinnedBatch;
 import dev.longboat.bench.load.Dataset;
 import dev.longboat.bench.results.Row;
 import dev.longboat.bench.results.Tables;
-import dev.longboat.engine.RangeCursor;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.engine.Watch;
+import dev.longboat.engine.StoreWatch;
 import dev.longboat.rig.Scratch;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -198,11 +198,11 @@ final class GrowthJobs {
 
     /// Reads a watch from one revision through another. It must report the changes from number
     /// `first` on, all of them and in order.
-    private void follow(Store store, long from, long through, long first, Consumer<WatchBatch> afterBatch) {
+    private void follow(Store store, long from, long through, long first, Consumer<PinnedBatch> afterBatch) {
         long next = first;
-        try (Watch watch = store.watch(WatchQuery.prefix(pairs.prefix()).from(from))) {
+        try (StoreWatch watch = store.watch(WatchQuery.prefix(pairs.prefix()).from(from))) {
             for (long reached = 0; reached < through; ) {
-                try (WatchBatch batch = watch.poll()) {
+                try (PinnedBatch batch = watch.poll()) {
                     for (WatchEvent event : batch.events()) {
                         require(event instanceof WatchEvent.Put, "a watch reports a delete");
                         check(((WatchEvent.Put) event).now(), key(next), pairs, next);
@@ -228,7 +228,7 @@ final class GrowthJobs {
 
     private static void check(KeyValue found, Key key, Dataset dataset, long number) {
         if (!found.key().equals(key)
-                || !dataset.looksLikeValue(number, ByteBuffer.wrap(found.value().bytes()))) {
+                || !dataset.looksLikeValue(number, Value.wrap(found.value().bytes()))) {
             throw new IllegalStateException("expected value " + number + " of " + key + ", but got " + found);
         }
     }
@@ -300,7 +300,7 @@ final class GrowthJobs {
         private boolean sawEvents;
         private long lastNanos = System.nanoTime();
 
-        void sample(WatchBatch batch) {
+        void sample(PinnedBatch batch) {
             long nowNanos = System.nanoTime();
             boolean isFirst = !sawEvents && !batch.events().isEmpty();
             if (isFirst || nowNanos - lastNanos >= HEAP_SAMPLE_NANOS) {

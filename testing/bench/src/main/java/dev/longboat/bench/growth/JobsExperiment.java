@@ -1,6 +1,6 @@
 package dev.longboat.bench.growth;
 
-import dev.longboat.client.Key;
+import dev.longboat.api.Key;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.concurrent.Codec;
 import dev.longboat.concurrent.JobQueue;

@@ -1,12 +1,12 @@
 package dev.longboat.bench.growth;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.View;
 import dev.longboat.bench.load.Dataset;
 import dev.longboat.bench.load.Fill;
 import dev.longboat.bench.load.ResidentMemory;
-import dev.longboat.client.Key;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.Progress;
-import dev.longboat.client.View;
 import dev.longboat.rig.Connection;
 import dev.longboat.rig.RandomStream;
 import dev.longboat.rig.Scratch;

@@ -1,6 +1,9 @@
 package dev.longboat.bench.load;
 
-import dev.longboat.client.Value;
+import dev.longboat.api.Value;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -88,27 +91,39 @@ public final class Dataset {
         return value;
     }
 
-    /// Returns whether these bytes have the length, the start and the end of the value of pair `i`.
-    /// This check is cheap enough to be made for every answer.
-    public boolean looksLikeValue(long i, ByteBuffer found) {
-        if (found.remaining() != valueBytes) {
+    /// Returns whether a value has the length, the start and the end of the value of pair `i`. This
+    /// check copies only those, so it is cheap enough to be made for every answer.
+    public boolean looksLikeValue(long i, Value found) {
+        if (found.size() != valueBytes) {
             return false;
         }
-        long number = found.getLong(found.position());
+        long number = numberOf(found);
         int tail = Math.min(NUMBER_BYTES, valueBytes - NUMBER_BYTES);
         int end = windowOf(i) + valueBytes;
         return number == UNCHECKED
                 || (number == i
-                        && found.slice(found.limit() - tail, tail).equals(ByteBuffer.wrap(random, end - tail, tail)));
+                        && Arrays.equals(part(found, valueBytes - tail, tail), 0, tail, random, end - tail, end));
     }
 
     /// Throws unless a listed value looks like that of its key.
     public void check(String key, Value value) {
         long scattered = HexFormat.fromHexDigitsToLong(key, prefix.length(), prefix.length() + DIGITS);
-        ByteBuffer found = value.buffer();
-        long i = found.remaining() == valueBytes ? found.getLong(found.position()) : 0;
-        if (scatter(i) != scattered || !looksLikeValue(i, found)) {
+        long i = value.size() == valueBytes ? numberOf(value) : 0;
+        if (scatter(i) != scattered || !looksLikeValue(i, value)) {
             throw new IllegalStateException(key + " was listed with a wrong value");
+        }
+    }
+
+    private static long numberOf(Value value) {
+        return ByteBuffer.wrap(part(value, 0, NUMBER_BYTES)).getLong();
+    }
+
+    private static byte[] part(Value value, int offset, int length) {
+        try (InputStream bytes = value.open()) {
+            bytes.skipNBytes(offset);
+            return bytes.readNBytes(length);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

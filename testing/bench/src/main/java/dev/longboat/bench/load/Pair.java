@@ -24,7 +24,7 @@ public record Pair(Dataset dataset, long number) {
         if (found.isEmpty()) {
             throw new IllegalStateException("pair " + number + " is not there");
         }
-        if (!dataset.looksLikeValue(number, found.get().value().buffer())) {
+        if (!dataset.looksLikeValue(number, found.get().value())) {
             throw new IllegalStateException("pair " + number + " came back as " + found.get() + ", not as its value");
         }
     }

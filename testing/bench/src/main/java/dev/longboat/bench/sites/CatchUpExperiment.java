@@ -1,5 +1,6 @@
 package dev.longboat.bench.sites;
 
+import dev.longboat.api.RangeQuery;
 import dev.longboat.bench.load.Bytes;
 import dev.longboat.bench.load.Dataset;
 import dev.longboat.bench.load.Fill;
@@ -9,7 +10,6 @@ import dev.longboat.bench.load.Usage;
 import dev.longboat.bench.results.Grid;
 import dev.longboat.bench.results.Tables;
 import dev.longboat.client.LongboatClient;
-import dev.longboat.client.RangeQuery;
 import dev.longboat.labs.Labs;
 import dev.longboat.proto.v1.OtherSite;
 import dev.longboat.proto.v1.SiteStatus;

@@ -1,8 +1,8 @@
 package dev.longboat.bench.systems;
 
+import dev.longboat.api.Value;
 import dev.longboat.bench.load.Dataset;
 import dev.longboat.bench.load.Workload;
-import dev.longboat.client.Value;
 import dev.longboat.disk.AlignedBuffers;
 import dev.longboat.disk.DiskFile;
 import dev.longboat.disk.LinuxDisk;
@@ -100,7 +100,7 @@ final class BareDisk implements BlockingConnection {
 
     private void write(Value value) throws IOException {
         transfer(buffer -> {
-            buffer.put(value.buffer()).clear();
+            buffer.put(value.bytes()).clear();
             file.writeFully(buffer, next.getAndIncrement() % slots * slotBytes);
             if (way.mode == WriteMode.BUFFERED) {
                 file.sync(SyncKind.DATA);

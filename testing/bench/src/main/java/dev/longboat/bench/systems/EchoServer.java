@@ -1,9 +1,9 @@
 package dev.longboat.bench.systems;
 
 import com.google.protobuf.ByteString;
+import dev.longboat.api.Key;
 import dev.longboat.bench.load.Dataset;
 import dev.longboat.bench.load.Workload;
-import dev.longboat.client.Key;
 import dev.longboat.proto.keyvalue.GetRequest;
 import dev.longboat.proto.keyvalue.GetResponse;
 import dev.longboat.proto.keyvalue.KeyValueGrpc;

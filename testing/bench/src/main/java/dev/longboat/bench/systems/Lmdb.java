@@ -1,7 +1,7 @@
 package dev.longboat.bench.systems;
 
+import dev.longboat.api.Value;
 import dev.longboat.bench.load.Bytes;
-import dev.longboat.client.Value;
 import dev.longboat.rig.BlockingConnection;
 import dev.longboat.rig.Change;
 import java.nio.charset.StandardCharsets;
@@ -26,12 +26,16 @@ final class Lmdb implements BlockingConnection {
     private final GroupCommit group = new GroupCommit(this::commit);
 
     Lmdb(Path directory) {
-        env = Env.create(ByteArrayProxy.PROXY_BA)
-                .setMapSize(MAP_BYTES)
-                .setMaxDbs(1)
-                .setMaxReaders(256)
-                .open(directory.toFile());
-        pairs = env.openDbi("pairs", DbiFlags.MDB_CREATE);
+        env = Env.builder(ByteArrayProxy.PROXY_BA)
+                .mapSize(MAP_BYTES)
+                .maxDbs(1)
+                .maxReaders(256)
+                .open(directory);
+        pairs = env.dbiBuilder()
+                .name("pairs")
+                .defaultComparator()
+                .flags(DbiFlags.MDB_CREATE)
+                .open();
     }
 
     @Override

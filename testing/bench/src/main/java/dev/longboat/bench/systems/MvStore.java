@@ -1,6 +1,6 @@
 package dev.longboat.bench.systems;
 
-import dev.longboat.client.Value;
+import dev.longboat.api.Value;
 import dev.longboat.rig.BlockingConnection;
 import dev.longboat.rig.Change;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package dev.longboat.bench.systems;
 
+import dev.longboat.api.Key;
 import dev.longboat.api.Retention;
 import dev.longboat.bench.load.Clients;
 import dev.longboat.bench.load.Workload;
-import dev.longboat.client.Key;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.rig.Cluster;
@@ -171,7 +171,7 @@ public record Product(
         return library(
                 name,
                 () -> "dev.longboat.engine.Store of the build of " + launcher + ", with defaults",
-                directory -> EmbeddedEngine.of(launcher).open(directory));
+                directory -> new StoreConnection(EmbeddedEngine.of(launcher).open(directory)));
     }
 
     /// Returns this product, loaded in transactions of so many pairs if it is a server. All servers

@@ -1,7 +1,7 @@
 package dev.longboat.bench.systems;
 
+import dev.longboat.api.Value;
 import dev.longboat.bench.load.Bytes;
-import dev.longboat.client.Value;
 import dev.longboat.rig.BlockingConnection;
 import dev.longboat.rig.Change;
 import java.nio.charset.StandardCharsets;

@@ -1,11 +1,11 @@
 package dev.longboat.bench.systems;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
 import dev.longboat.bench.load.Workload;
 import dev.longboat.client.AccessCalls;
 import dev.longboat.client.ClientOptions;
 import dev.longboat.client.Grant;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyRange;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.Right;
 import dev.longboat.client.Role;

@@ -3,8 +3,8 @@ package dev.longboat.bench.load;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import dev.longboat.api.Value;
 import dev.longboat.bench.systems.Library;
-import dev.longboat.client.Value;
 import dev.longboat.rig.BlockingConnection;
 import dev.longboat.rig.Change;
 import java.nio.file.Path;

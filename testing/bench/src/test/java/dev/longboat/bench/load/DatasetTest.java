@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.longboat.client.Value;
-import java.nio.ByteBuffer;
+import dev.longboat.api.Value;
 import java.util.HashSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -36,15 +35,13 @@ final class DatasetTest {
 
     @Test
     void value_isThatOfItsNumberAlone_orACeilings() {
-        assertThat(DATASET.looksLikeValue(7, DATASET.value(7).buffer())).isTrue();
-        assertThat(DATASET.looksLikeValue(8, DATASET.value(7).buffer())).isFalse();
+        assertThat(DATASET.looksLikeValue(7, DATASET.value(7))).isTrue();
+        assertThat(DATASET.looksLikeValue(8, DATASET.value(7))).isFalse();
         byte[] torn = DATASET.value(7).bytes();
         torn[99] ^= 1;
-        assertThat(DATASET.looksLikeValue(7, ByteBuffer.wrap(torn))).isFalse();
-        assertThat(DATASET.looksLikeValue(7, ByteBuffer.wrap(Dataset.anyValue(100))))
-                .isTrue();
-        assertThat(DATASET.looksLikeValue(7, ByteBuffer.wrap(Dataset.anyValue(99))))
-                .isFalse();
+        assertThat(DATASET.looksLikeValue(7, Value.wrap(torn))).isFalse();
+        assertThat(DATASET.looksLikeValue(7, Value.wrap(Dataset.anyValue(100)))).isTrue();
+        assertThat(DATASET.looksLikeValue(7, Value.wrap(Dataset.anyValue(99)))).isFalse();
     }
 
     @Test

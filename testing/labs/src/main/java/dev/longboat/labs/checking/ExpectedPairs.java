@@ -1,6 +1,6 @@
 package dev.longboat.labs.checking;
 
-import dev.longboat.client.Value;
+import dev.longboat.api.Value;
 import dev.longboat.rig.Answer;
 import dev.longboat.rig.Change;
 import dev.longboat.rig.Connection;

@@ -1,6 +1,6 @@
 package dev.longboat.labs.checking;
 
-import dev.longboat.client.Value;
+import dev.longboat.api.Value;
 import java.util.Random;
 import java.util.SplittableRandom;
 

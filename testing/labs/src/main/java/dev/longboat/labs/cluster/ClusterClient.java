@@ -1,15 +1,15 @@
 package dev.longboat.labs.cluster;
 
-import dev.longboat.client.Commit;
-import dev.longboat.client.Condition;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyValue;
+import dev.longboat.api.Commit;
+import dev.longboat.api.Condition;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.Operation;
+import dev.longboat.api.OperationResult;
+import dev.longboat.api.Transaction;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.Operation;
-import dev.longboat.client.OperationResult;
 import dev.longboat.client.Session;
-import dev.longboat.client.Transaction;
 import dev.longboat.labs.checking.Tally;
 import dev.longboat.rig.Answer;
 import dev.longboat.rig.LongboatConnection;

@@ -1,9 +1,9 @@
 package dev.longboat.labs.cluster;
 
-import dev.longboat.client.KeyValue;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.Value;
+import dev.longboat.api.View;
 import dev.longboat.client.LongboatClient;
-import dev.longboat.client.Value;
-import dev.longboat.client.View;
 import dev.longboat.labs.checking.StampedValue;
 import java.util.SplittableRandom;
 
@@ -31,9 +31,9 @@ public record Version(String key, long revision, long write) {
     static Version of(KeyValue pair, LongboatClient client) {
         String key = pair.key().text();
         long revision = pair.version().revision();
-        Value value = pair.valueOmitted()
-                ? client.get(pair.key(), View.at(revision)).map(KeyValue::value).orElse(Value.EMPTY)
-                : pair.value();
+        Value value = pair.value().isLoaded()
+                ? pair.value()
+                : client.get(pair.key(), View.at(revision)).map(KeyValue::value).orElse(Value.EMPTY);
         long write = StampedValue.number(key, value).orElse(NO_WRITE);
         return new Version(key, revision, value.equals(value(key, write)) ? write : NO_WRITE);
     }

@@ -1,13 +1,13 @@
 package dev.longboat.labs.cluster;
 
+import dev.longboat.api.RangeCursor;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.View;
+import dev.longboat.api.Watch;
+import dev.longboat.api.WatchBatch;
+import dev.longboat.api.WatchEvent;
+import dev.longboat.api.WatchQuery;
 import dev.longboat.client.LongboatClient;
-import dev.longboat.client.RangeCursor;
-import dev.longboat.client.RangeQuery;
-import dev.longboat.client.View;
-import dev.longboat.client.Watch;
-import dev.longboat.client.WatchBatch;
-import dev.longboat.client.WatchEvent;
-import dev.longboat.client.WatchQuery;
 import dev.longboat.labs.checking.Tally;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package dev.longboat.labs.crash;
 
+import dev.longboat.api.RangeCursor;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.RangeCursor;
 import dev.longboat.labs.run.Findings;
 import dev.longboat.labs.run.LongboatSubject;
 import dev.longboat.labs.run.Subject;

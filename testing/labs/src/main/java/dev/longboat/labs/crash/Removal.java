@@ -1,10 +1,10 @@
 package dev.longboat.labs.crash;
 
-import dev.longboat.client.KeyRange;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.Sweep;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
 import dev.longboat.client.ServerStat;
-import dev.longboat.client.Sweep;
 import dev.longboat.labs.checking.ExpectedPairs;
 import dev.longboat.rig.Answer;
 import dev.longboat.rig.Connection;

@@ -1,6 +1,6 @@
 package dev.longboat.labs.crash;
 
-import dev.longboat.client.Value;
+import dev.longboat.api.Value;
 import dev.longboat.labs.checking.ExpectedPairs;
 import dev.longboat.labs.checking.Ledger;
 import dev.longboat.labs.checking.Tally;

@@ -1,7 +1,7 @@
 package dev.longboat.labs.damage;
 
 import dev.longboat.client.ClientOptions;
-import dev.longboat.client.ClusterStatus;
+import dev.longboat.client.ClusterCalls.ClusterStatus;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
 import dev.longboat.client.ScrubReport;

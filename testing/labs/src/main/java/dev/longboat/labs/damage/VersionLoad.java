@@ -1,14 +1,14 @@
 package dev.longboat.labs.damage;
 
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyValue;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.Operation;
+import dev.longboat.api.RangeCursor;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.Value;
+import dev.longboat.api.View;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.Operation;
-import dev.longboat.client.RangeCursor;
-import dev.longboat.client.RangeQuery;
-import dev.longboat.client.Value;
-import dev.longboat.client.View;
 import dev.longboat.labs.checking.StampedValue;
 import dev.longboat.labs.checking.Tally;
 import java.util.ArrayList;

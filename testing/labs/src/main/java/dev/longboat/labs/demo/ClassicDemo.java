@@ -1,9 +1,9 @@
 package dev.longboat.labs.demo;
 
-import dev.longboat.client.ClusterStatus;
+import dev.longboat.client.ClusterCalls.ClusterStatus;
+import dev.longboat.client.ClusterCalls.NodeState;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.NodeState;
 import dev.longboat.labs.checking.Durations;
 import dev.longboat.labs.checking.Reason;
 import dev.longboat.labs.checking.Tally;

@@ -1,6 +1,6 @@
 package dev.longboat.labs.demo;
 
-import dev.longboat.client.Key;
+import dev.longboat.api.Key;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.ServerStat;
 import dev.longboat.labs.checking.Tally;

@@ -1,7 +1,7 @@
 package dev.longboat.labs.demo;
 
+import dev.longboat.api.Value;
 import dev.longboat.client.ClientOptions;
-import dev.longboat.client.Value;
 import dev.longboat.labs.checking.ExpectedPairs;
 import dev.longboat.labs.checking.StampedValue;
 import dev.longboat.rig.Answer;

@@ -1,9 +1,10 @@
 package dev.longboat.labs.hostile;
 
 import com.google.protobuf.ByteString;
-import dev.longboat.client.Operation;
-import dev.longboat.client.Transaction;
-import dev.longboat.client.Value;
+import dev.longboat.api.Key;
+import dev.longboat.api.Operation;
+import dev.longboat.api.Transaction;
+import dev.longboat.api.Value;
 import dev.longboat.labs.hostile.abusive.BrokenUploads;
 import dev.longboat.labs.hostile.abusive.DroppedCalls;
 import dev.longboat.labs.hostile.abusive.HeavyCalls;
@@ -347,8 +348,8 @@ record AbuseKind(String name, String words, Intensity.Scale scale, AbuseSetup se
     }
 
     private static Transaction overwriting(int client, int bytes) {
-        return Transaction.of(Operation.put(
-                dev.longboat.client.Key.of(HostileKeys.PREFIX + "overwritten/" + client), Value.wrap(new byte[bytes])));
+        return Transaction.of(
+                Operation.put(Key.of(HostileKeys.PREFIX + "overwritten/" + client), Value.wrap(new byte[bytes])));
     }
 
     private static Transaction longKeys(int client, int turn, int bytes) {

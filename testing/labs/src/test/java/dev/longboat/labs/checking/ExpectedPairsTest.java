@@ -2,7 +2,7 @@ package dev.longboat.labs.checking;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longboat.client.Value;
+import dev.longboat.api.Value;
 import dev.longboat.rig.Answer;
 import dev.longboat.rig.Change;
 import dev.longboat.rig.Connection;

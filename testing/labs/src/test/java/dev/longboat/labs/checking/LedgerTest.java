@@ -2,7 +2,7 @@ package dev.longboat.labs.checking;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longboat.client.Value;
+import dev.longboat.api.Value;
 import dev.longboat.rig.Change;
 import java.util.List;
 import java.util.stream.Stream;

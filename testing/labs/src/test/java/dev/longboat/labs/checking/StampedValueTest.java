@@ -2,7 +2,8 @@ package dev.longboat.labs.checking;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longboat.client.Value;
+import dev.longboat.api.Value;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
@@ -12,7 +13,7 @@ final class StampedValueTest {
     void wholeValue_isThatOfItsKeyAlone() {
         for (long number = 1; number < 200; number++) {
             Value value = StampedValue.of("a/key", number, 4096);
-            assertThat(value.text()).startsWith("a/key\n" + number + "\n");
+            assertThat(value.bytes()).startsWith(("a/key\n" + number + "\n").getBytes(StandardCharsets.UTF_8));
             assertThat(StampedValue.isWhole("a/key", value, 4096)).isTrue();
             assertThat(StampedValue.isWhole("a/kez", value, 4096)).isFalse();
         }

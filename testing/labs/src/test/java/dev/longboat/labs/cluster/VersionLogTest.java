@@ -2,11 +2,11 @@ package dev.longboat.labs.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longboat.client.Key;
+import dev.longboat.api.Key;
+import dev.longboat.api.Value;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.MemoryServer;
 import dev.longboat.client.TestClients;
-import dev.longboat.client.Value;
 import dev.longboat.labs.checking.Tally;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;

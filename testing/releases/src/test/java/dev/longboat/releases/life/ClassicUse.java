@@ -2,8 +2,8 @@ package dev.longboat.releases.life;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longboat.client.KeyValue;
-import dev.longboat.client.Value;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.Value;
 import dev.longboat.rig.Answer;
 import dev.longboat.rig.Change;
 import dev.longboat.rig.Connection;

@@ -3,7 +3,7 @@ package dev.longboat.releases.life;
 import static dev.longboat.releases.life.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longboat.client.Operation;
+import dev.longboat.api.Operation;
 import java.io.IOException;
 import java.util.stream.IntStream;
 

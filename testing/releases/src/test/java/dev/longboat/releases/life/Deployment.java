@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.client.ClientOptions;
-import dev.longboat.client.HealthCondition;
+import dev.longboat.client.ClusterCalls.HealthCondition;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.releases.Build;
 import dev.longboat.releases.Processes;

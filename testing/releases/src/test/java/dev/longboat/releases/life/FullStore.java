@@ -3,7 +3,7 @@ package dev.longboat.releases.life;
 import static dev.longboat.releases.life.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longboat.client.HealthCondition;
+import dev.longboat.client.ClusterCalls.HealthCondition;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.util.Optional;

@@ -4,9 +4,9 @@ import static dev.longboat.releases.life.Waits.answered;
 import static dev.longboat.releases.life.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longboat.client.Lifetime;
+import dev.longboat.api.Lifetime;
+import dev.longboat.api.Operation;
 import dev.longboat.client.LongboatClient;
-import dev.longboat.client.Operation;
 import dev.longboat.concurrent.FencedLock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,12 +45,13 @@ record LeaseUse() implements Use {
             FencedLock held = locks.get(pass);
             eventually(() -> holder.get(prefix));
             if (fate.isLost(round)) {
-                cell.refused(Reason.AFTER_THE_BACKUP, "LEASE_NOT_FOUND", () -> holder.renew(leases.get(pass)));
+                assertThat(holder.renew(leases.get(pass))).isEmpty();
+                cell.refused(Reason.AFTER_THE_BACKUP);
                 eventually(() -> assertThat(held.isHeld())
                         .as("a lock that the store lacks is held")
                         .isFalse());
             } else {
-                assertThat(holder.renew(leases.get(pass))).isEqualTo(HOUR);
+                assertThat(holder.renew(leases.get(pass))).contains(HOUR);
                 holder.revoke(leases.get(pass));
                 assertThat(held.isHeld()).as("the lock is held").isTrue();
                 assertThat(store.client().tryLock(folder + "lock", Duration.ZERO))

@@ -3,8 +3,8 @@ package dev.longboat.releases.life;
 import static dev.longboat.releases.life.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longboat.client.HistoryQuery;
-import dev.longboat.client.Key;
+import dev.longboat.api.HistoryQuery;
+import dev.longboat.api.Key;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;

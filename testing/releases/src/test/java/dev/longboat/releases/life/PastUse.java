@@ -2,10 +2,10 @@ package dev.longboat.releases.life;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longboat.client.HistoryQuery;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyEvent;
-import dev.longboat.client.View;
+import dev.longboat.api.HistoryQuery;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyEvent;
+import dev.longboat.api.View;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -3,8 +3,8 @@ package dev.longboat.releases.life;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.api.Key;
-import dev.longboat.client.Operation;
-import dev.longboat.client.PrefixHorizon;
+import dev.longboat.api.Operation;
+import dev.longboat.api.PrefixHorizon;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import java.io.IOException;

@@ -3,9 +3,9 @@ package dev.longboat.releases.life;
 import static dev.longboat.releases.life.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longboat.api.RangeCursor;
 import dev.longboat.client.ClientOptions;
 import dev.longboat.client.LongboatClient;
-import dev.longboat.client.RangeCursor;
 import dev.longboat.rig.Mosquitto;
 import dev.longboat.rig.Ports;
 import dev.longboat.testkit.Installed;

@@ -2,10 +2,10 @@ package dev.longboat.releases.life;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longboat.api.Watch;
+import dev.longboat.api.WatchEvent;
+import dev.longboat.api.WatchQuery;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.Watch;
-import dev.longboat.client.WatchEvent;
-import dev.longboat.client.WatchQuery;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,9 +1,10 @@
 package dev.longboat.cli.source.etcd;
 
 import dev.longboat.api.BackupException;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyRange;
-import dev.longboat.client.KeyVersion;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.cli.source.GivenKeys;
 import dev.longboat.disk.FileErrors;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -199,20 +201,17 @@ final class ChangeIndex implements AutoCloseable {
     }
 
     private Key key(long index) {
-        return Key.of(keyOf(rowAt(index)));
+        return GivenKeys.key(keyOf(rowAt(index)));
     }
 
     /// Returns the newest change of each key up to a revision.
     Stream<KeyChange> newest(KeyRange keys, long revision, boolean reverse) {
-        if (keys instanceof KeyRange.Between between && between.single().isPresent()) {
-            return history(between.from(), revision).limit(1);
+        Optional<Key> single = keys.single();
+        if (single.isPresent()) {
+            return history(single.get(), revision).limit(1);
         }
-        LongStream indexes = switch (keys) {
-            case KeyRange.Prefix(Key prefix) ->
-                span(after(prefix, 0), first(i -> key(i).compareTo(prefix) > 0 && !key(i).startsWith(prefix)), reverse);
-            case KeyRange.Between(Key from, Key to) ->
-                span(after(from, 0), to.size() == 0 ? count : after(to, 0), reverse);
-        };
+        long end = keys.end().map(to -> after(GivenKeys.key(to), 0)).orElse(count);
+        LongStream indexes = span(after(GivenKeys.key(keys.first()), 0), end, reverse);
         return indexes.filter(i -> revision(i) <= revision)
                 .filter(i -> i + 1 == count || revision(i + 1) > revision || !hasSameKey(i, i + 1))
                 .mapToObj(this::get);

@@ -2,19 +2,20 @@ package dev.longboat.cli.source.etcd;
 
 import dev.longboat.api.BackupException;
 import dev.longboat.api.CorruptionException;
+import dev.longboat.api.HistoryPage;
+import dev.longboat.api.HistoryQuery;
+import dev.longboat.api.KeyEvent;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.RangeQuery;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.StoreException;
+import dev.longboat.api.Value;
+import dev.longboat.api.View;
 import dev.longboat.cli.source.Backup;
+import dev.longboat.cli.source.LeftOutValue;
 import dev.longboat.cli.source.ScratchDisk;
-import dev.longboat.client.HistoryPage;
-import dev.longboat.client.HistoryQuery;
-import dev.longboat.client.KeyEvent;
-import dev.longboat.client.KeyRange;
-import dev.longboat.client.KeyValue;
-import dev.longboat.client.KeyVersion;
-import dev.longboat.client.RangeQuery;
-import dev.longboat.client.Value;
-import dev.longboat.client.View;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.FileErrors;
 import java.io.IOException;
@@ -37,7 +38,6 @@ import java.util.stream.Stream;
 public final class EtcdSnapshot implements Backup {
     private static final int PAGE_EVENTS_MAX = 1000;
     private static final long PAGE_BYTES = 8 << 20;
-    private static final Value OMITTED = Value.wrap(new byte[0]);
 
     private final FileChannel channel;
     private final SnapshotFile file;
@@ -189,8 +189,12 @@ public final class EtcdSnapshot implements Backup {
     }
 
     private KeyValue pair(KeyChange put, boolean omitsValue) {
+        return omitsValue ? LeftOutValue.of(put.version(), () -> value(put)) : new KeyValue(put.version(), value(put));
+    }
+
+    private Value value(KeyChange put) {
         try {
-            return new KeyValue(put.version(), omitsValue ? OMITTED : file.value(put), omitsValue);
+            return file.value(put);
         } catch (IOException e) {
             throw failure(e);
         }

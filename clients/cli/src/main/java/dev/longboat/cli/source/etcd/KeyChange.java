@@ -1,6 +1,6 @@
 package dev.longboat.cli.source.etcd;
 
-import dev.longboat.client.KeyVersion;
+import dev.longboat.api.KeyVersion;
 
 /// A put or a delete in a snapshot of etcd, without the value. Immutable.
 ///

@@ -7,9 +7,9 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.longboat.api.BackupException;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyVersion;
-import dev.longboat.client.Value;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.Value;
+import dev.longboat.cli.source.GivenKeys;
 import dev.longboat.etcdproto.KeyValue;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -175,7 +175,7 @@ final class SnapshotFile {
         }
         int subRevision = (int) ByteBuffer.wrap(entry.key()).getLong(Long.BYTES + 1);
         KeyVersion version = new KeyVersion(
-                Key.of(pair.getKey().toByteArray()),
+                GivenKeys.key(pair.getKey()),
                 revision,
                 subRevision,
                 pair.getCreateRevision(),

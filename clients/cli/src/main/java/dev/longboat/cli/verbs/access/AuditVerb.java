@@ -6,7 +6,7 @@ import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
-import dev.longboat.client.AuditEvent;
+import dev.longboat.client.AccessCalls.AuditEvent;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;

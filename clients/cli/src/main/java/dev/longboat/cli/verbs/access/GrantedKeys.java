@@ -1,16 +1,14 @@
 package dev.longboat.cli.verbs.access;
 
+import dev.longboat.api.KeyRange;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.client.Grant;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyRange;
 import dev.longboat.client.Right;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 
 /// The words for the keys of a grant: `all`, `key:KEY`, `prefix:PREFIX` or `range:FROM..TO`. In a
 /// range, an empty TO is the end of the store. Immutable; holds nothing.
@@ -38,18 +36,17 @@ public final class GrantedKeys {
     /// @param place the option with the word
     static KeyRange of(Call call, String place, String word) {
         if (word.equals(ALL)) {
-            return KeyRange.prefix("");
+            return KeyRange.all();
         }
         if (word.startsWith(KEY) && word.length() > KEY.length()) {
             return KeyRange.only(call.key(word.substring(KEY.length())));
         }
         if (word.startsWith(PREFIX) && word.length() > PREFIX.length()) {
-            return new KeyRange.Prefix(call.key(word.substring(PREFIX.length())));
+            return call.prefix(word.substring(PREFIX.length()));
         }
         int to = word.indexOf(TO, RANGE.length());
         if (word.startsWith(RANGE) && to >= 0 && !word.equals(RANGE + TO)) {
-            return new KeyRange.Between(
-                    call.key(word.substring(RANGE.length(), to)), call.key(word.substring(to + TO.length())));
+            return call.between(word.substring(RANGE.length(), to), word.substring(to + TO.length()));
         }
         throw new UsageException(
                 "%s: keys are all, key:KEY, prefix:PREFIX or range:FROM..TO, and not '%s'", place, word);
@@ -57,15 +54,13 @@ public final class GrantedKeys {
 
     /// Returns the word for these keys. Bytes that are not text are escaped, as in tables.
     static String shown(KeyRange keys) {
-        return switch (keys) {
-            case KeyRange.Prefix(Key prefix) -> prefix.size() == 0 ? ALL : PREFIX + ShownText.of(prefix);
-            case KeyRange.Between between -> {
-                Optional<Key> single = between.single();
-                yield single.isPresent()
-                        ? KEY + ShownText.of(single.get())
-                        : RANGE + ShownText.of(between.from()) + TO + ShownText.of(between.to());
-            }
-        };
+        String first = ShownText.of(keys.first());
+        if (keys.isPrefix()) {
+            return first.isEmpty() ? ALL : PREFIX + first;
+        }
+        return keys.single().isPresent()
+                ? KEY + first
+                : RANGE + first + TO + keys.end().map(ShownText::of).orElse("");
     }
 
     /// Returns the name of a right as the options spell it.
@@ -76,21 +71,5 @@ public final class GrantedKeys {
     /// Returns a grant as the option that gives it: `--read prefix:app/`.
     public static String option(Grant grant) {
         return "--" + right(grant) + " " + shown(grant.keys());
-    }
-
-    /// Returns whether two grants give the same right on the same keys. Their words may differ: a
-    /// server that was given `range:a..b` calls it `prefix:a`.
-    static boolean areSame(Grant one, Grant other) {
-        return one.right() == other.right() && stored(one.keys()).equals(stored(other.keys()));
-    }
-
-    private static dev.longboat.api.KeyRange stored(KeyRange keys) {
-        return switch (keys) {
-            case KeyRange.Prefix(Key prefix) -> dev.longboat.api.KeyRange.prefix(prefix.bytes());
-            case KeyRange.Between(Key from, Key to) ->
-                to.size() == 0
-                        ? dev.longboat.api.KeyRange.from(from.bytes())
-                        : dev.longboat.api.KeyRange.between(from.bytes(), to.bytes());
-        };
     }
 }

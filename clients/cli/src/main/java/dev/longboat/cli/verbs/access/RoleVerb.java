@@ -1,5 +1,6 @@
 package dev.longboat.cli.verbs.access;
 
+import dev.longboat.api.KeyRange;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.Records;
 import dev.longboat.cli.process.ExitCode;
@@ -7,11 +8,10 @@ import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.client.AccessCalls;
+import dev.longboat.client.AccessCalls.User;
 import dev.longboat.client.Grant;
-import dev.longboat.client.KeyRange;
 import dev.longboat.client.Right;
 import dev.longboat.client.Role;
-import dev.longboat.client.User;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +42,7 @@ import picocli.CommandLine.Parameters;
         })
 public final class RoleVerb implements Verb {
     /// The role that every server has, and does not list.
-    private static final Role ROOT = new Role("root", List.of(new Grant(Right.ADMIN, KeyRange.prefix(""))));
+    private static final Role ROOT = new Role("root", List.of(new Grant(Right.ADMIN, KeyRange.all())));
 
     /// The name of etcd's permission to write without reading.
     private static final String WRITE_ONLY = "write-only";
@@ -188,7 +188,7 @@ public final class RoleVerb implements Verb {
 
     private static List<Grant> without(List<Grant> grants, List<Grant> others) {
         return grants.stream()
-                .filter(grant -> others.stream().noneMatch(other -> GrantedKeys.areSame(grant, other)))
+                .filter(grant -> others.stream().noneMatch(grant::equals))
                 .toList();
     }
 

@@ -5,8 +5,8 @@ import dev.longboat.cli.output.Records;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
+import dev.longboat.client.AccessCalls.WhoAmI;
 import dev.longboat.client.Grant;
-import dev.longboat.client.WhoAmI;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 

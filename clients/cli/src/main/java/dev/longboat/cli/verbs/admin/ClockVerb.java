@@ -5,7 +5,7 @@ import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
-import dev.longboat.client.ClockReading;
+import dev.longboat.client.ClockCalls.ClockReading;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -8,7 +8,7 @@ import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.client.ClusterCalls;
-import dev.longboat.client.ClusterChanged;
+import dev.longboat.client.ClusterCalls.ClusterChanged;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -7,7 +7,7 @@ import dev.longboat.cli.output.Records;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
-import dev.longboat.client.ReplicaComparison;
+import dev.longboat.client.ClusterCalls.ReplicaComparison;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;

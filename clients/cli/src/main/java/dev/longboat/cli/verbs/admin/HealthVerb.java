@@ -8,7 +8,7 @@ import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
-import dev.longboat.client.HealthCondition;
+import dev.longboat.client.ClusterCalls.HealthCondition;
 import dev.longboat.client.LongboatException;
 import java.io.IOException;
 import java.util.List;

@@ -4,8 +4,8 @@ import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
+import dev.longboat.client.ClusterCalls.NodeState;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.NodeState;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 

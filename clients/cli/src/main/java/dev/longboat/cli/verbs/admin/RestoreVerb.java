@@ -168,7 +168,7 @@ public final class RestoreVerb implements LocalVerb {
                 StoreRestore.restoreAsOfSkippingForgotten(backup, data, time.get(), distance, progress, leftOut::add);
         leftOut.forEach(prefix -> call.say(
                 "'%s' is left out, because its history begins later; its keys are those of the backup",
-                ShownText.of(prefix.text())));
+                ShownText.of(ShownText.lossy(prefix.bytes()))));
         if (!leftOut.isEmpty()) {
             SkipOption.warnOfParts(call);
         }

@@ -9,10 +9,10 @@ import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.access.GrantedKeys;
 import dev.longboat.cli.verbs.history.ConflictTable;
-import dev.longboat.client.BroughtBack;
-import dev.longboat.client.ConflictPage;
 import dev.longboat.client.Grant;
 import dev.longboat.client.SiteCalls;
+import dev.longboat.client.SiteCalls.BroughtBack;
+import dev.longboat.client.SiteCalls.ConflictPage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -145,7 +145,7 @@ public final class SiteVerb implements Verb {
             case remove -> changed(call, retire ? sites.retire(word(0, "NAME")) : sites.remove(word(0, "NAME")));
             case recover -> changed(call, sites.recover(word(0, "NAME")));
             case publish -> changed(call, sites.publish());
-            case conflicts -> conflicts(call, sites.conflicts(call.key(words.isEmpty() ? "" : words.getFirst())));
+            case conflicts -> conflicts(call, sites.conflicts(call.bytes(words.isEmpty() ? "" : words.getFirst())));
             case bring_back -> broughtBack(call, sites.bringBack(call.key(word(0, "KEY")), word(1, "SITE"), meant));
         };
     }

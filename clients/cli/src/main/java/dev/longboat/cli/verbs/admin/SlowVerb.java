@@ -1,5 +1,6 @@
 package dev.longboat.cli.verbs.admin;
 
+import dev.longboat.api.Value;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.Records;
 import dev.longboat.cli.process.ExitCode;
@@ -7,8 +8,7 @@ import dev.longboat.cli.process.TimeoutConverter;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
-import dev.longboat.client.Key;
-import dev.longboat.client.SlowCall;
+import dev.longboat.client.MonitorCalls.SlowCall;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -45,7 +45,7 @@ public final class SlowVerb implements Verb {
             rows.row(
                     each.started(),
                     each.operation(),
-                    each.key().isEmpty() ? "" : Key.of(each.key()),
+                    each.key().isEmpty() ? "" : Value.of(each.key()),
                     each.user(),
                     each.total(),
                     stage(each, "queue"),

@@ -1,5 +1,6 @@
 package dev.longboat.cli.verbs.admin;
 
+import dev.longboat.api.LargeChange;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.language.Words;
 import dev.longboat.cli.output.Bars;
@@ -12,8 +13,7 @@ import dev.longboat.cli.output.StandardOutput;
 import dev.longboat.cli.output.TableReport;
 import dev.longboat.cli.output.ValueView;
 import dev.longboat.cli.run.Call;
-import dev.longboat.client.LargeChange;
-import dev.longboat.client.PulseSample;
+import dev.longboat.client.MonitorCalls.PulseSample;
 import dev.longboat.client.ServerStat;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -8,7 +8,7 @@ import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.PulseSample;
+import dev.longboat.client.MonitorCalls.PulseSample;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

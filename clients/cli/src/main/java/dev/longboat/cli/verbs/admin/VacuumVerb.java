@@ -6,7 +6,7 @@ import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
-import dev.longboat.client.NodeVacuum;
+import dev.longboat.client.ClusterCalls.NodeVacuum;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;

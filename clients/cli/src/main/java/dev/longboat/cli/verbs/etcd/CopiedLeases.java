@@ -1,6 +1,6 @@
 package dev.longboat.cli.verbs.etcd;
 
-import dev.longboat.client.Lifetime;
+import dev.longboat.api.Lifetime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

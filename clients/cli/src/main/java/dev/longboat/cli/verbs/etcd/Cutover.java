@@ -1,16 +1,17 @@
 package dev.longboat.cli.verbs.etcd;
 
 import com.google.protobuf.ByteString;
+import dev.longboat.api.KeptLease;
+import dev.longboat.api.Lifetime;
+import dev.longboat.api.View;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
+import dev.longboat.cli.source.GivenKeys;
 import dev.longboat.cli.verbs.options.SourceRecords;
-import dev.longboat.client.KeptLease;
-import dev.longboat.client.Lifetime;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.View;
 import dev.longboat.etcdproto.internal.connection.EtcdException;
 import dev.longboat.etcdproto.internal.copy.Checkpoint;
 import dev.longboat.etcdproto.internal.copy.Checkpoint.Stage;
@@ -74,7 +75,7 @@ final class Cutover {
         comparison.differing().findFirst().ifPresent(key -> {
             throw CopyException.refused(Phrase.of(
                     "keys that differ from etcd's: %d, such as '%s'",
-                    comparison.differing().count(), ShownText.of(ServerStore.key(key))));
+                    comparison.differing().count(), ShownText.of(GivenKeys.key(key))));
         });
         return new Facts()
                 .number("source_revision", checkpoint.revision())
@@ -124,7 +125,7 @@ final class Cutover {
 
     private StoredKey stored(View view) {
         return call.client()
-                .get(ServerStore.key(Checkpoint.key(sides)), view)
+                .get(GivenKeys.key(Checkpoint.key(sides)), view)
                 .map(SourceRecords::stored)
                 .orElseThrow(() -> CopyException.refused(
                         Phrase.of("there is no import to finish; run --follow first, with the same --prefix")));
@@ -212,7 +213,7 @@ final class Cutover {
         Set<ByteString> gone = new HashSet<>(before);
         sides.listEtcd(newest, listed -> {
             if (listed.getModRevision() > since) {
-                throw CopyException.refused(refusal.apply(ShownText.of(ServerStore.key(listed.getKey()))));
+                throw CopyException.refused(refusal.apply(ShownText.of(GivenKeys.key(listed.getKey()))));
             }
             gone.remove(listed.getKey());
             leases.keepAlive();
@@ -221,7 +222,7 @@ final class Cutover {
         sides.etcd().leasesOf(List.copyOf(gone), listedAt).forEach((key, lease) -> {
             if (lease == 0
                     || (asked.add(lease) && sides.etcd().timeToLive(lease).isPresent())) {
-                throw CopyException.refused(refusal.apply(ShownText.of(ServerStore.key(key))));
+                throw CopyException.refused(refusal.apply(ShownText.of(GivenKeys.key(key))));
             }
         });
         return List.copyOf(gone);

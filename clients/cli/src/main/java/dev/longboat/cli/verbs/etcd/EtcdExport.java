@@ -1,16 +1,17 @@
 package dev.longboat.cli.verbs.etcd;
 
 import com.google.protobuf.ByteString;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.View;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.output.StatusLine;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
-import dev.longboat.client.KeyValue;
+import dev.longboat.cli.source.GivenKeys;
 import dev.longboat.client.LongboatException;
 import dev.longboat.client.Session;
-import dev.longboat.client.View;
 import dev.longboat.etcdproto.PutRequest;
 import dev.longboat.etcdproto.internal.connection.EtcdException;
 import dev.longboat.etcdproto.internal.copy.Comparison;
@@ -60,7 +61,7 @@ final class EtcdExport {
                 throw CopyException.refused(Phrase.of(
                         "etcd has keys that differ from the server's, such as '%s'; nothing was changed."
                                 + " Export into an empty etcd",
-                        ShownText.of(ServerStore.key(entry.key()))));
+                        ShownText.of(GivenKeys.key(entry.key()))));
             }
         }
         boolean isRaised = comparison.revision() > revision && isCompactedInEtcd();
@@ -117,7 +118,7 @@ final class EtcdExport {
             while (done < missing.size()) {
                 List<StoredKey> batch = firstBatch(missing.subList(done, missing.size()));
                 put(batch.stream()
-                        .map(version -> session.get(ServerStore.key(version.key()), View.at(revision)))
+                        .map(version -> session.get(GivenKeys.key(version.key()), View.at(revision)))
                         .toList());
                 leases.keepAlive();
                 done += batch.size();
@@ -170,13 +171,13 @@ final class EtcdExport {
     }
 
     private static PutRequest request(KeyValue pair) {
-        if (pair.valueOmitted()) {
+        if (!pair.value().isLoaded()) {
             throw CopyException.refused(Phrase.of(
                     "the value of '%s' is longer than 8 MiB, which is too long for etcd", ShownText.of(pair.key())));
         }
         return PutRequest.newBuilder()
-                .setKey(ServerStore.wire(pair.key()))
-                .setValue(ByteString.copyFrom(pair.value().buffer()))
+                .setKey(GivenKeys.wire(pair.key()))
+                .setValue(ByteString.copyFrom(pair.value().bytes()))
                 .setLease(pair.version().lease())
                 .build();
     }

@@ -1,10 +1,9 @@
 package dev.longboat.cli.verbs.etcd;
 
+import dev.longboat.api.View;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
-import dev.longboat.client.Key;
-import dev.longboat.client.View;
 import dev.longboat.etcdproto.internal.connection.EtcdConnection;
 import dev.longboat.etcdproto.internal.connection.EtcdException;
 import dev.longboat.etcdproto.internal.copy.EtcdSource;
@@ -35,7 +34,7 @@ public final class EtcdExportOptions {
     }
 
     /// Exports the keys with a prefix.
-    public ExitCode run(Call call, Key prefix, View view) throws IOException {
+    public ExitCode run(Call call, byte[] prefix, View view) throws IOException {
         if (url == null) {
             throw new UsageException("--password-file and --target-... are for --to etcd:// only");
         } else if (!view.equals(View.NEWEST)) {

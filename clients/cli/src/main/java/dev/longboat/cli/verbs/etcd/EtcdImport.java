@@ -1,15 +1,16 @@
 package dev.longboat.cli.verbs.etcd;
 
 import com.google.protobuf.ByteString;
+import dev.longboat.api.Key;
+import dev.longboat.api.Operation;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.output.StatusLine;
 import dev.longboat.cli.run.Call;
-import dev.longboat.client.Key;
+import dev.longboat.cli.source.GivenKeys;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.Operation;
 import dev.longboat.client.Session;
 import dev.longboat.etcdproto.internal.connection.EtcdException;
 import dev.longboat.etcdproto.internal.copy.Checkpoint;
@@ -107,7 +108,7 @@ final class EtcdImport {
     }
 
     private void classify(Comparison comparison, boolean replace) {
-        comparison.onlyAtServer().forEach(version -> differing.add(ServerStore.key(version.key())));
+        comparison.onlyAtServer().forEach(version -> differing.add(GivenKeys.key(version.key())));
         comparison.entries().forEach(entry -> entry.twin().ifPresent(twin -> classify(entry, twin)));
         if (!differing.isEmpty() && !replace) {
             throw CopyException.refused(Phrase.of(
@@ -121,7 +122,7 @@ final class EtcdImport {
     private void classify(Comparison.Entry entry, StoredKey twin) {
         boolean hasSameLease = entry.lease() < 0 ? twin.lease() != 0 : twin.lease() == entry.lease();
         if (!entry.isEqual() || !hasSameLease) {
-            differing.add(ServerStore.key(twin.key()));
+            differing.add(GivenKeys.key(twin.key()));
         } else if (twin.revision() > revision && entry.lease() >= 0) {
             present.add(entry.key());
             presentLeases.add(entry.lease());

@@ -5,7 +5,6 @@ import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.source.etcd.EtcdSnapshot;
 import dev.longboat.cli.verbs.access.PasswordOption;
-import dev.longboat.client.Key;
 import dev.longboat.etcdproto.internal.connection.EtcdConnection;
 import dev.longboat.etcdproto.internal.connection.EtcdException;
 import dev.longboat.etcdproto.internal.connection.EtcdUrl;
@@ -64,7 +63,7 @@ public final class EtcdImportOptions {
     }
 
     /// Imports the keys with a prefix from a snapshot.
-    public static ExitCode run(Call call, EtcdSnapshot snapshot, Key prefix, boolean replace, boolean dryRun)
+    public static ExitCode run(Call call, EtcdSnapshot snapshot, byte[] prefix, boolean replace, boolean dryRun)
             throws IOException {
         try {
             Sides sides = ServerStore.sides(call, new SnapshotKeys(snapshot), prefix);
@@ -76,7 +75,7 @@ public final class EtcdImportOptions {
     }
 
     /// Imports the keys with a prefix from the etcd at a URL.
-    public ExitCode run(Call call, String url, Key prefix, boolean replace, boolean dryRun) throws IOException {
+    public ExitCode run(Call call, String url, byte[] prefix, boolean replace, boolean dryRun) throws IOException {
         if (follow && (finish || dryRun)) {
             throw new UsageException("give --finish and --dry-run without --follow");
         }

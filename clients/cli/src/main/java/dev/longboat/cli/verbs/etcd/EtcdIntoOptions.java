@@ -2,18 +2,19 @@ package dev.longboat.cli.verbs.etcd;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.longboat.api.HistoryQuery;
+import dev.longboat.api.KeyEvent;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.View;
+import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
+import dev.longboat.cli.source.GivenKeys;
 import dev.longboat.cli.source.KeySource;
 import dev.longboat.cli.verbs.options.GapNotice;
-import dev.longboat.client.HistoryQuery;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyEvent;
-import dev.longboat.client.KeyValue;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.RangeQuery;
-import dev.longboat.client.View;
 import dev.longboat.client.internal.WriteBackCalls;
 import dev.longboat.etcdproto.TxnRequest;
 import dev.longboat.etcdproto.TxnResponse;
@@ -32,6 +33,7 @@ import dev.longboat.kube.EtcdObjects;
 import dev.longboat.kube.Storage;
 import dev.longboat.kube.Target;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -93,7 +95,7 @@ public final class EtcdIntoOptions {
         try {
             return work.run(etcd, () -> {
                 if (!source.isBackup()) {
-                    server.requireCurrent(Key.of(source.prefix()));
+                    server.requireCurrent(source.prefix().getBytes(StandardCharsets.UTF_8));
                     CopyState.requireSameCluster(source, etcd);
                 }
             });
@@ -124,7 +126,8 @@ public final class EtcdIntoOptions {
             return new StandIns(
                     gaps,
                     records.flatMap(it -> StandIns.decode(
-                                    it.version().revision(), it.value().text()))
+                                    it.version().revision(),
+                                    ShownText.lossy(it.value().bytes())))
                             .toList(),
                     history);
         }
@@ -132,7 +135,7 @@ public final class EtcdIntoOptions {
 
     private static List<StandIns.Change> changes(KeySource source, ByteString key, long before) {
         return source
-                .history(new HistoryQuery(ServerStore.key(key), View.NEWEST, before, HISTORY_PAGE, true))
+                .history(new HistoryQuery(GivenKeys.key(key), View.NEWEST, before, HISTORY_PAGE, true))
                 .events()
                 .stream()
                 .map(event -> switch (event) {
@@ -160,8 +163,8 @@ public final class EtcdIntoOptions {
     }
 
     private static void check(Call call, EtcdSource reader, Storage copy, Target etcd) {
-        Key followed =
-                Key.of(CopyState.checkpoint(copy).map(CopyState::prefixOf).orElse(""));
+        byte[] followed =
+                CopyState.checkpoint(copy).map(CopyState::prefixOf).orElse("").getBytes(StandardCharsets.UTF_8);
         new CopyCheck(ServerStore.sides(call, reader, followed), ByteString.copyFromUtf8(copy.prefix()))
                 .run(() -> CopyState.requireSameCluster(copy, etcd));
     }

@@ -2,6 +2,7 @@ package dev.longboat.cli.verbs.etcd;
 
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.ShownText;
+import dev.longboat.cli.source.GivenKeys;
 import dev.longboat.etcdproto.KVGrpc;
 import dev.longboat.etcdproto.LeaseGrantRequest;
 import dev.longboat.etcdproto.LeaseGrpc;
@@ -39,7 +40,7 @@ final class EtcdTarget implements CopiedLeases.Destination {
             if (puts.size() == 1) {
                 throw CopyException.refused(Phrase.of(
                         "'%s' has %d bytes; raise etcd's --max-request-bytes, or delete the key",
-                        ShownText.of(ServerStore.key(puts.getFirst().getKey())),
+                        ShownText.of(GivenKeys.key(puts.getFirst().getKey())),
                         puts.getFirst().getSerializedSize()));
             }
             put(puts.subList(0, puts.size() / 2));

@@ -1,7 +1,8 @@
 package dev.longboat.cli.verbs.etcd;
 
-import dev.longboat.client.LeasePage;
+import dev.longboat.cli.verbs.keys.KeyLease;
 import dev.longboat.client.LongboatClient;
+import dev.longboat.client.LongboatClient.LeasePage;
 import dev.longboat.client.LongboatException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,14 +26,7 @@ record ServerLeases(LongboatClient server) implements CopiedLeases.Origin, Copie
 
     @Override
     public Optional<Duration> timeToLive(long lease) {
-        try {
-            return Optional.of(server.lease(lease).lease().ttl());
-        } catch (LongboatException e) {
-            if (!e.reason().equals("LEASE_NOT_FOUND")) {
-                throw e;
-            }
-            return Optional.empty();
-        }
+        return server.lease(lease).map(status -> status.lease().ttl());
     }
 
     /// Our ids are positive, so a lease with a negative one gets a new one.
@@ -51,6 +45,6 @@ record ServerLeases(LongboatClient server) implements CopiedLeases.Origin, Copie
 
     @Override
     public void renew(long lease) {
-        server.renew(lease);
+        server.renew(lease).orElseThrow(() -> KeyLease.missing(lease));
     }
 }

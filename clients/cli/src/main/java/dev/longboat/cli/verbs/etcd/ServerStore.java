@@ -1,26 +1,27 @@
 package dev.longboat.cli.verbs.etcd;
 
 import com.google.protobuf.ByteString;
+import dev.longboat.api.Condition;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.Lifetime;
+import dev.longboat.api.Operation;
+import dev.longboat.api.RangeCursor;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.Transaction;
+import dev.longboat.api.Value;
+import dev.longboat.api.View;
+import dev.longboat.api.Watch;
+import dev.longboat.api.WatchBatch;
+import dev.longboat.api.WatchEvent;
+import dev.longboat.api.WatchQuery;
 import dev.longboat.cli.run.Call;
+import dev.longboat.cli.source.GivenKeys;
+import dev.longboat.cli.source.ServerSource;
 import dev.longboat.cli.verbs.options.SourceRecords;
-import dev.longboat.client.Condition;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyRange;
-import dev.longboat.client.Lifetime;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.Operation;
-import dev.longboat.client.RangeCursor;
-import dev.longboat.client.RangeQuery;
 import dev.longboat.client.Session;
 import dev.longboat.client.SessionOptions;
-import dev.longboat.client.Transaction;
-import dev.longboat.client.Value;
-import dev.longboat.client.View;
-import dev.longboat.client.Watch;
-import dev.longboat.client.WatchBatch;
-import dev.longboat.client.WatchEvent;
-import dev.longboat.client.WatchQuery;
 import dev.longboat.etcdproto.internal.copy.CopyStore;
 import dev.longboat.etcdproto.internal.copy.EtcdKeys;
 import dev.longboat.etcdproto.internal.copy.Sides;
@@ -35,32 +36,27 @@ import java.util.stream.Stream;
 record ServerStore(LongboatClient client) implements CopyStore {
     private static final int SESSION_BYTES_MAX = 2 << 20;
 
-    static Sides sides(Call call, EtcdKeys etcd, Key prefix) {
-        return new Sides(new TerminalLog(call), etcd, new ServerStore(call.client()), wire(prefix));
-    }
-
-    static ByteString wire(Key key) {
-        return ByteString.copyFrom(key.bytes());
-    }
-
-    static Key key(ByteString wire) {
-        return Key.of(wire.toByteArray());
+    static Sides sides(Call call, EtcdKeys etcd, byte[] prefix) {
+        return new Sides(new TerminalLog(call), etcd, new ServerStore(call.client()), ByteString.copyFrom(prefix));
     }
 
     static Operation.Put put(ByteString key, ByteString value) {
-        return Operation.put(key(key), Value.wrap(value.toByteArray()));
+        return Operation.put(GivenKeys.key(key), Value.wrap(value.toByteArray()));
     }
 
     @Override
     public Optional<StoredKey> get(ByteString key, long revision) {
-        return client.get(key(key), View.at(revision)).map(SourceRecords::stored);
+        return new ServerSource(client)
+                .get(GivenKeys.key(key), View.at(revision))
+                .map(SourceRecords::stored);
     }
 
     /// It reads, because the statistics of a node may lag.
     @Override
     public long firstReadable(ByteString key, long revision) {
-        try (RangeCursor read = client.range(
-                RangeQuery.of(KeyRange.only(key(key))).in(View.at(revision)).withoutValues())) {
+        try (RangeCursor read = client.range(RangeQuery.of(KeyRange.only(GivenKeys.key(key)))
+                .in(View.at(revision))
+                .withoutValues())) {
             read.forEachRemaining(_ -> {});
             return read.revision();
         } catch (LongboatException e) {
@@ -74,9 +70,8 @@ record ServerStore(LongboatClient client) implements CopyStore {
 
     @Override
     public Stream<StoredKey> range(ByteString prefix, long revision, boolean withValues) {
-        RangeQuery query = RangeQuery.of(new KeyRange.Prefix(key(prefix))).in(View.at(revision));
-        RangeCursor cursor = client.range(withValues ? query.valueBytesMax(Integer.MAX_VALUE) : query.withoutValues());
-        return cursor.stream().onClose(cursor::close).map(SourceRecords::stored);
+        RangeQuery query = RangeQuery.of(KeyRange.prefix(prefix.toByteArray())).in(View.at(revision));
+        return client.range(withValues ? query : query.withoutValues()).stream().map(SourceRecords::stored);
     }
 
     @Override
@@ -103,22 +98,24 @@ record ServerStore(LongboatClient client) implements CopyStore {
 
     private static Condition condition(Expected expected) {
         return switch (expected) {
-            case Expected.Revision it -> Condition.on(key(it.key())).revision(Condition.Is.EQUAL, it.revision());
-            case Expected.Version it -> Condition.on(key(it.key())).version(Condition.Is.EQUAL, it.version());
-            case Expected.Text it -> Condition.on(key(it.key())).value(Condition.Is.EQUAL, Value.of(it.text()));
+            case Expected.Revision it ->
+                Condition.on(GivenKeys.key(it.key())).revision(Condition.Is.EQUAL, it.revision());
+            case Expected.Version it -> Condition.on(GivenKeys.key(it.key())).version(Condition.Is.EQUAL, it.version());
+            case Expected.Text it ->
+                Condition.on(GivenKeys.key(it.key())).value(Condition.Is.EQUAL, Value.of(it.text()));
         };
     }
 
     private static Operation operation(Write write) {
         return write.value().isEmpty()
-                ? Operation.delete(key(write.key()))
+                ? Operation.delete(GivenKeys.key(write.key()))
                 : put(write.key(), write.value().get())
                         .living(write.lease() == 0 ? Lifetime.UNLIMITED : Lifetime.ofLease(write.lease()));
     }
 
     @Override
     public Feed watch(ByteString prefix, long fromRevision) {
-        Watch watch = client.watch(WatchQuery.of(new KeyRange.Prefix(key(prefix)))
+        Watch watch = client.watch(WatchQuery.of(KeyRange.prefix(prefix.toByteArray()))
                 .from(fromRevision)
                 .withPrevious()
                 .withoutValues());
@@ -132,7 +129,7 @@ record ServerStore(LongboatClient client) implements CopyStore {
     private static Change change(WatchEvent event) {
         boolean hadLease =
                 event.previous().filter(it -> it.version().lease() != 0).isPresent();
-        return new Change(wire(event.key()), event.revision(), event instanceof WatchEvent.Put, hadLease);
+        return new Change(GivenKeys.wire(event.key()), event.revision(), event instanceof WatchEvent.Put, hadLease);
     }
 
     @Override
@@ -147,8 +144,9 @@ record ServerStore(LongboatClient client) implements CopyStore {
 
     /// Returns the newest revision by a read, because the statistics of a node may lag.
     long newestRevision(ByteString prefix) {
-        try (RangeCursor first = client.range(
-                RangeQuery.of(new KeyRange.Prefix(key(prefix))).withoutValues().limit(1))) {
+        try (RangeCursor first = client.range(RangeQuery.of(KeyRange.prefix(prefix.toByteArray()))
+                .withoutValues()
+                .limit(1))) {
             first.forEachRemaining(_ -> {});
             return first.revision();
         }

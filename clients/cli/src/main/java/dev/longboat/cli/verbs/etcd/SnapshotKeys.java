@@ -1,16 +1,15 @@
 package dev.longboat.cli.verbs.etcd;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.UnsafeByteOperations;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.View;
+import dev.longboat.cli.source.GivenKeys;
 import dev.longboat.cli.source.etcd.EtcdSnapshot;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyRange;
-import dev.longboat.client.RangeQuery;
-import dev.longboat.client.View;
+import dev.longboat.cli.verbs.options.SourceRecords;
 import dev.longboat.etcdproto.KeyValue;
 import dev.longboat.etcdproto.internal.copy.EtcdKeys;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +33,7 @@ final class SnapshotKeys implements EtcdKeys {
 
     @Override
     public void list(ByteString prefix, long revision, Consumer<KeyValue> each) {
-        range(RangeQuery.of(new KeyRange.Prefix(ServerStore.key(prefix))).withoutValues(), revision)
+        range(RangeQuery.of(KeyRange.prefix(prefix.toByteArray())).withoutValues(), revision)
                 .forEach(each);
     }
 
@@ -47,24 +46,20 @@ final class SnapshotKeys implements EtcdKeys {
 
     @Override
     public List<KeyValue> readSpan(ByteString first, ByteString last, long revision) {
-        Key end = Key.of(Arrays.copyOf(last.toByteArray(), last.size() + 1));
-        return range(RangeQuery.of(new KeyRange.Between(ServerStore.key(first), end)), revision)
+
+        return range(RangeQuery.of(GivenKeys.through(GivenKeys.key(first), GivenKeys.key(last))), revision)
                 .toList();
     }
 
     private Stream<KeyValue> range(RangeQuery query, long revision) {
         return snapshot.range(query.in(View.at(revision)))
                 .map(pair -> KeyValue.newBuilder()
-                        .setKey(ServerStore.wire(pair.key()))
+                        .setKey(GivenKeys.wire(pair.key()))
                         .setCreateRevision(pair.version().createRevision())
                         .setModRevision(pair.version().revision())
                         .setVersion(pair.version().version())
                         .setLease(pair.version().lease())
-                        .setValue(
-                                pair.valueOmitted()
-                                        ? ByteString.EMPTY
-                                        : UnsafeByteOperations.unsafeWrap(
-                                                pair.value().buffer()))
+                        .setValue(SourceRecords.value(pair))
                         .build());
     }
 

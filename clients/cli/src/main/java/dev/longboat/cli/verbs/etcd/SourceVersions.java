@@ -1,12 +1,13 @@
 package dev.longboat.cli.verbs.etcd;
 
 import com.google.protobuf.ByteString;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.View;
+import dev.longboat.cli.source.GivenKeys;
 import dev.longboat.cli.source.KeySource;
 import dev.longboat.cli.verbs.options.SourceRecords;
-import dev.longboat.client.KeyRange;
-import dev.longboat.client.KeyValue;
-import dev.longboat.client.RangeQuery;
-import dev.longboat.client.View;
 import dev.longboat.etcdproto.internal.copy.CopyHistory;
 import dev.longboat.etcdproto.internal.copy.StoredKey;
 import java.util.List;
@@ -20,18 +21,18 @@ import java.util.stream.Stream;
 record SourceVersions(KeySource source) implements CopyHistory.Versions {
     @Override
     public Optional<StoredKey> get(ByteString key, long revision) {
-        RangeQuery only = RangeQuery.of(KeyRange.only(ServerStore.key(key))).in(View.at(revision));
-        try (Stream<KeyValue> found = source.range(only.valueBytesMax(Integer.MAX_VALUE))) {
+        RangeQuery only = RangeQuery.of(KeyRange.only(GivenKeys.key(key))).in(View.at(revision));
+        try (Stream<KeyValue> found = source.range(only)) {
             return found.toList().stream().findFirst().map(SourceRecords::stored);
         }
     }
 
     @Override
     public Map<ByteString, StoredKey> getAll(List<ByteString> keys, long revision) {
-        return source.getAll(keys.stream().map(ServerStore::key).toList(), View.at(revision)).stream()
-                .flatMap(pair -> pair.valueOmitted()
-                        ? get(ServerStore.wire(pair.key()), revision).stream()
-                        : Stream.of(SourceRecords.stored(pair)))
+        return source.getAll(keys.stream().map(GivenKeys::key).toList(), View.at(revision)).stream()
+                .flatMap(pair -> pair.value().isLoaded()
+                        ? Stream.of(SourceRecords.stored(pair))
+                        : get(GivenKeys.wire(pair.key()), revision).stream())
                 .collect(Collectors.toMap(StoredKey::key, it -> it));
     }
 }

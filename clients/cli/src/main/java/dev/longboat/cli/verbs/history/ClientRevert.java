@@ -1,5 +1,12 @@
 package dev.longboat.cli.verbs.history;
 
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.Outcome;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.Revert;
+import dev.longboat.api.Reverted;
+import dev.longboat.api.View;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.Records;
@@ -11,15 +18,8 @@ import dev.longboat.cli.run.Confirmation;
 import dev.longboat.cli.run.SweepStoppedException;
 import dev.longboat.cli.source.Backup;
 import dev.longboat.cli.verbs.options.BackupOptions;
-import dev.longboat.client.KeyRange;
-import dev.longboat.client.KeyValue;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.Outcome;
-import dev.longboat.client.RangeQuery;
-import dev.longboat.client.Revert;
 import dev.longboat.client.RevertPreview;
-import dev.longboat.client.Reverted;
-import dev.longboat.client.View;
 import java.io.IOException;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -52,7 +52,8 @@ record ClientRevert(Call call, Revert revert, boolean onlyMissing, int limit, bo
     /// Takes the keys from the server's own past. A read of it passes over what was purged, so the
     /// server is asked for that.
     ExitCode fromHistory() throws IOException {
-        Reverted whole = call.skippingCalls().foreseeRevert(revert, 0).counts();
+        Reverted whole =
+                call.client().foreseeRevert(revert.without(call.leftOut()), 0).counts();
         if (whole.keys() + whole.unchanged() + whole.unknown() == 0) {
             return RevertVerb.noKeys(call);
         }

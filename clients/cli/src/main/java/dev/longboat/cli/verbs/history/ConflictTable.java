@@ -4,9 +4,10 @@ import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.OutputFormat;
 import dev.longboat.cli.output.Records;
+import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.run.Call;
-import dev.longboat.client.Conflict;
-import dev.longboat.client.ConflictPage;
+import dev.longboat.client.SiteCalls.Conflict;
+import dev.longboat.client.SiteCalls.ConflictPage;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Arrays;
@@ -95,6 +96,6 @@ public record ConflictTable(ConflictPage page) {
 
     /// Returns a value for people. One that is cut within a character is still shown as text.
     private static Object shown(Conflict.Rival rival) {
-        return isCut(rival) ? rival.beginning().text() + "…" : rival.beginning();
+        return isCut(rival) ? ShownText.lossy(rival.beginning().bytes()) + "…" : rival.beginning();
     }
 }

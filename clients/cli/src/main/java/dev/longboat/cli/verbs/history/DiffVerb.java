@@ -2,6 +2,14 @@ package dev.longboat.cli.verbs.history;
 
 import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
+import dev.longboat.api.HistoryQuery;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyEvent;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.Value;
+import dev.longboat.api.View;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.language.Words;
 import dev.longboat.cli.output.Facts;
@@ -14,14 +22,6 @@ import dev.longboat.cli.verbs.options.GapNotice;
 import dev.longboat.cli.verbs.options.RevisionViews;
 import dev.longboat.cli.verbs.options.SkipOption;
 import dev.longboat.cli.verbs.options.ViewOptions;
-import dev.longboat.client.HistoryQuery;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyEvent;
-import dev.longboat.client.KeyRange;
-import dev.longboat.client.KeyValue;
-import dev.longboat.client.KeyVersion;
-import dev.longboat.client.Value;
-import dev.longboat.client.View;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -81,8 +81,8 @@ public final class DiffVerb implements Verb {
     }
 
     private ExitCode compare(Call call, Key asked, View first, View then) throws IOException {
-        Optional<KeyValue> now = call.client().get(asked, then);
-        Optional<KeyValue> before = past.isGiven() ? call.client().get(asked, first) : previous(call, asked, now);
+        Optional<KeyValue> now = call.server().get(asked, then);
+        Optional<KeyValue> before = past.isGiven() ? call.server().get(asked, first) : previous(call, asked, now);
         new GapNotice(call)
                 .across(KeyRange.only(asked), past.isGiven() ? first.revision() : revision(before), then.revision());
         if (now.isEmpty() && before.isEmpty()) {
@@ -113,7 +113,7 @@ public final class DiffVerb implements Verb {
             KeyVersion version = now.get().version();
             return version.version() == 1
                     ? Optional.empty()
-                    : call.client().get(asked, RevisionViews.at(with).ordinalMax(version.ordinal() - 1));
+                    : call.server().get(asked, RevisionViews.at(with).ordinalMax(version.ordinal() - 1));
         }
         List<KeyEvent> newest = call.client()
                 .history(HistoryQuery.of(asked)
@@ -123,7 +123,7 @@ public final class DiffVerb implements Verb {
                 .events();
         return newest.isEmpty()
                 ? Optional.empty()
-                : call.client().get(asked, View.at(newest.getFirst().revision() - 1));
+                : call.server().get(asked, View.at(newest.getFirst().revision() - 1));
     }
 
     private static long revision(Optional<KeyValue> side) {

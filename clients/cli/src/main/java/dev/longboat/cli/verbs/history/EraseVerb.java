@@ -1,5 +1,9 @@
 package dev.longboat.cli.verbs.history;
 
+import dev.longboat.api.HistoryQuery;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyEvent;
+import dev.longboat.api.View;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
@@ -7,10 +11,6 @@ import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.options.SweepKeys;
-import dev.longboat.client.HistoryQuery;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyEvent;
-import dev.longboat.client.View;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

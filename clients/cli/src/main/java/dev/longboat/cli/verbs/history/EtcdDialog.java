@@ -1,5 +1,12 @@
 package dev.longboat.cli.verbs.history;
 
+import com.google.protobuf.ByteString;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.Revert;
+import dev.longboat.api.Reverted;
+import dev.longboat.api.Undo;
+import dev.longboat.api.Undone;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.Records;
@@ -9,15 +16,10 @@ import dev.longboat.cli.process.ShutdownGuard;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Confirmation;
 import dev.longboat.cli.run.SweepStoppedException;
+import dev.longboat.cli.source.GivenKeys;
 import dev.longboat.cli.verbs.etcd.EtcdIntoOptions;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyRange;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.Revert;
 import dev.longboat.client.RevertPreview;
-import dev.longboat.client.Reverted;
-import dev.longboat.client.Undo;
-import dev.longboat.client.Undone;
 import dev.longboat.client.internal.WriteBackCalls;
 import dev.longboat.etcdproto.internal.connection.EtcdException;
 import dev.longboat.etcdproto.internal.copy.CopiedKeys;
@@ -54,8 +56,8 @@ record EtcdDialog(Call call, int limit, boolean dryRun, boolean isConfirmed) {
 
     /// Returns the prefix of the copied keys, or says why the server cannot write to etcd. Fails
     /// unless the user may do that.
-    static Optional<Key> followed(Call call) {
-        Optional<Key> prefix = server(call).prefix();
+    static Optional<byte[]> followed(Call call) {
+        Optional<byte[]> prefix = server(call).prefix();
         if (prefix.isEmpty()) {
             call.say("refused: --in-etcd needs a server that follows an etcd with --follow-write");
         }
@@ -98,15 +100,15 @@ record EtcdDialog(Call call, int limit, boolean dryRun, boolean isConfirmed) {
     }
 
     private ExitCode run(KeyRange range, boolean isUndo, Planner planner) throws IOException {
-        Optional<Key> prefix = followed(call);
+        Optional<byte[]> prefix = followed(call);
         if (prefix.isEmpty()) {
             return ExitCode.REFUSED;
         }
-        CopiedKeys keys = new CopiedKeys(EtcdPlan.wire(prefix.get()));
-        Interval asked = switch (range) {
-            case KeyRange.Prefix it -> Interval.ofPrefix(EtcdPlan.wire(it.prefix()));
-            case KeyRange.Between it -> new Interval(EtcdPlan.wire(it.from()), EtcdPlan.wire(it.to()));
-        };
+        CopiedKeys keys = new CopiedKeys(ByteString.copyFrom(prefix.get()));
+        ByteString first = ByteString.copyFrom(range.first());
+        Interval asked = range.isPrefix()
+                ? Interval.ofPrefix(first)
+                : new Interval(first, range.end().map(ByteString::copyFrom).orElse(ByteString.EMPTY));
         if (!keys.spans(asked)) {
             call.say(
                     "only the keys that begin with '%s' are copied from etcd; all others are left alone",
@@ -125,7 +127,7 @@ record EtcdDialog(Call call, int limit, boolean dryRun, boolean isConfirmed) {
         }
     }
 
-    private ExitCode offer(EtcdPlan plan, Key prefix) throws IOException {
+    private ExitCode offer(EtcdPlan plan, byte[] prefix) throws IOException {
         Reverted planned = counts(plan, plan.inEtcd().planned());
         if (planned.keys() + planned.unchanged() + planned.unknown() == 0) {
             call.say("not found: this concerns no key that is copied from etcd");
@@ -167,7 +169,7 @@ record EtcdDialog(Call call, int limit, boolean dryRun, boolean isConfirmed) {
             call.say(
                     "warning: it is unknown whether these keys had leases, and they come back without any: %d (%s)",
                     revert.leasesUnknown().size(),
-                    names(revert.leasesUnknown().stream().map(EtcdPlan::key).toList()));
+                    names(revert.leasesUnknown().stream().map(GivenKeys::key).toList()));
         }
         if (revert.touches(Storage.USUAL_PREFIX)) {
             call.say("warning: this writes objects of Kubernetes as plain bytes; lbclient kube undo knows their rules");
@@ -186,7 +188,7 @@ record EtcdDialog(Call call, int limit, boolean dryRun, boolean isConfirmed) {
     }
 
     /// Lets the next command see the result in the copy too.
-    private void awaitCopy(Key prefix) {
+    private void awaitCopy(byte[] prefix) {
         try {
             server(call).requireCurrent(prefix);
         } catch (LongboatException _) {
@@ -205,7 +207,7 @@ record EtcdDialog(Call call, int limit, boolean dryRun, boolean isConfirmed) {
         plan.inEtcd()
                 .left()
                 .forEach((key, why) ->
-                        groups.computeIfAbsent(why, _ -> new ArrayList<>()).add(EtcdPlan.key(key)));
+                        groups.computeIfAbsent(why, _ -> new ArrayList<>()).add(GivenKeys.key(key)));
         groups.forEach((why, keys) -> {
             switch (why) {
                 case CHANGED ->
@@ -235,7 +237,7 @@ record EtcdDialog(Call call, int limit, boolean dryRun, boolean isConfirmed) {
         long deleted = keys.stream().filter(Candidate::isDelete).count();
         Undone passed = plan.passedOver();
         List<Key> inEtcd =
-                plan.inEtcd().left().keySet().stream().map(EtcdPlan::key).toList();
+                plan.inEtcd().left().keySet().stream().map(GivenKeys::key).toList();
         return new Reverted(
                 0,
                 created,

@@ -1,22 +1,22 @@
 package dev.longboat.cli.verbs.history;
 
-import com.google.protobuf.ByteString;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.Revert;
+import dev.longboat.api.Reverted;
+import dev.longboat.api.Revisions;
+import dev.longboat.api.Undo;
+import dev.longboat.api.Undone;
+import dev.longboat.api.View;
 import dev.longboat.cli.run.Call;
+import dev.longboat.cli.source.GivenKeys;
 import dev.longboat.cli.source.KeySource;
 import dev.longboat.cli.source.ServerSource;
 import dev.longboat.cli.verbs.etcd.EtcdIntoOptions;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyRange;
-import dev.longboat.client.KeyValue;
-import dev.longboat.client.RangeQuery;
-import dev.longboat.client.Revert;
 import dev.longboat.client.RevertPreview;
-import dev.longboat.client.Reverted;
-import dev.longboat.client.Revisions;
-import dev.longboat.client.Undo;
 import dev.longboat.client.UndoPreview;
-import dev.longboat.client.Undone;
-import dev.longboat.client.View;
 import dev.longboat.etcdproto.internal.connection.EtcdException;
 import dev.longboat.etcdproto.internal.copy.Checkpoint;
 import dev.longboat.etcdproto.internal.copy.CopiedKeys;
@@ -79,21 +79,13 @@ final class EtcdPlan {
         try (Stream<KeyValue> checkpoints = backup.range(RangeQuery.prefix(CopyStatus.CHECKPOINTS.toStringUtf8()))) {
             return checkpoints
                     .sorted(Comparator.comparingLong(it -> -it.version().revision()))
-                    .map(it -> new CopiedKeys(CopyStatus.prefixOf(wire(it.key()))))
+                    .map(it -> new CopiedKeys(CopyStatus.prefixOf(GivenKeys.wire(it.key()))))
                     .toList();
         }
     }
 
-    static Key key(ByteString wire) {
-        return Key.of(wire.toByteArray());
-    }
-
-    static ByteString wire(Key key) {
-        return ByteString.copyFrom(key.bytes());
-    }
-
     private static KeyRange range(Interval keys) {
-        return new KeyRange.Between(key(keys.from()), key(keys.to()));
+        return GivenKeys.between(keys.from().toByteArray(), keys.to().toByteArray());
     }
 
     EtcdRevert inEtcd() {
@@ -122,7 +114,10 @@ final class EtcdPlan {
         if (!whole.equals(asked)) {
             call.say("a transaction of etcd has taken several revisions here, so this is about %s", whole.toString());
         }
-        addPages(keys -> call.skippingCalls().foreseeUndo(new Undo(whole, keys), PAGE_KEYS), whole.first() - 1, false);
+        addPages(
+                keys -> call.client().foreseeUndo(new Undo(whole, keys, call.leftOut()), PAGE_KEYS),
+                whole.first() - 1,
+                false);
     }
 
     /// @param asked has a revision of the call's source
@@ -135,7 +130,7 @@ final class EtcdPlan {
             }
         } else {
             addPages(
-                    keys -> page(call.skippingCalls().foreseeRevert(within.apply(keys), PAGE_KEYS)),
+                    keys -> page(call.client().foreseeRevert(within.apply(keys).without(call.leftOut()), PAGE_KEYS)),
                     moment,
                     onlyMissing);
         }
@@ -173,7 +168,8 @@ final class EtcdPlan {
                     break;
                 }
                 long expected = page.counts().keys() - page.items().size();
-                page = pages.apply(range(keys.after(wire(page.items().getLast().key()))));
+                page = pages.apply(
+                        range(keys.after(GivenKeys.wire(page.items().getLast().key()))));
                 if (isUndo) { // A key that is written between two pages drops out of the later one.
                     left += Math.max(0, expected - page.counts().keys());
                     leftKeys.addAll(page.counts().leftKeys());
@@ -186,7 +182,7 @@ final class EtcdPlan {
         long revision = item.after()
                 .map(it -> Math.max(oldest, it.version().revision()))
                 .orElse(0L);
-        return new Candidate(wire(item.key()), item.now().isPresent(), revision);
+        return new Candidate(GivenKeys.wire(item.key()), item.now().isPresent(), revision);
     }
 
     private void addFromBackup(Revert part, boolean onlyMissing) throws IOException {
@@ -196,8 +192,8 @@ final class EtcdPlan {
             List<Candidate> wanted = new ArrayList<>();
             while (wanted.size() < counts.keys()) {
                 RevertPlan.Step step = plan.nextStep();
-                wanted.add(
-                        new Candidate(wire(step.key()), step.revision() != 0, step.isDelete() ? 0 : part.revision()));
+                wanted.add(new Candidate(
+                        GivenKeys.wire(step.key()), step.revision() != 0, step.isDelete() ? 0 : part.revision()));
             }
             revert.plan(wanted, part.revision());
         }
@@ -213,12 +209,12 @@ final class EtcdPlan {
     List<RevertPreview.Item> items(int limit) {
         List<RevertPreview.Item> items = new ArrayList<>();
         revert.planned().stream().limit(Math.min(limit, PAGE_KEYS)).forEach(it -> {
-            Key key = key(it.key());
+            Key key = GivenKeys.key(it.key());
             Optional<KeyValue> now = it.exists() ? call.client().get(key) : Optional.empty();
             Optional<KeyValue> after =
                     it.isDelete() ? Optional.empty() : call.source().get(key, View.at(it.revision()));
             if (now.isPresent() || after.isPresent()) { // Others write meanwhile.
-                items.add(new RevertPreview.Item(now.map(RevertPlan::listed), after.map(RevertPlan::listed)));
+                items.add(RevertPlan.item(call, now, after));
             }
         });
         return items;

@@ -1,5 +1,11 @@
 package dev.longboat.cli.verbs.history;
 
+import dev.longboat.api.HistoryPage;
+import dev.longboat.api.HistoryQuery;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyEvent;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.View;
 import dev.longboat.cli.contexts.Target;
 import dev.longboat.cli.output.Detail;
 import dev.longboat.cli.output.OutputFormat;
@@ -12,12 +18,6 @@ import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.options.BackupOptions;
 import dev.longboat.cli.verbs.options.GapNotice;
 import dev.longboat.cli.verbs.options.ViewOptions;
-import dev.longboat.client.HistoryPage;
-import dev.longboat.client.HistoryQuery;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyEvent;
-import dev.longboat.client.KeyRange;
-import dev.longboat.client.View;
 import java.io.IOException;
 import java.util.List;
 import picocli.CommandLine.Command;

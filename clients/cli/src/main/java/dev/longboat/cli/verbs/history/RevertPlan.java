@@ -1,17 +1,19 @@
 package dev.longboat.cli.verbs.history;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.Revert;
+import dev.longboat.api.View;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.StatusLine;
 import dev.longboat.cli.run.Call;
+import dev.longboat.cli.source.GivenKeys;
+import dev.longboat.cli.source.KeySource;
+import dev.longboat.cli.source.LeftOutValue;
 import dev.longboat.cli.source.ScratchDisk;
-import dev.longboat.cli.source.ServerSource;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyValue;
-import dev.longboat.client.RangeQuery;
-import dev.longboat.client.Revert;
 import dev.longboat.client.RevertPreview;
-import dev.longboat.client.Value;
-import dev.longboat.client.View;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -20,7 +22,6 @@ import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -117,7 +118,7 @@ final class RevertPlan implements AutoCloseable {
         } else if (old.isPresent() && hasLease(old.get())) {
             tally.leave(old.get().key());
         } else {
-            add(new RevertPreview.Item(live.map(RevertPlan::listed), old.map(RevertPlan::listed)));
+            add(item(call, live, old));
         }
     }
 
@@ -125,20 +126,25 @@ final class RevertPlan implements AutoCloseable {
         return pair.version().lease() != 0;
     }
 
-    private boolean isSame(KeyValue live, KeyValue old) throws IOException {
-        if (hasLease(live) != hasLease(old)
-                || live.version().valueBytes() != old.version().valueBytes()) {
-            return false;
-        }
-        return (live.valueOmitted() || old.valueOmitted())
-                ? Arrays.equals(
-                        new ServerSource(call.client()).digest(live.key(), View.NEWEST),
-                        call.source().digest(old.key(), View.at(revert.revision())))
-                : live.value().equals(old.value());
+    private static boolean isSame(KeyValue live, KeyValue old) {
+        return hasLease(live) == hasLease(old) && live.value().equals(old.value());
     }
 
-    static KeyValue listed(KeyValue pair) {
-        return pair.version().valueBytes() > LISTED_BYTES_MAX ? new KeyValue(pair.version(), Value.EMPTY, true) : pair;
+    /// Returns a change for a list, which holds no long values.
+    static RevertPreview.Item item(Call call, Optional<KeyValue> live, Optional<KeyValue> old) {
+        return new RevertPreview.Item(
+                live.map(it -> listed(call.server(), it)), old.map(it -> listed(call.source(), it)));
+    }
+
+    private static KeyValue listed(KeySource source, KeyValue pair) {
+        KeyVersion it = pair.version();
+        return it.valueBytes() > LISTED_BYTES_MAX
+                ? LeftOutValue.of(
+                        it,
+                        () -> source.get(it.key(), View.at(it.revision()))
+                                .orElseThrow()
+                                .value())
+                : pair;
     }
 
     private void add(RevertPreview.Item item) throws IOException {
@@ -164,7 +170,7 @@ final class RevertPlan implements AutoCloseable {
 
     /// Returns the next step, in the order of the keys. There is one for each key that differs.
     Step nextStep() throws IOException {
-        return new Step(Key.of(in.readNBytes(in.readInt())), in.readLong(), in.readLong());
+        return new Step(GivenKeys.key(in.readNBytes(in.readInt())), in.readLong(), in.readLong());
     }
 
     @Override

@@ -1,7 +1,7 @@
 package dev.longboat.cli.verbs.history;
 
-import dev.longboat.client.Key;
-import dev.longboat.client.Reverted;
+import dev.longboat.api.Key;
+import dev.longboat.api.Reverted;
 import java.util.ArrayList;
 import java.util.List;
 

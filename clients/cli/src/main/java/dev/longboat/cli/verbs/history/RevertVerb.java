@@ -1,5 +1,9 @@
 package dev.longboat.cli.verbs.history;
 
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.Revert;
+import dev.longboat.api.Reverted;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.OutputFormat;
@@ -15,11 +19,7 @@ import dev.longboat.cli.verbs.options.KeyChoice;
 import dev.longboat.cli.verbs.options.SkipOption;
 import dev.longboat.cli.verbs.options.SweepKeys;
 import dev.longboat.cli.verbs.options.ViewOptions;
-import dev.longboat.client.KeyRange;
-import dev.longboat.client.KeyValue;
-import dev.longboat.client.Revert;
 import dev.longboat.client.RevertPreview;
-import dev.longboat.client.Reverted;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -171,7 +171,7 @@ public final class RevertVerb implements Verb {
 
     private ExitCode byServer(Call call, Revert revert) throws IOException {
         if (dryRun) {
-            RevertPreview preview = call.skippingCalls().foreseeRevert(revert, limit);
+            RevertPreview preview = call.client().foreseeRevert(revert.without(call.leftOut()), limit);
             ExitCode code = told(call, revert, preview.counts(), items(preview.items()));
             sayWhatIsLeftOut(call, preview.items());
             if (preview.counts().keys() > 0) {
@@ -181,7 +181,7 @@ public final class RevertVerb implements Verb {
             }
             return code;
         }
-        Reverted reverted = call.skippingCalls().revert(revert);
+        Reverted reverted = call.client().revert(revert.without(call.leftOut()));
         Records left = new Records("left", "key");
         reverted.unknownKeys().forEach(left::row);
         return told(call, revert, reverted, left);
@@ -218,11 +218,14 @@ public final class RevertVerb implements Verb {
     /// The cell of a value that was left out looks like that of an empty one.
     static void sayWhatIsLeftOut(Call call, List<RevertPreview.Item> changes) {
         for (RevertPreview.Item item : changes) {
-            if (item.now().filter(KeyValue::valueOmitted).isPresent()
-                    || item.after().filter(KeyValue::valueOmitted).isPresent()) {
+            if (isLeftOut(item.now()) || isLeftOut(item.after())) {
                 call.say("a value of %s is left out, and not empty", ShownText.of(item.key()));
             }
         }
+    }
+
+    private static boolean isLeftOut(Optional<KeyValue> version) {
+        return version.isPresent() && !version.get().value().isLoaded();
     }
 
     private static Phrase change(RevertPreview.Item item) {
@@ -233,9 +236,7 @@ public final class RevertVerb implements Verb {
     }
 
     private static Object value(Optional<KeyValue> version) {
-        return version.isEmpty() || version.get().valueOmitted()
-                ? ""
-                : version.get().value();
+        return version.isEmpty() || isLeftOut(version) ? "" : version.get().value();
     }
 
     static Facts facts(Revert revert, Reverted reverted, long keysLeft) {
@@ -268,11 +269,9 @@ public final class RevertVerb implements Verb {
         }
         Facts head = facts(revert, reverted, reverted.unknown());
         boolean isJson = call.format() == OutputFormat.json || call.format() == OutputFormat.ndjson;
-        if (isJson
-                && reverted.keys() > 0
-                && revert.keys() instanceof KeyRange.Between range
-                && range.equals(KeyRange.only(range.from()))) {
-            RevertedKey key = new RevertedKey(call.client(), range.from());
+        if (isJson && reverted.keys() > 0 && revert.keys().single().isPresent()) {
+            RevertedKey key =
+                    new RevertedKey(call.client(), revert.keys().single().orElseThrow());
             if (dryRun) {
                 key.addPlan(head, reverted, revert.revision());
             } else {

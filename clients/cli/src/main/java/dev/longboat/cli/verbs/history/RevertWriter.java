@@ -1,31 +1,31 @@
 package dev.longboat.cli.verbs.history;
 
+import dev.longboat.api.Commit;
+import dev.longboat.api.Condition;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.Operation;
+import dev.longboat.api.RangeCursor;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.Reverted;
 import dev.longboat.api.RevisionException;
+import dev.longboat.api.Transaction;
+import dev.longboat.api.View;
 import dev.longboat.cli.output.StatusLine;
 import dev.longboat.cli.run.Batches;
 import dev.longboat.cli.run.Call;
+import dev.longboat.cli.source.GivenKeys;
 import dev.longboat.cli.source.ScratchDisk;
 import dev.longboat.cli.verbs.history.RevertPlan.Step;
 import dev.longboat.cli.verbs.options.RevisionRanges;
-import dev.longboat.client.Commit;
-import dev.longboat.client.Condition;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyRange;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.Operation;
 import dev.longboat.client.Progress;
-import dev.longboat.client.RangeCursor;
-import dev.longboat.client.RangeQuery;
-import dev.longboat.client.Reverted;
-import dev.longboat.client.Transaction;
-import dev.longboat.client.View;
 import dev.longboat.formats.ImportPlan;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -161,11 +161,9 @@ final class RevertWriter {
     private List<Step> untouched(List<Step> steps) {
         Map<Key, Long> present = new HashMap<>();
         steps.forEach(step -> present.put(step.key(), 0L));
-        Key last = steps.getLast().key();
-        Key end = Key.of(Arrays.copyOf(last.bytes(), last.size() + 1));
-        try (RangeCursor live = call.client()
-                .range(RangeQuery.of(new KeyRange.Between(steps.getFirst().key(), end))
-                        .withoutValues())) {
+        KeyRange keys =
+                GivenKeys.through(steps.getFirst().key(), steps.getLast().key());
+        try (RangeCursor live = call.client().range(RangeQuery.of(keys).withoutValues())) {
             live.forEachRemaining(
                     pair -> present.replace(pair.key(), pair.version().revision()));
         }

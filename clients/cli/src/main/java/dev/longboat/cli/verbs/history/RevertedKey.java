@@ -1,12 +1,12 @@
 package dev.longboat.cli.verbs.history;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.Reverted;
+import dev.longboat.api.View;
 import dev.longboat.cli.output.Facts;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyVersion;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.Reverted;
-import dev.longboat.client.View;
 import java.util.Base64;
 import java.util.Optional;
 

@@ -1,19 +1,19 @@
 package dev.longboat.cli.verbs.history;
 
 import com.google.protobuf.ByteString;
+import dev.longboat.api.HistoryQuery;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyEvent;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.View;
+import dev.longboat.api.Watch;
+import dev.longboat.api.WatchQuery;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.source.Backup;
 import dev.longboat.cli.source.ServerSource;
 import dev.longboat.cli.verbs.options.SourceRecords;
-import dev.longboat.client.HistoryQuery;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyEvent;
-import dev.longboat.client.KeyRange;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.View;
-import dev.longboat.client.Watch;
-import dev.longboat.client.WatchQuery;
 import dev.longboat.etcdproto.internal.copy.TimeDoubt;
 import java.time.Instant;
 import java.util.List;

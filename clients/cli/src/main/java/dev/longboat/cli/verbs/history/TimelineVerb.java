@@ -1,5 +1,8 @@
 package dev.longboat.cli.verbs.history;
 
+import dev.longboat.api.Activity;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.PrefixHorizon;
 import dev.longboat.cli.output.Bars;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.LargeChanges;
@@ -11,10 +14,7 @@ import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.options.PastTime;
-import dev.longboat.client.Activity;
-import dev.longboat.client.KeyRange;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.PrefixHorizon;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -79,7 +79,7 @@ public final class TimelineVerb implements Verb {
         if (!begin.isBefore(end)) {
             throw new UsageException("--from is a time before --to");
         }
-        Activity activity = call.client().survey().activity(new KeyRange.Prefix(call.key(prefix)), begin, end, parts);
+        Activity activity = call.client().survey().activity(call.prefix(prefix), begin, end, parts);
         if (large) {
             call.report().records(new Facts(), LargeChanges.rows(activity.large()));
         } else if (call.format() == OutputFormat.table) {
@@ -88,14 +88,16 @@ public final class TimelineVerb implements Verb {
             call.report().records(new Facts().flag("exact", activity.isExact()), numbers(activity, begin, end));
         }
         call.stdout().flush();
-        nameForgotten(call, new KeyRange.Prefix(call.key(prefix)), begin);
+        nameForgotten(call, call.prefix(prefix), begin);
         return ExitCode.OK;
     }
 
     private static void nameForgotten(Call call, KeyRange keys, Instant begin) {
         List<PrefixHorizon> shorter = call.source().forgottenAt(keys, 1);
         long first = shorter.isEmpty() ? 0 : firstRevision(call, begin);
-        shorter.stream().filter(it -> it.hasForgotten(keys, first)).forEach(it -> sayWhereHistoryBegins(call, it));
+        shorter.stream()
+                .filter(it -> first != 0 && first < it.oldestRevision())
+                .forEach(it -> sayWhereHistoryBegins(call, it));
     }
 
     static void sayWhereHistoryBegins(Call call, PrefixHorizon horizon) {

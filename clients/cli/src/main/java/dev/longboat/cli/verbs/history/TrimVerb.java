@@ -1,11 +1,11 @@
 package dev.longboat.cli.verbs.history;
 
+import dev.longboat.api.Sweep;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.options.SweepKeys;
-import dev.longboat.client.Sweep;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

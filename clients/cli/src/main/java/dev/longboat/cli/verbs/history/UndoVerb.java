@@ -1,5 +1,9 @@
 package dev.longboat.cli.verbs.history;
 
+import dev.longboat.api.Revisions;
+import dev.longboat.api.Undo;
+import dev.longboat.api.UndoBatch;
+import dev.longboat.api.Undone;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.Records;
 import dev.longboat.cli.output.ShownText;
@@ -10,13 +14,8 @@ import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.options.GapNotice;
 import dev.longboat.cli.verbs.options.RevisionRanges;
 import dev.longboat.cli.verbs.options.SkipOption;
-import dev.longboat.client.KeyRange;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.Revisions;
-import dev.longboat.client.Undo;
-import dev.longboat.client.UndoBatch;
 import dev.longboat.client.UndoPreview;
-import dev.longboat.client.Undone;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -77,12 +76,8 @@ public final class UndoVerb implements Verb {
             throw new UsageException("--limit: a limit is never negative: %d", limit);
         }
         RevisionRanges asked = RevisionRanges.parse("REVISION", revisions);
-        Undo undo = new Undo(Revisions.parse(asked.toString()), new KeyRange.Prefix(call.key(prefix)));
-        new GapNotice(call)
-                .across(
-                        new KeyRange.Prefix(call.key(prefix)),
-                        asked.fromNewest(asked.count() - 1) - 1,
-                        asked.fromNewest(0));
+        Undo undo = Undo.of(Revisions.parse(asked.toString())).within(call.prefix(prefix));
+        new GapNotice(call).across(undo.keys(), asked.fromNewest(asked.count() - 1) - 1, asked.fromNewest(0));
         return skip.takeBack(call, undo.keys(), undo.revisions().first() - 1, it -> takeBack(it, asked, undo));
     }
 
@@ -107,7 +102,7 @@ public final class UndoVerb implements Verb {
     }
 
     private ExitCode preview(Call call, Undo undo) throws IOException {
-        UndoPreview preview = call.skippingCalls().foreseeUndo(undo, limit);
+        UndoPreview preview = call.client().foreseeUndo(undo.without(call.leftOut()), limit);
         call.report().records(counts(preview.counts()), RevertVerb.items(preview.items()), left(preview.counts()));
         preview.counts().leftKeys().forEach(key -> call.say("would be left alone: %s", ShownText.of(key)));
         RevertVerb.sayWhatIsLeftOut(call, preview.items());
@@ -116,13 +111,13 @@ public final class UndoVerb implements Verb {
     }
 
     private static Undone inBatches(Call call, Undo undo) {
-        UndoBatch batch = call.skippingCalls().undoBatch(undo);
+        UndoBatch batch = call.client().undoBatch(undo.without(call.leftOut()));
         Undone sum = batch.undone();
         while (batch.next().isPresent()) {
             if (batch.undone().keys() > 0) {
                 call.say("too many keys for one revision; %d are back with revision %d", sum.keys(), sum.revision());
             }
-            batch = call.skippingCalls().undoBatch(undo.from(batch.next().get()));
+            batch = call.client().undoBatch(undo.from(batch.next().get()).without(call.leftOut()));
             sum = sum.plus(batch.undone());
         }
         return sum;

@@ -1,18 +1,16 @@
 package dev.longboat.cli.verbs.history;
 
+import dev.longboat.api.HistoryPage;
+import dev.longboat.api.HistoryQuery;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyEvent;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.View;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.run.Call;
-import dev.longboat.client.HistoryPage;
-import dev.longboat.client.HistoryQuery;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyEvent;
-import dev.longboat.client.KeyValue;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.View;
-import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -36,7 +34,7 @@ final class ValueCopies {
 
     /// Compares the key's history with the version of a revision. A value that cannot be read is
     /// only noted, because erasing is also the remedy for a damaged version.
-    void search(long revision) throws IOException {
+    void search(long revision) {
         try {
             for (KeyEvent event : call.source()
                     .history(new HistoryQuery(key, View.NEWEST, revision + 1, 1, false))
@@ -50,7 +48,7 @@ final class ValueCopies {
         }
     }
 
-    private void compareAll(KeyValue original) throws IOException {
+    private void compareAll(KeyValue original) {
         HistoryQuery query = HistoryQuery.of(key);
         while (true) {
             HistoryPage page = call.source().history(query);
@@ -66,18 +64,9 @@ final class ValueCopies {
         }
     }
 
-    private boolean isCopy(KeyValue original, KeyValue other) throws IOException {
-        if (other.version().revision() == original.version().revision()
-                || other.version().valueBytes() != original.version().valueBytes()) {
-            return false;
-        }
-        return (original.valueOmitted() || other.valueOmitted())
-                ? Arrays.equals(digest(original), digest(other))
-                : original.value().equals(other.value());
-    }
-
-    private byte[] digest(KeyValue pair) throws IOException {
-        return call.source().digest(key, View.at(pair.version().revision()));
+    private static boolean isCopy(KeyValue original, KeyValue other) {
+        return other.version().revision() != original.version().revision()
+                && original.value().equals(other.value());
     }
 
     /// Warns of what was found, and adds it to a result.

@@ -1,12 +1,12 @@
 package dev.longboat.cli.verbs.imports;
 
+import dev.longboat.api.Operation;
+import dev.longboat.api.Value;
 import dev.longboat.cli.run.Batches;
+import dev.longboat.cli.source.GivenKeys;
 import dev.longboat.cli.verbs.options.RevisionRanges;
-import dev.longboat.client.Key;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.Operation;
-import dev.longboat.client.Value;
 import dev.longboat.formats.ImportPlan;
 import dev.longboat.formats.Pair;
 import dev.longboat.formats.PairSink;
@@ -54,7 +54,7 @@ final class BatchWriter implements PairSink {
         if (batch.size() >= keysMax || batchBytes + bytes > BYTES_MAX) {
             flush();
         }
-        batch.add(Operation.put(Key.of(pair.key()), Value.wrap(pair.value())));
+        batch.add(Operation.put(GivenKeys.key(pair.key()), Value.wrap(pair.value())));
         batchBytes += bytes;
     }
 

@@ -1,20 +1,19 @@
 package dev.longboat.cli.verbs.imports;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.RangeCursor;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.Value;
+import dev.longboat.api.View;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.Records;
 import dev.longboat.cli.run.Call;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyRange;
-import dev.longboat.client.KeyValue;
-import dev.longboat.client.RangeCursor;
-import dev.longboat.client.RangeQuery;
-import dev.longboat.client.Value;
-import dev.longboat.client.View;
+import dev.longboat.cli.source.GivenKeys;
 import dev.longboat.formats.ImportPlan;
 import dev.longboat.formats.ImportPlan.Effect;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableMap;
 
@@ -38,13 +37,15 @@ final class Difference {
     /// of other keys are not read.
     static Difference ofOwnKeys(Call call, NavigableMap<Key, Value> file) {
         Difference difference = new Difference(file);
-        int longest = file.values().stream().mapToInt(Value::size).reduce(LISTED_VALUE_BYTES_MAX, Math::max);
+        int longest = file.values().stream()
+                .mapToInt(value -> Math.toIntExact(value.size()))
+                .reduce(LISTED_VALUE_BYTES_MAX, Math::max);
         long revision = 0;
         Key next = file.isEmpty() ? null : file.firstKey();
         while (next != null) {
-            Key end =
-                    Key.of(Arrays.copyOf(file.lastKey().bytes(), file.lastKey().size() + 1));
-            RangeQuery query = RangeQuery.of(new KeyRange.Between(next, end)).in(View.at(revision));
+
+            RangeQuery query =
+                    RangeQuery.of(GivenKeys.through(next, file.lastKey())).in(View.at(revision));
             try (RangeCursor page = call.client().range(query.limit(PAGE_KEYS).valueBytesMax(longest))) {
                 next = null;
                 while (page.hasNext()) {
@@ -69,7 +70,7 @@ final class Difference {
 
     void compare(KeyValue stored) {
         long bytes = stored.version().valueBytes();
-        Value value = stored.valueOmitted() ? Value.EMPTY : stored.value();
+        Value value = needsValue(stored) ? stored.value() : Value.EMPTY;
         plan.compare(stored.key().bytes(), bytes, stored.version().lease() != 0, value::bytes, cell(value, bytes));
     }
 
@@ -90,7 +91,7 @@ final class Difference {
         steps.stream()
                 .limit(LISTED_MAX)
                 .forEach(step -> items.row(
-                        Key.of(step.key()),
+                        GivenKeys.key(step.key()),
                         step.value()
                                 .map(value -> cell(Value.wrap(value), value.length))
                                 .orElse(""),

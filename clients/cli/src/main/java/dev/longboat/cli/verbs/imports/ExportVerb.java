@@ -1,5 +1,7 @@
 package dev.longboat.cli.verbs.imports;
 
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.View;
 import dev.longboat.cli.contexts.Target;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
@@ -10,9 +12,6 @@ import dev.longboat.cli.verbs.etcd.EtcdExportOptions;
 import dev.longboat.cli.verbs.options.BackupOptions;
 import dev.longboat.cli.verbs.options.SkipOption;
 import dev.longboat.cli.verbs.options.ViewOptions;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyRange;
-import dev.longboat.client.View;
 import java.io.IOException;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -71,16 +70,16 @@ public final class ExportVerb implements Verb {
         if (etcd.isGiven() && backup.isGiven()) {
             throw new UsageException("--to copies only the present, because leases have no history");
         }
-        return backup.read(call, past, List.of(new KeyRange.Prefix(call.key(prefix))), this::export);
+        return backup.read(call, past, List.of(call.prefix(prefix)), this::export);
     }
 
     private ExitCode export(Call call) throws IOException {
         if (etcd.isGiven()) {
             file.requireNone(call);
-            return etcd.run(call, call.key(prefix), past.view(call));
+            return etcd.run(call, call.bytes(prefix), past.view(call));
         }
         View view = past.view(call);
-        Key start = call.key(prefix);
-        return skip.read(call, new KeyRange.Prefix(start), view.revision(), kept -> file.run(kept, start, view));
+        byte[] start = call.bytes(prefix);
+        return skip.read(call, KeyRange.prefix(start), view.revision(), kept -> file.run(kept, start, view));
     }
 }

@@ -1,5 +1,9 @@
 package dev.longboat.cli.verbs.imports;
 
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.View;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.OutputFormat;
 import dev.longboat.cli.output.ShownText;
@@ -7,11 +11,6 @@ import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.verbs.options.SkipOption;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyRange;
-import dev.longboat.client.KeyValue;
-import dev.longboat.client.RangeQuery;
-import dev.longboat.client.View;
 import dev.longboat.formats.Format;
 import dev.longboat.formats.FormatException;
 import dev.longboat.formats.Pair;
@@ -55,15 +54,15 @@ final class FileExport {
         }
     }
 
-    ExitCode run(Call call, Key prefix, View view) throws IOException {
+    ExitCode run(Call call, byte[] prefix, View view) throws IOException {
         Format format = format(call);
         if (strips && keeps) {
             throw new UsageException("give either --strip-prefix or --keep-prefix, not both");
         } else if (isTyped && !format.isNested()) {
             throw new UsageException("--typed needs -o yaml or -o json-tree");
         }
-        int stripped = strips ? prefix.size() : keeps ? 0 : PairWriter.strippedByDefault(format, prefix.bytes());
-        RangeQuery query = RangeQuery.of(new KeyRange.Prefix(prefix)).in(view).valueBytesMax(Pair.VALUE_BYTES_MAX);
+        int stripped = strips ? prefix.length : keeps ? 0 : PairWriter.strippedByDefault(format, prefix);
+        RangeQuery query = RangeQuery.of(KeyRange.prefix(prefix)).in(view).valueBytesMax(Pair.VALUE_BYTES_MAX);
         try (Stream<KeyValue> range = call.source().range(query)) {
             Iterator<KeyValue> pairs = range.iterator();
             if (!pairs.hasNext() && !call.skipped().isEmpty()) {
@@ -87,7 +86,7 @@ final class FileExport {
         long leased = 0;
         while (pairs.hasNext()) {
             KeyValue pair = pairs.next();
-            if (!pair.valueOmitted()) {
+            if (pair.value().isLoaded()) {
                 writer.write(
                         PairWriter.stripped(pair.key().bytes(), stripped),
                         pair.value().bytes());

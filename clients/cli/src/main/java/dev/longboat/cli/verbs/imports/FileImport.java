@@ -1,5 +1,6 @@
 package dev.longboat.cli.verbs.imports;
 
+import dev.longboat.api.Value;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.OutputFormat;
@@ -11,10 +12,9 @@ import dev.longboat.cli.process.PathConverter;
 import dev.longboat.cli.process.ProcessEnvironment;
 import dev.longboat.cli.process.ShutdownGuard;
 import dev.longboat.cli.run.Call;
+import dev.longboat.cli.source.GivenKeys;
 import dev.longboat.cli.verbs.options.RevisionRanges;
-import dev.longboat.client.Key;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.Value;
 import dev.longboat.formats.FormatException;
 import dev.longboat.formats.PairReader;
 import java.io.IOException;
@@ -30,11 +30,11 @@ import java.util.Optional;
 /// key is stored. Confined to the main thread.
 final class FileImport {
     private final Call call;
-    private final Key prefix;
+    private final byte[] prefix;
     private final PairSpool spool;
     private final Facts facts = new Facts();
 
-    FileImport(Call call, Key prefix, PairSpool spool) {
+    FileImport(Call call, byte[] prefix, PairSpool spool) {
         this.call = call;
         this.prefix = prefix;
         this.spool = spool;
@@ -86,7 +86,7 @@ final class FileImport {
             }
         } else {
             options.requireNone();
-            long skipped = DirectoryPairs.read(path, prefix.bytes(), spool);
+            long skipped = DirectoryPairs.read(path, prefix, spool);
             if (skipped > 0) {
                 call.say("names that begin with a dot were skipped: %d", skipped);
             }
@@ -160,7 +160,8 @@ final class FileImport {
         Records items = new Records("items", "key", "value");
         spool.replay(
                 Difference.LISTED_MAX,
-                pair -> items.row(Key.of(pair.key()), Difference.cell(Value.wrap(pair.value()), pair.value().length)));
+                pair -> items.row(
+                        GivenKeys.key(pair.key()), Difference.cell(Value.wrap(pair.value()), pair.value().length)));
         call.report().records(facts, items);
         if (spool.count() > Difference.LISTED_MAX) {
             call.say("only the first %d keys are listed", Difference.LISTED_MAX);

@@ -1,7 +1,6 @@
 package dev.longboat.cli.verbs.imports;
 
 import dev.longboat.cli.process.UsageException;
-import dev.longboat.client.Key;
 import dev.longboat.formats.Format;
 import dev.longboat.formats.PairReader;
 import dev.longboat.formats.ReadOptions;
@@ -65,7 +64,7 @@ final class FileOptions {
         }
     }
 
-    PairReader reader(Key prefix) {
+    PairReader reader(byte[] prefix) {
         List<String> names = columns == null ? List.of() : List.of(columns.split(",", -1));
         boolean areTwo =
                 names.size() == 2 && !names.contains("") && !names.getFirst().equals(names.getLast());
@@ -74,7 +73,7 @@ final class FileOptions {
         if (columns != null && !(areTwo && hasColumns)) {
             throw new UsageException("--columns needs two columns of CSV or fields of JSON, such as sku,price or 1,2");
         }
-        return new PairReader(Optional.ofNullable(format), ByteBuffer.wrap(prefix.bytes()), names, options());
+        return new PairReader(Optional.ofNullable(format), ByteBuffer.wrap(prefix), names, options());
     }
 
     private ReadOptions options() {

@@ -1,5 +1,7 @@
 package dev.longboat.cli.verbs.imports;
 
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.RangeQuery;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
@@ -10,9 +12,6 @@ import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.source.etcd.EtcdSnapshot;
 import dev.longboat.cli.verbs.etcd.EtcdImportOptions;
 import dev.longboat.cli.verbs.options.SnapshotOpening;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyRange;
-import dev.longboat.client.RangeQuery;
 import dev.longboat.formats.ImportPlan;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -97,22 +96,22 @@ public final class ImportVerb implements Verb {
 
     private ExitCode fromEtcd(Call call) throws IOException {
         file.requireNone();
-        return etcd.run(call, source, call.key(prefix), replace, dryRun);
+        return etcd.run(call, source, call.bytes(prefix), replace, dryRun);
     }
 
     private ExitCode fromSnapshot(Call call, Path path) throws IOException {
         file.requireNone();
-        Key start = call.key(prefix);
+        byte[] start = call.bytes(prefix);
         try (EtcdSnapshot snapshot = SnapshotOpening.open(call, path)) {
-            long keys = snapshot.count(RangeQuery.of(new KeyRange.Prefix(start)));
-            if (keys == 0 && start.size() > 0) {
+            long keys = snapshot.count(RangeQuery.of(KeyRange.prefix(start)));
+            if (keys == 0 && start.length > 0) {
                 throw new ImportException(
                         ExitCode.NOT_FOUND,
                         Phrase.of(
                                 "the snapshot has no key that begins with '%s'; nothing was changed",
                                 ShownText.of(start)));
             }
-            Optional<ImportPlan.Danger> danger = ImportPlan.Danger.of(start.bytes(), keys);
+            Optional<ImportPlan.Danger> danger = ImportPlan.Danger.of(start, keys);
             if (replace && !dryRun && !isConfirmed && danger.isPresent()) {
                 Replacement.confirm(call, Replacement.warning(danger.get(), start));
             }
@@ -131,7 +130,7 @@ public final class ImportVerb implements Verb {
             return fromSnapshot(call, path);
         }
         try (PairSpool spool = new PairSpool()) {
-            FileImport pairs = new FileImport(call, call.key(prefix), spool);
+            FileImport pairs = new FileImport(call, call.bytes(prefix), spool);
             pairs.read(source, file);
             return replace ? pairs.replace(dryRun, isConfirmed) : pairs.add(dryRun);
         }

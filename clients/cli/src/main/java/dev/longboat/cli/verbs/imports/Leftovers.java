@@ -2,14 +2,14 @@ package dev.longboat.cli.verbs.imports;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.RangeCursor;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.Value;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.run.Call;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyRange;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.RangeCursor;
-import dev.longboat.client.RangeQuery;
-import dev.longboat.client.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -22,11 +22,11 @@ final class Leftovers {
 
     private Leftovers() {}
 
-    static void tell(Call call, Key prefix, NavigableMap<Key, Value> file) {
+    static void tell(Call call, byte[] prefix, NavigableMap<Key, Value> file) {
         List<String> names = new ArrayList<>();
-        for (Key folder : prefix.size() > 0 ? List.of(prefix) : folders(file)) {
+        for (byte[] folder : prefix.length > 0 ? List.of(prefix) : folders(file)) {
             RangeQuery query =
-                    RangeQuery.of(new KeyRange.Prefix(folder)).withoutValues().limit(file.size() + NAMED_MAX + 1L);
+                    RangeQuery.of(KeyRange.prefix(folder)).withoutValues().limit(file.size() + NAMED_MAX + 1L);
             try (RangeCursor keys = call.client().range(query)) {
                 while (names.size() <= NAMED_MAX && keys.hasNext()) {
                     Key key = keys.next().key();
@@ -46,12 +46,13 @@ final class Leftovers {
     }
 
     /// Returns the outermost folders of a file. A single value may have been a list before.
-    private static List<Key> folders(NavigableMap<Key, Value> file) {
+    private static List<byte[]> folders(NavigableMap<Key, Value> file) {
         return file.keySet().stream()
                 .map(key -> new String(key.bytes(), ISO_8859_1) + "/")
-                .map(name -> Key.of(name.substring(0, name.indexOf('/', 1) + 1).getBytes(ISO_8859_1)))
+                .map(name -> name.substring(0, name.indexOf('/', 1) + 1))
                 .distinct()
                 .limit(FOLDERS_MAX)
+                .map(name -> name.getBytes(ISO_8859_1))
                 .toList();
     }
 }

@@ -1,8 +1,9 @@
 package dev.longboat.cli.verbs.imports;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.Value;
+import dev.longboat.cli.source.GivenKeys;
 import dev.longboat.cli.source.ScratchDisk;
-import dev.longboat.client.Key;
-import dev.longboat.client.Value;
 import dev.longboat.formats.DistinctKeys;
 import dev.longboat.formats.Pair;
 import dev.longboat.formats.PairSink;
@@ -104,7 +105,7 @@ final class PairSpool implements PairSink, AutoCloseable {
     /// Returns all pairs by their keys.
     NavigableMap<Key, Value> sorted() throws IOException {
         NavigableMap<Key, Value> pairs = new TreeMap<>();
-        replay(count, pair -> pairs.put(Key.of(pair.key()), Value.wrap(pair.value())));
+        replay(count, pair -> pairs.put(GivenKeys.key(pair.key()), Value.wrap(pair.value())));
         return pairs;
     }
 

@@ -1,18 +1,19 @@
 package dev.longboat.cli.verbs.imports;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.Value;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Confirmation;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyRange;
-import dev.longboat.client.KeyValue;
-import dev.longboat.client.RangeQuery;
-import dev.longboat.client.Transacted;
-import dev.longboat.client.TransactionContext;
-import dev.longboat.client.Value;
+import dev.longboat.cli.source.GivenKeys;
+import dev.longboat.concurrent.Transacted;
+import dev.longboat.concurrent.TransactionContext;
 import dev.longboat.formats.ImportPlan;
 import dev.longboat.formats.ImportPlan.Effect;
 import java.io.IOException;
@@ -24,12 +25,12 @@ import java.util.Optional;
 /// not written, so their watchers hear nothing. Confined to the main thread.
 final class Replacement {
     private final Call call;
-    private final Key prefix;
+    private final byte[] prefix;
     private final PairSpool spool;
     private final NavigableMap<Key, Value> file;
     private volatile boolean isCancelled;
 
-    Replacement(Call call, Key prefix, PairSpool spool) throws IOException {
+    Replacement(Call call, byte[] prefix, PairSpool spool) throws IOException {
         if (spool.count() > ImportPlan.KEYS_MAX || spool.bytes() > ImportPlan.BYTES_MAX) {
             throw tooLarge();
         }
@@ -60,16 +61,16 @@ final class Replacement {
 
     /// Reads the folder only if the answer depends on it.
     Optional<Phrase> danger() {
-        byte[] start = prefix.bytes();
-        return ImportPlan.Danger.of(start, file.size())
-                .or(() ->
-                        ImportPlan.isPrefixDoubled(start, file.keySet().stream().map(Key::bytes))
-                                ? call.client()
-                                        .transactAndReport(this::compare)
-                                        .result()
-                                        .plan()
-                                        .danger(start)
-                                : Optional.empty())
+
+        return ImportPlan.Danger.of(prefix, file.size())
+                .or(() -> ImportPlan.isPrefixDoubled(
+                                prefix, file.keySet().stream().map(Key::bytes))
+                        ? call.client()
+                                .transactAndReport(this::compare)
+                                .result()
+                                .plan()
+                                .danger(prefix)
+                        : Optional.empty())
                 .map(danger -> warning(danger, prefix));
     }
 
@@ -85,7 +86,7 @@ final class Replacement {
                 ExitCode.USAGE, Phrase.of("%s; give --yes if that is meant. Nothing was changed", danger));
     }
 
-    static Phrase warning(ImportPlan.Danger danger, Key prefix) {
+    static Phrase warning(ImportPlan.Danger danger, byte[] prefix) {
         return switch (danger) {
             case NO_PREFIX ->
                 Phrase.of("without a prefix, --replace deletes every key of the server that the source lacks");
@@ -103,7 +104,7 @@ final class Replacement {
 
     private Difference compare(TransactionContext tx) {
         Difference difference = new Difference(file);
-        RangeQuery folder = RangeQuery.of(new KeyRange.Prefix(prefix));
+        RangeQuery folder = RangeQuery.of(KeyRange.prefix(prefix));
         // A folder that reaches this limit needs too many deletes.
         RangeQuery limited = folder.limit(spool.count() + ImportPlan.KEYS_MAX + 1);
         List<KeyValue> keys = tx.range(limited.withoutValues()).toList();
@@ -126,9 +127,9 @@ final class Replacement {
         Difference difference = compare(tx);
         for (ImportPlan.Step<?> step : difference.plan().steps()) {
             if (step.effect() == Effect.DELETED) {
-                tx.delete(Key.of(step.key()));
+                tx.delete(GivenKeys.key(step.key()));
             } else if (step.effect() != Effect.UNCHANGED) {
-                tx.put(Key.of(step.key()), Value.wrap(step.value().orElseThrow()));
+                tx.put(GivenKeys.key(step.key()), Value.wrap(step.value().orElseThrow()));
             }
         }
         requireNotCancelled();

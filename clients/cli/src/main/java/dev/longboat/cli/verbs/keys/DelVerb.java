@@ -1,19 +1,18 @@
 package dev.longboat.cli.verbs.keys;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.Operation;
+import dev.longboat.api.OperationResult;
+import dev.longboat.api.Sweep;
+import dev.longboat.api.Transaction;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.SweepStoppedException;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.options.SweepKeys;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyRange;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.Operation;
-import dev.longboat.client.OperationResult;
-import dev.longboat.client.Sweep;
 import dev.longboat.client.SweepQuery;
-import dev.longboat.client.Transaction;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,8 +83,7 @@ public final class DelVerb implements Verb {
     }
 
     private ExitCode deleteAll(Call call, String beginning) throws IOException {
-        return SweepKeys.run(
-                call, new SweepQuery(new KeyRange.Prefix(call.key(beginning)), new Sweep.Delete(), dryRun));
+        return SweepKeys.run(call, new SweepQuery(call.prefix(beginning), new Sweep.Delete(), dryRun));
     }
 
     private ExitCode deleteNamed(Call call) throws IOException {
@@ -106,7 +104,10 @@ public final class DelVerb implements Verb {
     }
 
     private static void deleteGroup(Call call, List<Key> group, List<Key> deleted) {
-        Operation[] deletes = group.stream().map(Operation::delete).toArray(Operation[]::new);
+        Operation[] deletes = group.stream()
+                .map(TransactionScript::notEmpty)
+                .map(Operation::delete)
+                .toArray(Operation[]::new);
         List<OperationResult> results;
         try {
             results = call.client().commit(Transaction.of(deletes)).results();
@@ -114,7 +115,7 @@ public final class DelVerb implements Verb {
             throw SweepStoppedException.after(deleted.size(), e);
         }
         for (int i = 0; i < group.size(); i++) {
-            if (results.get(i) instanceof OperationResult.Delete delete && delete.deleted()) {
+            if (results.get(i) instanceof OperationResult.Delete delete && delete.keys() > 0) {
                 deleted.add(group.get(i));
             }
         }

@@ -1,13 +1,13 @@
 package dev.longboat.cli.verbs.keys;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.View;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.options.FreshnessOption;
 import dev.longboat.cli.verbs.options.ViewOptions;
-import dev.longboat.client.Key;
 import dev.longboat.client.LongboatClient;
-import dev.longboat.client.View;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;

@@ -1,5 +1,12 @@
 package dev.longboat.cli.verbs.keys;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.RangeCursor;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.View;
 import dev.longboat.cli.contexts.Target;
 import dev.longboat.cli.output.OutputFormat;
 import dev.longboat.cli.output.Report;
@@ -16,13 +23,6 @@ import dev.longboat.cli.verbs.options.FreshnessOption;
 import dev.longboat.cli.verbs.options.ListOptions;
 import dev.longboat.cli.verbs.options.RevisionViews;
 import dev.longboat.cli.verbs.options.ViewOptions;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyRange;
-import dev.longboat.client.KeyValue;
-import dev.longboat.client.KeyVersion;
-import dev.longboat.client.RangeCursor;
-import dev.longboat.client.RangeQuery;
-import dev.longboat.client.View;
 import dev.longboat.disk.internal.Platform;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -98,7 +98,7 @@ public final class GetVerb implements Verb {
             throw new UsageException("--out takes the value of one KEY");
         }
         List<KeyRange> asked = prefix != null
-                ? List.of(new KeyRange.Prefix(call.key(prefix)))
+                ? List.of(call.prefix(prefix))
                 : keys.stream().map(call::key).map(KeyRange::only).toList();
         return backup.read(fresh.apply(call), past, asked, this::read);
     }
@@ -107,7 +107,7 @@ public final class GetVerb implements Verb {
         if (prefix != null) {
             ListOptions.list(
                     call,
-                    RangeQuery.of(new KeyRange.Prefix(call.key(prefix)))
+                    RangeQuery.of(call.prefix(prefix))
                             .in(past.view(call))
                             .valueBytesMax(call.report().valueBytesMax()),
                     false);

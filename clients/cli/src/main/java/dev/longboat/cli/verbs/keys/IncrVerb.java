@@ -1,14 +1,14 @@
 package dev.longboat.cli.verbs.keys;
 
+import dev.longboat.api.Key;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.OutputFormat;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
-import dev.longboat.client.Key;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.Transacted;
-import dev.longboat.client.TransactionContext;
+import dev.longboat.concurrent.Transacted;
+import dev.longboat.concurrent.TransactionContext;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;

@@ -1,9 +1,9 @@
 package dev.longboat.cli.verbs.keys;
 
+import dev.longboat.api.InvalidRequestException;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.LeaseStatus;
 import dev.longboat.cli.run.Call;
-import dev.longboat.client.KeyVersion;
-import dev.longboat.client.LeaseStatus;
-import dev.longboat.client.LongboatException;
 import java.util.Optional;
 
 /// Finds the lease with which a key ends. Immutable; holds nothing.
@@ -17,14 +17,14 @@ public final class KeyLease {
         if (version.lease() == 0) {
             return Optional.empty();
         }
-        try {
-            return Optional.of(call.client().lease(version.lease()))
-                    .filter(found -> found.lease().revision() <= version.revision());
-        } catch (LongboatException e) {
-            if (e.reason().equals("LEASE_NOT_FOUND")) {
-                return Optional.empty();
-            }
-            throw e;
-        }
+        return call.client()
+                .lease(version.lease())
+                .filter(found -> found.lease().holds(version));
+    }
+
+    /// Returns the refusal of a lease that does not exist.
+    public static InvalidRequestException missing(long lease) {
+        return new InvalidRequestException(
+                InvalidRequestException.Reason.LEASE_NOT_FOUND, "there is no lease " + lease);
     }
 }

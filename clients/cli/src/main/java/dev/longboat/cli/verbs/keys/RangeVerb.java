@@ -6,7 +6,6 @@ import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.GlobalOptions;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.options.ListOptions;
-import dev.longboat.client.KeyRange;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -40,6 +39,6 @@ public final class RangeVerb implements Verb {
 
     @Override
     public ExitCode run(Call call) throws IOException {
-        return list.run(call, new KeyRange.Between(call.key(from), call.key(to)));
+        return list.run(call, call.between(from, to));
     }
 }

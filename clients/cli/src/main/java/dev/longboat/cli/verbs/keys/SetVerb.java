@@ -1,18 +1,18 @@
 package dev.longboat.cli.verbs.keys;
 
+import dev.longboat.api.Condition;
+import dev.longboat.api.Condition.Is;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.Lifetime;
+import dev.longboat.api.Operation;
+import dev.longboat.api.Transaction;
+import dev.longboat.api.Value;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.options.LifetimeOptions;
-import dev.longboat.client.Condition;
-import dev.longboat.client.Condition.Is;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyVersion;
-import dev.longboat.client.Lifetime;
-import dev.longboat.client.Operation;
-import dev.longboat.client.Transaction;
-import dev.longboat.client.Value;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

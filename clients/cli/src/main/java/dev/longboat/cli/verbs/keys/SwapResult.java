@@ -1,8 +1,8 @@
 package dev.longboat.cli.verbs.keys;
 
-import dev.longboat.client.Commit;
-import dev.longboat.client.KeyVersion;
-import dev.longboat.client.OperationResult;
+import dev.longboat.api.Commit;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.OperationResult;
 import java.util.Optional;
 
 /// Reads the result of a transaction that sets one key under a condition. Immutable; holds nothing.

@@ -1,18 +1,19 @@
 package dev.longboat.cli.verbs.keys;
 
+import dev.longboat.api.Condition;
+import dev.longboat.api.Condition.Is;
+import dev.longboat.api.InvalidRequestException;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.Lifetime;
+import dev.longboat.api.Operation;
+import dev.longboat.api.Transaction;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.shell.PipedLines;
 import dev.longboat.cli.shell.ShellParser;
 import dev.longboat.cli.verbs.options.LifetimeOptions;
-import dev.longboat.client.Condition;
-import dev.longboat.client.Condition.Is;
-import dev.longboat.client.KeyRange;
-import dev.longboat.client.Lifetime;
-import dev.longboat.client.Operation;
-import dev.longboat.client.RangeQuery;
-import dev.longboat.client.Transaction;
 import dev.longboat.text.TextReader;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -36,7 +37,7 @@ final class TransactionScript {
     }
 
     boolean deletesEveryKey() {
-        Operation all = new Operation.DeleteRange(KeyRange.prefix(""));
+        Operation all = new Operation.Delete(KeyRange.all());
         return then.contains(all) || otherwise.contains(all);
     }
 
@@ -103,11 +104,11 @@ final class TransactionScript {
         };
         String operand = words.get(3);
         return switch (keyword(words.get(1))) {
-            case "version" -> subject(words).version(is, number(operand));
-            case "revision" -> subject(words).revision(is, number(operand));
-            case "created" -> subject(words).createRevision(is, number(operand));
-            case "ordinal" -> subject(words).ordinal(is, number(operand));
-            case "lease" -> subject(words).lease(is, number(operand));
+            case "version" -> subject(words).version(is, operand(operand));
+            case "revision" -> subject(words).revision(is, operand(operand));
+            case "created" -> subject(words).createRevision(is, operand(operand));
+            case "ordinal" -> subject(words).ordinal(is, operand(operand));
+            case "lease" -> subject(words).lease(is, operand(operand));
             case "author" -> subject(words).author(is, operand);
             case "value" -> subject(words).value(is, call.value(operand));
             default -> throw notUnderstood("if", words);
@@ -115,7 +116,23 @@ final class TransactionScript {
     }
 
     private Condition.Subject subject(List<String> words) {
-        return Condition.on(call.key(words.getFirst()));
+        return Condition.on(notEmpty(call.key(words.getFirst())));
+    }
+
+    /// Refuses an empty key, which a condition or a delete would send as a range without keys.
+    static Key notEmpty(Key key) {
+        return key.size() == 0 ? Key.of(key.bytes()) : key;
+    }
+
+    /// Refuses a negative operand, which every field would be above.
+    private static long operand(String text) {
+        long number = number(text);
+        if (number < 0) {
+            throw new InvalidRequestException(
+                    InvalidRequestException.Reason.NUMBER_OUT_OF_RANGE,
+                    "operand is " + number + ", it must not be negative");
+        }
+        return number;
     }
 
     /// @param line the words of the whole line, including the first one
@@ -131,9 +148,9 @@ final class TransactionScript {
         String subject = words.get(1);
         return switch (keyword(words.getFirst())) {
             case "get" -> Operation.get(call.key(subject));
-            case "del", "delete", "rm" -> Operation.delete(call.key(subject));
-            case "getprefix" -> new Operation.Range(RangeQuery.of(new KeyRange.Prefix(call.key(subject))));
-            case "delprefix" -> new Operation.DeleteRange(new KeyRange.Prefix(call.key(subject)));
+            case "del", "delete", "rm" -> Operation.delete(notEmpty(call.key(subject)));
+            case "getprefix" -> new Operation.Range(call.prefix(subject), 0);
+            case "delprefix" -> new Operation.Delete(call.prefix(subject));
             default -> throw notUnderstood(line.getFirst(), words);
         };
     }

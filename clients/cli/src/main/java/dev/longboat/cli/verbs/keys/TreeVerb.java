@@ -1,5 +1,7 @@
 package dev.longboat.cli.verbs.keys;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyEvent;
 import dev.longboat.cli.contexts.Target;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.OutputFormat;
@@ -13,15 +15,13 @@ import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.options.BackupOptions;
 import dev.longboat.cli.verbs.options.SkipOption;
 import dev.longboat.cli.verbs.options.ViewOptions;
-import dev.longboat.client.FolderEntry;
-import dev.longboat.client.FolderPage;
-import dev.longboat.client.FolderQuery;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyEvent;
-import dev.longboat.client.KeyRange;
+import dev.longboat.client.SurveyCalls.FolderEntry;
+import dev.longboat.client.SurveyCalls.FolderPage;
+import dev.longboat.client.SurveyCalls.FolderQuery;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -82,7 +82,7 @@ public final class TreeVerb implements Verb {
         if (depth < 1 || limit < 1) {
             throw new UsageException("--depth and --limit are at least 1");
         }
-        return backup.read(call, past, List.of(new KeyRange.Prefix(call.key(prefix))), this::show);
+        return backup.read(call, past, List.of(call.prefix(prefix)), this::show);
     }
 
     private ExitCode show(Call call) throws IOException {
@@ -90,10 +90,10 @@ public final class TreeVerb implements Verb {
         Records rows = forPeople
                 ? new Records("entries", "name", "keys", "bytes")
                 : new Records("entries", "depth", "prefix", "key", "keys", "value_bytes", "exact");
-        FolderQuery root = FolderQuery.of(call.key(prefix));
+
         long revision = past.view(call).revision();
-        return skip.read(call, new KeyRange.Prefix(root.prefix()), revision, kept -> {
-            list(kept, root.at(revision), 0, rows, forPeople);
+        return skip.read(call, call.prefix(prefix), revision, kept -> {
+            list(kept, call.key(prefix), revision, 0, rows, forPeople);
             call.report().records(new Facts(), rows);
             if (isCut) {
                 call.say("there is more in some folders; --limit shows more lines");
@@ -103,16 +103,17 @@ public final class TreeVerb implements Verb {
     }
 
     /// Adds the rows of a folder, and of those in it. All are read at the revision of the first.
-    private void list(Call call, FolderQuery folder, int level, Records rows, boolean forPeople) {
-        FolderPage page = call.source().folder(folder.prefix(), folder.revision(), limit, call.skipped());
+    private void list(Call call, Key folder, long revision, int level, Records rows, boolean forPeople) {
+        Optional<Key> named = Optional.of(folder).filter(it -> it.size() > 0);
+        FolderPage page =
+                call.source().folder(new FolderQuery(named, revision, Optional.empty(), limit, false, call.leftOut()));
         for (FolderEntry entry : page.entries()) {
-            rows.row(forPeople ? shown(entry, folder.prefix(), level) : cells(entry, level));
+            rows.row(forPeople ? shown(entry, folder, level) : cells(entry, level));
             if (entry instanceof FolderEntry.Folder inner && level + 1 < depth) {
-                FolderQuery next = FolderQuery.of(inner.prefix()).at(page.revision());
-                list(call, next, level + 1, rows, forPeople);
+                list(call, inner.prefix(), page.revision(), level + 1, rows, forPeople);
             }
         }
-        if (!page.isLast()) {
+        if (page.next().isPresent()) {
             isCut = true;
             if (forPeople) {
                 rows.row(INDENT.repeat(level) + "…", "", "");
@@ -141,7 +142,7 @@ public final class TreeVerb implements Verb {
         byte[] bytes = key.bytes();
         return bytes.length == folder.size()
                 ? ShownText.of(key)
-                : ShownText.of(Key.of(Arrays.copyOfRange(bytes, folder.size(), bytes.length)));
+                : ShownText.of(Arrays.copyOfRange(bytes, folder.size(), bytes.length));
     }
 
     private static Object[] cells(FolderEntry entry, int level) {

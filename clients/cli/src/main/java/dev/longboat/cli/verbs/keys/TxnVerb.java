@@ -1,5 +1,12 @@
 package dev.longboat.cli.verbs.keys;
 
+import dev.longboat.api.Commit;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.Operation;
+import dev.longboat.api.OperationResult;
+import dev.longboat.api.Transaction;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.Records;
@@ -9,11 +16,6 @@ import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.options.SweepKeys;
-import dev.longboat.client.Commit;
-import dev.longboat.client.KeyValue;
-import dev.longboat.client.KeyVersion;
-import dev.longboat.client.OperationResult;
-import dev.longboat.client.Transaction;
 import dev.longboat.text.TextReader;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -56,7 +58,10 @@ public final class TxnVerb implements Verb {
     public ExitCode run(Call call) throws IOException {
         Transaction transaction = script(call).transaction();
         Commit result = call.client().commit(transaction);
-        call.report().records(head(result), results(result));
+        call.report()
+                .records(
+                        head(result),
+                        results(result.succeeded() ? transaction.then() : transaction.otherwise(), result));
         if (result.succeeded() || !transaction.otherwise().isEmpty()) {
             return ExitCode.OK;
         }
@@ -96,20 +101,22 @@ public final class TxnVerb implements Verb {
 
     /// Returns a row for each key that a step of the transaction returned, in order. A step that
     /// returned no key has one row that says what it did.
-    private static Records results(Commit result) {
+    private static Records results(List<Operation> steps, Commit result) {
         Records rows = new Records("results", "step", "did", "key", "revision", "version", "value");
         long step = 0;
         for (OperationResult each : result.results()) {
-            step++;
+            Operation asked = steps.get(Math.toIntExact(step++));
             switch (each) {
                 case OperationResult.Put set -> {
                     KeyVersion written = set.written();
                     rows.row(step, Phrase.of("set"), written.key(), written.revision(), written.version(), "");
                 }
-                case OperationResult.Delete delete ->
-                    rows.row(step, Phrase.of(delete.deleted() ? "deleted" : "not there"), "", "", "", "");
-                case OperationResult.DeleteRange range ->
-                    rows.row(step, Phrase.of("deleted %d", range.deleted()), "", "", "", "");
+                case OperationResult.Delete delete
+                when asked instanceof Operation.Delete(KeyRange keys)
+                        && keys.single().isPresent() ->
+                    rows.row(step, Phrase.of(delete.keys() > 0 ? "deleted" : "not there"), "", "", "", "");
+                case OperationResult.Delete range ->
+                    rows.row(step, Phrase.of("deleted %d", range.keys()), "", "", "", "");
                 case OperationResult.Get get -> {
                     if (get.found().isEmpty()) {
                         rows.row(step, Phrase.of("not there"), "", "", "", "");
@@ -122,7 +129,11 @@ public final class TxnVerb implements Verb {
                         rows.row(step, Phrase.of("cut short"), "", "", "", "");
                     }
                 }
-                case OperationResult.Nested _ -> throw new IllegalStateException("no line says so");
+                case OperationResult.Nested _,
+                        OperationResult.Count _,
+                        OperationResult.Removed _,
+                        OperationResult.Grant _,
+                        OperationResult.Revoke _ -> throw new IllegalStateException("no line says so");
             }
         }
         return rows;
@@ -133,11 +144,11 @@ public final class TxnVerb implements Verb {
             KeyVersion version = pair.version();
             rows.row(
                     step,
-                    pair.valueOmitted() ? Phrase.of("left out") : Phrase.of("got"),
+                    pair.value().isLoaded() ? Phrase.of("got") : Phrase.of("left out"),
                     pair.key(),
                     version.revision(),
                     version.version(),
-                    pair.valueOmitted() ? "" : pair.value());
+                    pair.value().isLoaded() ? pair.value() : "");
         }
     }
 }

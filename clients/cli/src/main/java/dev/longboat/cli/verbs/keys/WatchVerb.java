@@ -1,5 +1,10 @@
 package dev.longboat.cli.verbs.keys;
 
+import dev.longboat.api.View;
+import dev.longboat.api.Watch;
+import dev.longboat.api.WatchBatch;
+import dev.longboat.api.WatchEvent;
+import dev.longboat.api.WatchQuery;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ChildProcess;
 import dev.longboat.cli.process.ExitCode;
@@ -11,11 +16,6 @@ import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.options.KeyChoice;
 import dev.longboat.client.LongboatException;
 import dev.longboat.client.Progress;
-import dev.longboat.client.View;
-import dev.longboat.client.Watch;
-import dev.longboat.client.WatchBatch;
-import dev.longboat.client.WatchEvent;
-import dev.longboat.client.WatchQuery;
 import dev.longboat.disk.internal.Platform;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -155,12 +155,14 @@ public final class WatchVerb implements Verb {
 
     /// Starts the command with the value of a change. Returns empty if that has been removed.
     private Optional<ChildProcess> start(Call call, List<String> reaction, WatchEvent event) throws IOException {
-        if (event instanceof WatchEvent.Put put && !keysOnly && put.now().valueOmitted()) {
+        if (event instanceof WatchEvent.Put put
+                && !keysOnly
+                && !put.now().value().isLoaded()) {
             return startFetching(call, reaction, put);
         }
         ChildProcess program = ChildProcess.start(call.here(), reaction, environment(event), Redirect.PIPE);
         program.feed(in -> {
-            if (event instanceof WatchEvent.Put put) {
+            if (event instanceof WatchEvent.Put put && !keysOnly) {
                 put.now().value().writeTo(in);
             }
         });

@@ -1,10 +1,10 @@
 package dev.longboat.cli.verbs.kube;
 
+import dev.longboat.api.KeyRange;
 import dev.longboat.api.RevisionException;
 import dev.longboat.backup.internal.IndexHeader;
 import dev.longboat.cli.source.Backup;
 import dev.longboat.cli.verbs.options.LaterBackups;
-import dev.longboat.client.KeyRange;
 import dev.longboat.kube.Storage;
 import dev.longboat.kube.Version;
 import java.time.Instant;

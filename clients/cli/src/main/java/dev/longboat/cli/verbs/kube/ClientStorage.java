@@ -1,24 +1,24 @@
 package dev.longboat.cli.verbs.kube;
 
+import dev.longboat.api.Condition;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.Operation;
+import dev.longboat.api.RangeCursor;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.Transaction;
+import dev.longboat.api.Value;
+import dev.longboat.api.View;
+import dev.longboat.api.Watch;
+import dev.longboat.api.WatchEvent;
+import dev.longboat.api.WatchQuery;
 import dev.longboat.cli.source.ServerSource;
-import dev.longboat.client.Condition;
-import dev.longboat.client.FolderEntry;
-import dev.longboat.client.FolderPage;
-import dev.longboat.client.FolderQuery;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyRange;
-import dev.longboat.client.KeyValue;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.Operation;
-import dev.longboat.client.RangeCursor;
-import dev.longboat.client.RangeQuery;
-import dev.longboat.client.Transaction;
-import dev.longboat.client.Value;
-import dev.longboat.client.View;
-import dev.longboat.client.Watch;
-import dev.longboat.client.WatchEvent;
-import dev.longboat.client.WatchQuery;
+import dev.longboat.client.SurveyCalls.FolderEntry;
+import dev.longboat.client.SurveyCalls.FolderPage;
+import dev.longboat.client.SurveyCalls.FolderQuery;
 import dev.longboat.kube.Storage;
 import dev.longboat.kube.Target;
 import dev.longboat.kube.Version;
@@ -52,7 +52,7 @@ final class ClientStorage extends SourceStorage implements Target {
     /// A read tells the revision to whoever may read the prefix, and does not lag as statistics do.
     @Override
     public long revision() {
-        return probe(KeyRange.only(Key.of(prefix)), 0);
+        return probe(KeyRange.only(key("")), 0);
     }
 
     @Override
@@ -63,7 +63,7 @@ final class ClientStorage extends SourceStorage implements Target {
     /// Returns the first revision from this one on that is neither trimmed nor lost.
     private long firstReadable(long revision) {
         try {
-            return probe(KeyRange.only(Key.of(prefix)), revision);
+            return probe(KeyRange.only(key("")), revision);
         } catch (LongboatException.InvalidRequest e) {
             String oldest = e.details().get(e.reason().equals(TRIMMED) ? "oldest" : "resumed");
             if (oldest == null) {
@@ -124,8 +124,8 @@ final class ClientStorage extends SourceStorage implements Target {
                     visitor.accept(change(leaf.event()));
                 }
             }
-            query = query.from(page.next());
-        } while (!page.isLast());
+            query = page.next().map(query::from).orElse(query);
+        } while (page.next().isPresent());
     }
 
     @Override
@@ -153,12 +153,16 @@ final class ClientStorage extends SourceStorage implements Target {
     /// Fetches a value that was too long for its watch.
     private Version whole(KeyValue pair, long revision) {
         return version(
-                pair.valueOmitted() ? client.get(pair.key(), View.at(revision)).orElse(pair) : pair);
+                pair.value().isLoaded()
+                        ? pair
+                        : new ServerSource(client)
+                                .get(pair.key(), View.at(revision))
+                                .orElse(pair));
     }
 
     @Override
     public List<Version> current(List<String> keys) {
-        var reads = keys.stream().map(key -> client.async().get(prefix + key)).toList();
+        var reads = keys.stream().map(key -> client.async().get(key(key))).toList();
         try {
             return reads.stream()
                     .flatMap(read -> read.join().stream())
@@ -179,7 +183,7 @@ final class ClientStorage extends SourceStorage implements Target {
         List<Condition> conditions = new ArrayList<>();
         List<Operation> puts = new ArrayList<>();
         for (Write write : writes) {
-            Key key = Key.of(prefix + write.key());
+            Key key = key(write.key());
             conditions.add(Condition.on(key).revision(Condition.Is.EQUAL, write.expectedRevision()));
             puts.add(Operation.put(key, Value.wrap(write.value())));
         }

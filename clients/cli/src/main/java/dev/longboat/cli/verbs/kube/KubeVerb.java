@@ -1,5 +1,6 @@
 package dev.longboat.cli.verbs.kube;
 
+import dev.longboat.api.KeyRange;
 import dev.longboat.cli.output.OutputFormat;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
@@ -10,7 +11,6 @@ import dev.longboat.cli.verbs.etcd.EtcdIntoOptions;
 import dev.longboat.cli.verbs.options.BackupOptions;
 import dev.longboat.cli.verbs.options.RevisionViews;
 import dev.longboat.cli.verbs.options.ViewOptions;
-import dev.longboat.client.KeyRange;
 import dev.longboat.client.LongboatException;
 import dev.longboat.kube.CopyState;
 import dev.longboat.kube.Exclusion;

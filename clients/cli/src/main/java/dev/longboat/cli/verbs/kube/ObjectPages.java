@@ -9,7 +9,7 @@ import dev.longboat.cli.output.Records;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
-import dev.longboat.client.Key;
+import dev.longboat.cli.source.GivenKeys;
 import dev.longboat.kube.Gaps;
 import dev.longboat.kube.KubeException;
 import dev.longboat.kube.KubeObject;
@@ -19,6 +19,7 @@ import dev.longboat.kube.Rendering;
 import dev.longboat.kube.Storage;
 import dev.longboat.kube.Version;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Iterator;
 import java.util.List;
@@ -132,7 +133,7 @@ record ObjectPages(Call call, Storage storage, Rendering rendering) {
         if (from == 0
                 && older.isEmpty()
                 && newer.get().createRevision() != newer.get().revision()) {
-            return call.removed(Key.of(key.toString()));
+            return call.removed(GivenKeys.key(key.toString().getBytes(StandardCharsets.UTF_8)));
         }
         KubeObject before = readable(older);
         KubeObject after = readable(newer);

@@ -2,16 +2,17 @@ package dev.longboat.cli.verbs.kube;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.longboat.api.HistoryQuery;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyEvent;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.PrefixHorizon;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.View;
+import dev.longboat.cli.source.GivenKeys;
 import dev.longboat.cli.source.KeySource;
-import dev.longboat.client.HistoryQuery;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyEvent;
-import dev.longboat.client.KeyRange;
-import dev.longboat.client.KeyValue;
-import dev.longboat.client.KeyVersion;
-import dev.longboat.client.PrefixHorizon;
-import dev.longboat.client.RangeQuery;
-import dev.longboat.client.View;
 import dev.longboat.kube.Storage;
 import dev.longboat.kube.Version;
 import java.util.List;
@@ -46,7 +47,7 @@ abstract class SourceStorage implements Storage {
 
     /// Returns the horizon of a rule that covers all keys, or 1.
     long commonHorizon() {
-        return source.forgottenAt(KeyRange.only(Key.of(prefix)), 1).stream()
+        return source.forgottenAt(KeyRange.only(key("")), 1).stream()
                 .mapToLong(PrefixHorizon::oldestRevision)
                 .max()
                 .orElse(1);
@@ -55,7 +56,7 @@ abstract class SourceStorage implements Storage {
     @Override
     public void forEachWrite(
             String from, String to, long after, long until, BiConsumer<Optional<Version>, Version> visitor) {
-        source.keptAt(KeyRange.between(prefix + from, prefix + to), after)
+        source.keptAt(GivenKeys.between(key(from).bytes(), key(to).bytes()), after)
                 .forEach(part -> forEachWriteIn(part, after, until, visitor));
     }
 
@@ -71,7 +72,7 @@ abstract class SourceStorage implements Storage {
 
     @Override
     public Optional<Version> get(String key, long revision) {
-        return source.get(Key.of(prefix + key), View.at(revision)).map(this::version);
+        return source.get(key(key), View.at(revision)).map(this::version);
     }
 
     @Override
@@ -85,7 +86,7 @@ abstract class SourceStorage implements Storage {
 
     @Override
     public List<Version> historyPage(String key, long before, int limit) {
-        HistoryQuery query = new HistoryQuery(Key.of(prefix + key), View.NEWEST, before, limit, false);
+        HistoryQuery query = new HistoryQuery(key(key), View.NEWEST, before, limit, false);
         return source.history(query).events().stream()
                 .map(this::withValue)
                 .map(this::change)
@@ -94,11 +95,15 @@ abstract class SourceStorage implements Storage {
 
     /// Fetches a value that was too long for its page. Its revision may be below the oldest one.
     private KeyEvent withValue(KeyEvent event) {
-        return event instanceof KeyEvent.Put(KeyValue pair) && pair.valueOmitted()
+        return event instanceof KeyEvent.Put(KeyValue pair) && !pair.value().isLoaded()
                 ? new KeyEvent.Put(source.get(
                                 pair.key(), View.NEWEST.stampMax(pair.version().stampMs()))
                         .orElse(pair))
                 : event;
+    }
+
+    Key key(String relative) {
+        return GivenKeys.key((prefix + relative).getBytes(UTF_8));
     }
 
     String relative(Key key) {
@@ -121,6 +126,6 @@ abstract class SourceStorage implements Storage {
                 it.createRevision(),
                 it.ordinal(),
                 it.stampMs(),
-                pair.valueOmitted() ? new byte[0] : pair.value().bytes());
+                pair.value().isLoaded() ? pair.value().bytes() : new byte[0]);
     }
 }

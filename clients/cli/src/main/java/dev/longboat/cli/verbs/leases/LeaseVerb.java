@@ -1,5 +1,8 @@
 package dev.longboat.cli.verbs.leases;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.Lease;
+import dev.longboat.api.LeaseStatus;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.Records;
 import dev.longboat.cli.process.ExitCode;
@@ -7,13 +10,14 @@ import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.SweepStoppedException;
 import dev.longboat.cli.run.Verb;
+import dev.longboat.cli.verbs.keys.KeyLease;
 import dev.longboat.cli.verbs.options.LifetimeOptions;
-import dev.longboat.client.Key;
-import dev.longboat.client.Lease;
-import dev.longboat.client.LeasePage;
-import dev.longboat.client.LeaseStatus;
+import dev.longboat.client.LongboatClient.LeaseKeys;
+import dev.longboat.client.LongboatClient.LeasePage;
 import dev.longboat.client.LongboatException;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -70,9 +74,7 @@ public final class LeaseVerb implements Verb {
         }
         switch (action) {
             case grant -> grant(call);
-            case renew ->
-                call.report()
-                        .facts(new Facts().milliseconds("ttl_ms", call.client().renew(lease())));
+            case renew -> call.report().facts(new Facts().milliseconds("ttl_ms", renew(call, lease())));
             case revoke -> call.report().facts(new Facts().number("keys_deleted", revoke(call, lease())));
             case show -> show(call, lease());
             case list -> list(call);
@@ -86,6 +88,14 @@ public final class LeaseVerb implements Verb {
         }
         Lease lease = call.client().grant(id, LifetimeOptions.time("TIME", subject));
         call.report().facts(facts(lease));
+    }
+
+    private static Duration renew(Call call, long id) {
+        return call.client().renew(id).orElseThrow(() -> KeyLease.missing(id));
+    }
+
+    private static LeaseKeys page(Call call, long id, Optional<Key> after) {
+        return call.client().lease(id, after, PAGE).orElseThrow(() -> KeyLease.missing(id));
     }
 
     private static long revoke(Call call, long id) {
@@ -105,15 +115,16 @@ public final class LeaseVerb implements Verb {
     }
 
     private static void show(Call call, long id) throws IOException {
-        LeaseStatus status = call.client().lease(id, Key.of(""), PAGE);
+        LeaseKeys page = page(call, id, Optional.empty());
+        LeaseStatus status = page.status();
         Facts head = facts(status.lease()).milliseconds("remaining_ms", status.remaining());
         Records keys = new Records("keys", "key");
         while (true) {
-            status.keys().forEach(keys::row);
-            if (!status.moreKeys()) {
+            page.keys().forEach(keys::row);
+            if (!page.more()) {
                 break;
             }
-            status = call.client().lease(id, status.keys().getLast(), PAGE);
+            page = page(call, id, Optional.of(page.keys().getLast()));
         }
         call.report().records(head, keys);
     }

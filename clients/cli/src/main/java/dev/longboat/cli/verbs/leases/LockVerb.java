@@ -65,7 +65,7 @@ public final class LockVerb implements Verb {
 
     @Override
     public ExitStatus run(Call call) throws IOException {
-        byte[] key = call.key(name).bytes();
+        byte[] key = call.bytes(name);
         Duration time = LifetimeOptions.time("--ttl", ttl);
         Duration timeout = noWait ? Duration.ZERO : ChronoUnit.FOREVER.getDuration();
         try (ShutdownGuard _ = new ShutdownGuard()) {

@@ -1,8 +1,10 @@
 package dev.longboat.cli.verbs.options;
 
 import dev.longboat.api.BackupException;
+import dev.longboat.api.KeyRange;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.StoreException;
+import dev.longboat.api.View;
 import dev.longboat.backup.FinishedBackup;
 import dev.longboat.backup.internal.MomentLostException;
 import dev.longboat.cli.contexts.Target;
@@ -18,8 +20,7 @@ import dev.longboat.cli.source.ScratchDisk;
 import dev.longboat.cli.source.StoreBackup;
 import dev.longboat.cli.source.StoreDirectory;
 import dev.longboat.cli.source.etcd.EtcdSnapshot;
-import dev.longboat.client.KeyRange;
-import dev.longboat.client.View;
+import dev.longboat.client.LongboatException;
 import dev.longboat.s3.BackupLocation;
 import dev.longboat.s3.BackupMoment;
 import dev.longboat.s3.BackupReader;
@@ -104,7 +105,8 @@ public final class BackupOptions {
                 return reading.run(call.reading(backup));
             }
         } catch (IOException | StoreException | CancellationException e) {
-            if (!Thread.currentThread().isInterrupted()) {
+            // The failure of a server says whether a write was applied.
+            if (e instanceof LongboatException || !Thread.currentThread().isInterrupted()) {
                 throw e;
             }
             call.say("interrupted");

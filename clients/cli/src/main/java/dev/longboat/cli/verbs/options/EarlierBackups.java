@@ -1,14 +1,14 @@
 package dev.longboat.cli.verbs.options;
 
+import dev.longboat.api.KeyEvent;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.RangeQuery;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.StoreException;
+import dev.longboat.api.View;
 import dev.longboat.backup.internal.IndexHeader;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.source.StoreBackup;
-import dev.longboat.client.KeyEvent;
-import dev.longboat.client.KeyRange;
-import dev.longboat.client.RangeQuery;
-import dev.longboat.client.View;
 import dev.longboat.disk.FileErrors;
 import dev.longboat.s3.BackupReader;
 import java.io.IOException;

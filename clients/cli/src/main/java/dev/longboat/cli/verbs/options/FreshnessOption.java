@@ -1,9 +1,9 @@
 package dev.longboat.cli.verbs.options;
 
+import dev.longboat.api.Freshness;
 import dev.longboat.cli.process.TimeoutConverter;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
-import dev.longboat.client.Freshness;
 import picocli.CommandLine.Option;
 
 /// The option that lets a node of a cluster answer a read without asking the leader. Confined to

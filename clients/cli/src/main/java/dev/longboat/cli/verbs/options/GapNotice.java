@@ -1,13 +1,13 @@
 package dev.longboat.cli.verbs.options;
 
 import com.google.protobuf.ByteString;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.run.Call;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyRange;
-import dev.longboat.client.KeyValue;
-import dev.longboat.client.KeyVersion;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.RangeQuery;
 import dev.longboat.etcdproto.internal.copy.Outage;
 import dev.longboat.kube.CopyGap;
 import dev.longboat.kube.Version;
@@ -58,10 +58,7 @@ public record GapNotice(Call call) {
 
     /// Returns a prefix of all keys of a range.
     private static String folder(KeyRange keys) {
-        return switch (keys) {
-            case KeyRange.Prefix it -> it.prefix().text();
-            case KeyRange.Between it -> it.single().map(Key::text).orElse("");
-        };
+        return keys.isPrefix() || keys.single().isPresent() ? ShownText.lossy(keys.first()) : "";
     }
 
     private void warn(Predicate<CopyGap> isMet) {
@@ -77,7 +74,7 @@ public record GapNotice(Call call) {
     /// A read must not fail for its warning, as when it may be stale and there is no leader.
     private List<CopyGap> gaps() {
         try (Stream<KeyValue> all = call.source().range(RangeQuery.prefix(CopyGap.FOLDER))) {
-            return all.filter(pair -> !pair.valueOmitted())
+            return all.filter(pair -> pair.value().isLoaded())
                     .map(GapNotice::version)
                     .flatMap(it -> CopyGap.decode(it).stream())
                     .toList();
@@ -89,7 +86,7 @@ public record GapNotice(Call call) {
     public static Version version(KeyValue pair) {
         KeyVersion it = pair.version();
         return new Version(
-                it.key().text(),
+                ShownText.lossy(it.key().bytes()),
                 it.revision(),
                 it.createRevision(),
                 it.ordinal(),

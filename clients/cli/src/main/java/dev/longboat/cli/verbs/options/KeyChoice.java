@@ -1,9 +1,9 @@
 package dev.longboat.cli.verbs.options;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -61,7 +61,7 @@ public final class KeyChoice {
             if (isNarrowed()) {
                 throw new UsageException("--all is every key; leave KEY, --prefix, --from and --to out");
             }
-            return KeyRange.prefix("");
+            return KeyRange.all();
         }
         boolean range = from != null || to != null;
         if ((key != null ? 1 : 0) + (prefix != null ? 1 : 0) + (range ? 1 : 0) != 1) {
@@ -74,11 +74,9 @@ public final class KeyChoice {
             }
             return KeyRange.only(only);
         }
-        if (to != null && call.key(to).size() == 0) {
+        if (to != null && to.isEmpty()) {
             throw new UsageException("--to is empty; leave it out to include the last key");
         }
-        return prefix != null
-                ? new KeyRange.Prefix(call.key(prefix))
-                : new KeyRange.Between(call.key(from == null ? "" : from), call.key(to == null ? "" : to));
+        return prefix != null ? call.prefix(prefix) : call.between(from == null ? "" : from, to == null ? "" : to);
     }
 }

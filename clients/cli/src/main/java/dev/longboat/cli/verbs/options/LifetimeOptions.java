@@ -1,8 +1,8 @@
 package dev.longboat.cli.verbs.options;
 
+import dev.longboat.api.Lifetime;
 import dev.longboat.cli.process.TimeoutConverter;
 import dev.longboat.cli.process.UsageException;
-import dev.longboat.client.Lifetime;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

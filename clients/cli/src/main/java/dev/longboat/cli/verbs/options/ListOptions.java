@@ -1,5 +1,9 @@
 package dev.longboat.cli.verbs.options;
 
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.View;
 import dev.longboat.cli.contexts.Target;
 import dev.longboat.cli.output.Detail;
 import dev.longboat.cli.output.Report;
@@ -7,10 +11,6 @@ import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.GlobalOptions;
-import dev.longboat.client.KeyRange;
-import dev.longboat.client.KeyValue;
-import dev.longboat.client.RangeQuery;
-import dev.longboat.client.View;
 import java.io.IOException;
 import java.util.Iterator;
 import java.util.List;

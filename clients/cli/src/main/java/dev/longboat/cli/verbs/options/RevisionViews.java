@@ -1,7 +1,7 @@
 package dev.longboat.cli.verbs.options;
 
+import dev.longboat.api.View;
 import dev.longboat.cli.process.UsageException;
-import dev.longboat.client.View;
 
 /// Returns the view for a revision given on the command line, where 0 means the newest. Immutable.
 public final class RevisionViews {

@@ -1,12 +1,12 @@
 package dev.longboat.cli.verbs.options;
 
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.PrefixHorizon;
 import dev.longboat.api.RevisionException;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
-import dev.longboat.client.KeyRange;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.PrefixHorizon;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;

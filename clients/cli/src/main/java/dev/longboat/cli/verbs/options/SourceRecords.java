@@ -1,14 +1,15 @@
 package dev.longboat.cli.verbs.options;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import dev.longboat.api.HistoryQuery;
+import dev.longboat.api.KeyEvent;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.View;
+import dev.longboat.cli.source.GivenKeys;
 import dev.longboat.cli.source.KeySource;
-import dev.longboat.client.HistoryQuery;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyEvent;
-import dev.longboat.client.KeyValue;
-import dev.longboat.client.KeyVersion;
-import dev.longboat.client.RangeQuery;
-import dev.longboat.client.View;
 import dev.longboat.etcdproto.internal.copy.CopyRecords;
 import dev.longboat.etcdproto.internal.copy.StoredKey;
 import java.util.List;
@@ -20,16 +21,21 @@ public record SourceRecords(KeySource source) implements CopyRecords {
     public static StoredKey stored(KeyValue pair) {
         KeyVersion it = pair.version();
         return new StoredKey(
-                ByteString.copyFrom(it.key().bytes()),
+                GivenKeys.wire(it.key()),
                 it.revision(),
                 it.createRevision(),
                 it.version(),
                 it.lease(),
                 it.stampMs(),
                 it.valueBytes(),
-                pair.valueOmitted()
-                        ? ByteString.EMPTY
-                        : ByteString.copyFrom(pair.value().buffer()));
+                value(pair));
+    }
+
+    /// Returns no bytes for a value that was left out.
+    public static ByteString value(KeyValue pair) {
+        return pair.value().isLoaded()
+                ? UnsafeByteOperations.unsafeWrap(pair.value().bytes())
+                : ByteString.EMPTY;
     }
 
     @Override
@@ -42,7 +48,7 @@ public record SourceRecords(KeySource source) implements CopyRecords {
     @Override
     public Optional<StoredKey> at(ByteString key, long revision) {
         return source
-                .history(new HistoryQuery(Key.of(key.toByteArray()), View.NEWEST, revision + 1, 1, false))
+                .history(new HistoryQuery(GivenKeys.key(key), View.NEWEST, revision + 1, 1, false))
                 .events()
                 .stream()
                 .findFirst()

@@ -1,16 +1,16 @@
 package dev.longboat.cli.verbs.options;
 
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.Sweep;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.Facts;
+import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Confirmation;
 import dev.longboat.cli.run.SweepStoppedException;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyRange;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.Sweep;
 import dev.longboat.client.SweepQuery;
 import java.io.IOException;
 import java.util.Optional;
@@ -63,9 +63,9 @@ public final class SweepKeys {
 
     /// Runs a given sweep, batch by batch, and reports how many keys were changed.
     public static ExitCode run(Call call, SweepQuery sweep) throws IOException {
-        SweepQuery.Batch batch = call.client().sweepBatch(sweep, Key.of(""));
+        SweepQuery.Batch batch = call.client().sweepBatch(sweep, Optional.empty());
         long changed = batch.keys();
-        while (!batch.isLast()) {
+        while (batch.next().isPresent()) {
             batch = next(call, sweep, batch, changed);
             changed += batch.keys();
         }
@@ -88,8 +88,9 @@ public final class SweepKeys {
     }
 
     private static boolean isLikeAFolder(KeyRange keys) {
-        return keys instanceof KeyRange.Between range
-                && range.single().filter(key -> key.text().endsWith("/")).isPresent();
+        return keys.single()
+                .filter(key -> ShownText.lossy(key.bytes()).endsWith("/"))
+                .isPresent();
     }
 
     private static SweepQuery.Batch next(Call call, SweepQuery sweep, SweepQuery.Batch before, long changed)

@@ -1,8 +1,8 @@
 package dev.longboat.cli.verbs.options;
 
+import dev.longboat.api.View;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
-import dev.longboat.client.View;
 import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.Optional;

@@ -122,7 +122,7 @@ public final class QueueVerb implements Verb {
 
     private ExitCode act(Call call) throws IOException {
         JobQueue<byte[]> queue = call.source()
-                .queue(call.key(name).text())
+                .queue(ShownText.lossy(call.bytes(name)))
                 .orElseThrow(() -> new UsageException("a snapshot of etcd has no queues"));
         return switch (action) {
             case count -> count(call, queue.counts());

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.api.CorruptionException;
-import dev.longboat.client.RangeQuery;
+import dev.longboat.api.RangeQuery;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

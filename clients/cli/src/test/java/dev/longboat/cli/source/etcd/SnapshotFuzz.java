@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.api.BackupException;
 import dev.longboat.api.CorruptionException;
-import dev.longboat.client.HistoryQuery;
-import dev.longboat.client.KeyEvent;
-import dev.longboat.client.KeyValue;
-import dev.longboat.client.RangeQuery;
-import dev.longboat.client.View;
+import dev.longboat.api.HistoryQuery;
+import dev.longboat.api.KeyEvent;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.View;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

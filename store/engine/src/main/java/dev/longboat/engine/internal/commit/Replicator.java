@@ -61,9 +61,4 @@ public interface Replicator extends ReadBarrier {
     default Features announcedByAll() {
         return Features.SUPPORTED;
     }
-
-    /// Whether the next entry of the log may need these features.
-    default boolean mayUse(Features wanted, EntryLog log) {
-        return log.featuresInUse().containsAll(wanted) || announcedByAll().containsAll(wanted);
-    }
 }

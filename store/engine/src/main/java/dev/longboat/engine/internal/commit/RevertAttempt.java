@@ -48,15 +48,12 @@ public final class RevertAttempt implements AutoCloseable {
         }
 
         public static Plan of(Revert revert) {
-            return of(revert, List.of());
-        }
 
-        static Plan of(Revert revert, List<Key> leftOut) {
             return new Plan(
-                    revert.keys().without(leftOut),
+                    revert.keys().without(revert.leftOut()),
                     _ -> true,
                     revert.revision(),
-                    reversal -> reversal.run(revert, leftOut));
+                    reversal -> reversal.run(revert));
         }
     }
 

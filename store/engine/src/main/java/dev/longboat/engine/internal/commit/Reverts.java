@@ -41,10 +41,10 @@ public final class Reverts {
     }
 
     /// Does what `Store.revert(Revert, String)` says.
-    public Reverted revert(Revert revert, List<Key> leftOut, String author) {
+    public Reverted revert(Revert revert, String author) {
         parts.writer().checkMayWait();
         checkReadable(revert.unchangedSince());
-        return carryOut(RevertAttempt.Plan.of(revert, leftOut), author, Reversal::reverted);
+        return carryOut(RevertAttempt.Plan.of(revert), author, Reversal::reverted);
     }
 
     /// Does what `Store.deleteAll` says.
@@ -71,10 +71,8 @@ public final class Reverts {
     }
 
     /// Returns what takes revisions back.
-    ///
-    /// @param leftOut the prefixes whose keys it neither changes nor counts
-    public Undoer undoer(List<Key> leftOut) {
-        return new Undoer(parts, this, bytesMax, leftOut);
+    public Undoer undoer() {
+        return new Undoer(parts, this, bytesMax);
     }
 
     /// Says what has been done.
@@ -114,7 +112,7 @@ public final class Reverts {
     }
 
     /// Does what `Store.foreseeRevert(Revert, Consumer)` says.
-    public Reverted foresee(Revert revert, List<Key> leftOut, Consumer<Key> changed) {
+    public Reverted foresee(Revert revert, Consumer<Key> changed) {
         parts.reads().barrier().awaitCurrent(); // The past is compared with the present.
         parts.reads().barrier().checkServesData();
         checkReadable(revert.unchangedSince());
@@ -126,7 +124,7 @@ public final class Reverts {
                     revert.revision(),
                     Author.NOBODY,
                     (storedKey, _, _, _) -> changed.accept(Key.ofStored(storedKey)));
-            reversal.run(revert, leftOut);
+            reversal.run(revert);
             return reversal.reverted(read.revision());
         } catch (IOException e) {
             throw Failures.ofRead(e);

@@ -41,10 +41,8 @@ public final class Undoer {
     private final RevertAttempt.Parts parts;
     private final Reverts reverts;
     private final long bytesMax;
-    private final List<Key> leftOut;
 
-    Undoer(RevertAttempt.Parts parts, Reverts reverts, long bytesMax, List<Key> leftOut) {
-        this.leftOut = leftOut;
+    Undoer(RevertAttempt.Parts parts, Reverts reverts, long bytesMax) {
         this.parts = parts;
         this.reverts = reverts;
         this.bytesMax = bytesMax;
@@ -62,7 +60,7 @@ public final class Undoer {
         checkIsChange(revision);
         List<Written> keys = new ArrayList<>();
         for (Keyspace space : List.of(Keyspace.DATA, Keyspace.ACCESS)) {
-            forEach(new Undo(Revisions.of(revision), KeyRange.prefix(space, "")), rowsMax, keys::add);
+            forEach(Undo.of(Revisions.of(revision)).within(KeyRange.prefix(space, "")), rowsMax, keys::add);
         }
         keys.forEach(key -> check.accept(Key.ofStored(key.storedKey())));
         return keys;
@@ -71,7 +69,7 @@ public final class Undoer {
     /// Shows a visitor each key that the revisions have written.
     public void forEach(Undo undo, long rowsMax, Consumer<Written> visitor) {
         try (ReadState read = beginBefore(undo.revisions())) {
-            WrittenKeys keys = new WrittenKeys(read, undo, leftOut, rowsMax);
+            WrittenKeys keys = new WrittenKeys(read, undo, rowsMax);
             for (Optional<Written> key = keys.next(); key.isPresent(); key = keys.next()) {
                 visitor.accept(key.get());
             }
@@ -80,13 +78,13 @@ public final class Undoer {
         }
     }
 
-    /// Does what `Undos.batch` says.
+    /// Does what `Store.undoBatch` says.
     public UndoBatch batch(Undo undo, String author) {
         parts.writer().checkMayWait();
         List<Written> keys;
         Optional<Written> next;
         try (ReadState read = beginBefore(undo.revisions())) {
-            WrittenKeys written = new WrittenKeys(read, undo, leftOut, Long.MAX_VALUE);
+            WrittenKeys written = new WrittenKeys(read, undo, Long.MAX_VALUE);
             keys = take(written, bytesMax);
             next = written.next();
         } catch (IOException e) {
@@ -106,7 +104,7 @@ public final class Undoer {
         }
     }
 
-    /// Does what `Undos.foresee` says.
+    /// Does what `Store.foreseeUndo` says.
     public Undone foresee(Undo undo, ObjLongConsumer<Key> changed) {
         parts.reads().barrier().awaitCurrent(); // The past is compared with the present.
         parts.reads().barrier().checkServesData();
@@ -120,7 +118,7 @@ public final class Undoer {
                     Author.NOBODY,
                     (storedKey, _, old, _) ->
                             changed.accept(Key.ofStored(storedKey), old == 0 ? 0 : Math.max(old, before)));
-            WrittenKeys written = new WrittenKeys(read, undo, leftOut, Long.MAX_VALUE);
+            WrittenKeys written = new WrittenKeys(read, undo, Long.MAX_VALUE);
             for (List<Written> keys = take(written, PAGE_BYTES); !keys.isEmpty(); keys = take(written, PAGE_BYTES)) {
                 reversal.undo(undo.revisions(), keys, ofPrograms(keys));
             }

@@ -26,6 +26,7 @@ import dev.longboat.rows.VersionReader;
 import dev.longboat.table.RowCursor;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -175,7 +176,7 @@ public final class SiteKeyHistory {
         // A delete beside the rows may have been made here, in answer to an update.
         return update.map(it -> new Held(
                 it.kind() == Update.Kind.DELETE && value.size() > 0
-                        ? new Update(it.key(), it.kind(), it.rank(), value.text())
+                        ? new Update(it.key(), it.kind(), it.rank(), new String(value.bytes(), StandardCharsets.UTF_8))
                         : it,
                 Optional.of(value).filter(_ -> it.kind() == Update.Kind.PUT),
                 put.at().revision(),

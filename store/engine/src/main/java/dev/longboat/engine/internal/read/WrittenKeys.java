@@ -53,17 +53,16 @@ public final class WrittenKeys {
         }
     };
 
-    /// @param leftOut the prefixes that are not searched
     /// @param rowsMax the most rows to read
     /// @throws dev.longboat.api.RevisionException when another prefix has forgotten the past of a
     ///     key that an undo would bring back, or may have forgotten such a key
-    public WrittenKeys(ReadState read, Undo undo, List<Key> leftOut, long rowsMax) throws IOException {
+    public WrittenKeys(ReadState read, Undo undo, long rowsMax) throws IOException {
         this.read = read;
         this.revisions = undo.revisions();
         this.now = new VersionReader(read.set(), read.reach(), read.revision(), View.NEWEST);
         this.rowsLeft = rowsMax;
         long before = revisions.first() - 1;
-        List<KeyRange> parts = undo.keys().without(leftOut);
+        List<KeyRange> parts = undo.keys().without(undo.leftOut());
         List<Key> forgotten = parts.stream()
                 .flatMap(keys -> read.reach().prefixHorizons().forgottenAt(keys, before).stream())
                 .distinct()

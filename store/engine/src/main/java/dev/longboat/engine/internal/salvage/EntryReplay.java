@@ -222,8 +222,8 @@ final class EntryReplay {
                 && head.transactions() > 0
                 && effects.stream()
                         .map(Effect::storedKey)
-                        .allMatch(key -> StoredKeys.isData(key)
-                                && !Key.ofStored(key).text().startsWith("who/"))) {
+                        .allMatch(key ->
+                                StoredKeys.isData(key) && !Key.ofStored(key).startsWith(Key.of("who/")))) {
             knownOfUsers.add(head.baseRevision() + 1, head.baseRevision() + head.transactions());
         }
     }

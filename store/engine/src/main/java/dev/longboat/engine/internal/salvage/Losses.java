@@ -55,7 +55,8 @@ public final class Losses {
 
     /// Learns from a row whether the store has users, and whether it is a site.
     void see(byte[] key) {
-        hasUsers |= key[0] == Keyspace.ACCESS.id() && Key.ofStored(key).text().startsWith("who/user/");
+        hasUsers |=
+                key[0] == Keyspace.ACCESS.id() && Key.ofStored(key).startsWith(Key.of(Keyspace.ACCESS, "who/user/"));
         isSite |= key[0] == Keyspace.SITES.id() && !MARKS.contains(Key.ofStored(key));
     }
 

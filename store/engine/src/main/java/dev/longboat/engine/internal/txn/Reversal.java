@@ -117,8 +117,8 @@ public final class Reversal {
     /// Goes through the keys of a range, but for those under some prefixes.
     ///
     /// @throws InvalidRequestException when one has changed after [Revert#unchangedSince]
-    public void run(Revert revert, List<Key> leftOut) throws IOException {
-        List<KeyRange> parts = revert.keys().without(leftOut);
+    public void run(Revert revert) throws IOException {
+        List<KeyRange> parts = revert.keys().without(revert.leftOut());
         for (KeyRange keys : parts) {
             checkKept(keys, revision);
             checkKept(keys, revert.unchangedSince());

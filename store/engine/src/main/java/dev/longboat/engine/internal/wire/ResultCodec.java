@@ -64,9 +64,9 @@ public final class ResultCodec {
 
     private static void pack(OperationResult result, Packer target) {
         switch (result) {
-            case OperationResult.Put(var written, var previous) ->
+            case OperationResult.Put(var written, var previous, var _) ->
                 pack(previous.stream().toList(), pack(written, target.put(Result.PUT)));
-            case OperationResult.Delete(var previous) -> pack(previous, target.put(Result.DELETE));
+            case OperationResult.Delete(var _, var previous) -> pack(previous, target.put(Result.DELETE));
             case OperationResult.Removed(var previous, long keys) ->
                 pack(previous, target.put(Result.REMOVED)).put(keys);
             case OperationResult.Grant(var lease) -> pack(lease, target.put(Result.GRANT));

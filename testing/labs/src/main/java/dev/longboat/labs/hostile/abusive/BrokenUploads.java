@@ -1,6 +1,6 @@
 package dev.longboat.labs.hostile.abusive;
 
-import dev.longboat.client.Key;
+import dev.longboat.api.Key;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.Progress;
 import dev.longboat.labs.hostile.target.Actor;

@@ -1,8 +1,8 @@
 package dev.longboat.labs.hostile.abusive;
 
+import dev.longboat.api.RangeCursor;
+import dev.longboat.api.RangeQuery;
 import dev.longboat.client.LongboatClient;
-import dev.longboat.client.RangeCursor;
-import dev.longboat.client.RangeQuery;
 
 /// The keys that hostile clients write. A store must keep them after these clients have gone.
 public final class HostileKeys {

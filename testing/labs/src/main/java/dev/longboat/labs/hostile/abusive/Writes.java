@@ -1,7 +1,7 @@
 package dev.longboat.labs.hostile.abusive;
 
+import dev.longboat.api.Transaction;
 import dev.longboat.client.LongboatClient;
-import dev.longboat.client.Transaction;
 import dev.longboat.labs.hostile.target.Actor;
 import dev.longboat.labs.hostile.target.TargetServer;
 import java.util.function.IntFunction;

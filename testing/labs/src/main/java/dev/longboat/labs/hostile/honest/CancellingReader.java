@@ -1,8 +1,8 @@
 package dev.longboat.labs.hostile.honest;
 
-import dev.longboat.client.Key;
+import dev.longboat.api.Key;
+import dev.longboat.api.Value;
 import dev.longboat.client.LongboatClient;
-import dev.longboat.client.Value;
 import dev.longboat.labs.hostile.target.BegunCall;
 import dev.longboat.labs.hostile.target.OpenChannel;
 import dev.longboat.labs.hostile.target.Opening;

@@ -1,9 +1,9 @@
 package dev.longboat.labs.hostile.honest;
 
-import dev.longboat.client.Key;
+import dev.longboat.api.Key;
+import dev.longboat.api.Value;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.Session;
-import dev.longboat.client.Value;
 import dev.longboat.labs.checking.Reason;
 import dev.longboat.labs.hostile.target.TargetServer;
 import java.util.concurrent.CompletableFuture;

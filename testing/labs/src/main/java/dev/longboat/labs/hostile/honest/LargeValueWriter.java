@@ -1,10 +1,10 @@
 package dev.longboat.labs.hostile.honest;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.Value;
 import dev.longboat.client.ClientOptions;
-import dev.longboat.client.Key;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.Value;
 import dev.longboat.labs.hostile.target.TargetServer;
 
 /// Writes a value that is too long for one message, again and again, with the deadlines and retries

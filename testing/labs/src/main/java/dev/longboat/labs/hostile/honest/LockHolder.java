@@ -1,12 +1,12 @@
 package dev.longboat.labs.hostile.honest;
 
+import dev.longboat.api.Condition;
+import dev.longboat.api.KeptLease;
+import dev.longboat.api.Operation;
+import dev.longboat.api.Transaction;
 import dev.longboat.client.ClientOptions;
-import dev.longboat.client.Condition;
-import dev.longboat.client.KeptLease;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.Operation;
-import dev.longboat.client.Transaction;
 import dev.longboat.labs.hostile.target.TargetServer;
 import java.io.IOException;
 import java.time.Duration;

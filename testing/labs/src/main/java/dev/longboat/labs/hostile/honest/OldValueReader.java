@@ -1,10 +1,10 @@
 package dev.longboat.labs.hostile.honest;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.Value;
 import dev.longboat.client.ClientOptions;
-import dev.longboat.client.Key;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.Value;
 import dev.longboat.labs.hostile.target.TargetServer;
 
 /// Stores a value that is too long for one message, never writes it again, and keeps reading it.
@@ -35,7 +35,8 @@ final class OldValueReader implements HonestActor {
     public void verify() {
         String promise = "the newest value of a key can be read, however old it is";
         try {
-            int found = client.get(FILM).map(pair -> pair.value().size()).orElse(0);
+            int found =
+                    client.get(FILM).map(pair -> pair.value().bytes().length).orElse(0);
             complaints.expect(found == BYTES, promise, () -> found + " of " + BYTES + " bytes");
         } catch (LongboatException e) {
             complaints.expectAnswer(server.hasEnded(), promise, e);

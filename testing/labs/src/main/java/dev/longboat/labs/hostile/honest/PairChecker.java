@@ -1,17 +1,18 @@
 package dev.longboat.labs.hostile.honest;
 
+import dev.longboat.api.Commit;
+import dev.longboat.api.Condition;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.Operation;
+import dev.longboat.api.OperationResult;
+import dev.longboat.api.RangeCursor;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.Transaction;
+import dev.longboat.api.Value;
 import dev.longboat.client.ClientOptions;
-import dev.longboat.client.Commit;
-import dev.longboat.client.Condition;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyValue;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.Operation;
-import dev.longboat.client.OperationResult;
-import dev.longboat.client.RangeCursor;
-import dev.longboat.client.RangeQuery;
-import dev.longboat.client.Transaction;
 import dev.longboat.labs.checking.Ledger;
 import dev.longboat.labs.checking.Workload;
 import dev.longboat.labs.hostile.target.TargetServer;
@@ -162,21 +163,21 @@ public final class PairChecker implements HonestActor {
         return pairs;
     }
 
-    /// Counts the keys by a range, and again within a transaction, without reading their values.
+    /// Counts the keys alone, within a transaction, and by a range without their values.
     private void survey() {
         int there = ledger.present(workload.prefix(), Integer.MAX_VALUE).size();
         RangeQuery query = RangeQuery.prefix(workload.prefix()).withoutValues();
         read("a count", () -> client.count(query)).ifPresent(count -> counted(count, there));
-        read("a transaction", () -> client.commit(Transaction.of(new Operation.Range(query))))
-                .ifPresent(result -> {
-                    List<KeyValue> pairs =
-                            ((OperationResult.Range) result.results().getFirst()).pairs();
-                    counted(pairs.size(), there);
-                    complaints.expect(
-                            pairs.stream().allMatch(KeyValue::valueOmitted),
-                            "a value that was left out is told as left out",
-                            () -> "a transaction's range without values tells them as there, and empty");
-                });
+        read("a transaction", () -> client.commit(Transaction.of(new Operation.Count(query.selector()))))
+                .ifPresent(result ->
+                        counted(((OperationResult.Count) result.results().getFirst()).keys(), there));
+        read("a range", () -> pairs(query)).ifPresent(pairs -> {
+            counted(pairs.size(), there);
+            complaints.expect(
+                    pairs.stream().noneMatch(pair -> pair.value().isLoaded()),
+                    "a value that was left out is told as left out",
+                    () -> "a range without values tells them as there, and empty");
+        });
     }
 
     private void counted(long count, int there) {
@@ -212,31 +213,44 @@ public final class PairChecker implements HonestActor {
 
     private void set(String key) {
         long number = ledger.nextNumber();
-        Operation.Put set = Operation.put(Key.of(key), workload.value(key, number));
+        Value value = workload.value(key, number);
+        Operation.Put set = Operation.put(Key.of(key), value);
         boolean previous = random.nextBoolean();
         List<Ledger.Write> before = ledger.possible(key);
-        write(number, List.of(Change.set(key, set.value())), () -> {
-            OperationResult.Put done = client.put(previous ? set.returningPrevious() : set);
-            if (previous) {
-                previously(key, before, done.previous());
+        write(number, List.of(Change.set(key, value)), () -> {
+            if (!previous) {
+                return client.put(set).written().revision();
             }
+            Commit commit = client.commit(Transaction.of(set).keepingPrevious());
+            OperationResult.Put done = (OperationResult.Put) commit.results().getFirst();
+            previously(key, before, done.previous());
             return done.written().revision();
         });
     }
 
     private void delete(String key) {
-        Operation.Delete delete = Operation.delete(Key.of(key)).returningPrevious();
+        long number = ledger.nextNumber();
         List<Ledger.Write> before = ledger.possible(key);
-        write(ledger.nextNumber(), List.of(Change.delete(key)), () -> {
-            OperationResult.Delete done = client.delete(delete);
-            previously(key, before, done.previous());
-            return done.revision();
+        write(number, List.of(Change.delete(key)), () -> {
+            if (number % 2 == 0) {
+                boolean existed = client.delete(key);
+                complaints.expect(
+                        before.stream().anyMatch(write -> write.absent() != existed),
+                        "a write tells what was there before it",
+                        () -> key + (existed ? " existed" : " did not exist") + ", but held one of " + before);
+                return 0;
+            }
+            Commit commit = client.commit(Transaction.of(Operation.delete(key)).keepingPrevious());
+            OperationResult.Delete done =
+                    (OperationResult.Delete) commit.results().getFirst();
+            previously(key, before, done.previous().stream().findFirst());
+            return commit.revision();
         });
     }
 
     private void previously(String key, List<Ledger.Write> before, Optional<KeyValue> previous) {
         complaints.expect(
-                previous.filter(KeyValue::valueOmitted).isPresent()
+                previous.filter(pair -> !pair.value().isLoaded()).isPresent()
                         || before.stream().anyMatch(write -> isOf(key, previous, write)),
                 "a write tells what was there before it",
                 () -> key + " held " + describe(key, previous) + ", not one of " + before);
@@ -246,15 +260,16 @@ public final class PairChecker implements HonestActor {
     /// holds, because no other client writes the key.
     private void compareAndSet(String key) {
         long number = ledger.nextNumber();
-        Condition untouched = Condition.on(key).revision(Condition.Is.EQUAL, revisions.getOrDefault(key, 0L));
-        Operation.Put set =
-                Operation.put(Key.of(key), workload.value(key, number)).returningPrevious();
-        write(number, List.of(Change.set(key, set.value())), () -> {
-            Commit result = client.commit(Transaction.when(untouched).then(set));
+        long revision = revisions.getOrDefault(key, 0L);
+        Condition untouched = Condition.on(key).revision(Condition.Is.EQUAL, revision);
+        Value value = workload.value(key, number);
+        Operation.Put set = Operation.put(Key.of(key), value);
+        write(number, List.of(Change.set(key, value)), () -> {
+            Commit result = client.commit(Transaction.when(untouched).then(set).keepingPrevious());
             complaints.expect(
                     result.succeeded(),
                     "a compare-and-set succeeds when nobody else writes the key",
-                    () -> key + " is not as of revision " + untouched.operand());
+                    () -> key + " is not as of revision " + revision);
             return result.revision();
         });
     }
@@ -274,7 +289,7 @@ public final class PairChecker implements HonestActor {
     }
 
     private interface Write {
-        /// @return the revision at which it happened
+        /// @return the revision at which it happened; 0 if the call does not tell it
         long send();
     }
 
@@ -349,7 +364,7 @@ public final class PairChecker implements HonestActor {
 
     private boolean isOf(String key, Optional<KeyValue> found, Ledger.Write write) {
         return found.map(pair -> !write.absent()
-                        && (pair.valueOmitted() || pair.value().equals(workload.value(key, write.number()))))
+                        && (!pair.value().isLoaded() || pair.value().equals(workload.value(key, write.number()))))
                 .orElse(write.absent());
     }
 

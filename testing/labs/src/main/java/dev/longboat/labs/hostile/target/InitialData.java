@@ -1,15 +1,15 @@
 package dev.longboat.labs.hostile.target;
 
-import dev.longboat.client.Commit;
-import dev.longboat.client.Key;
+import dev.longboat.api.Commit;
+import dev.longboat.api.Key;
+import dev.longboat.api.Operation;
+import dev.longboat.api.OperationResult;
+import dev.longboat.api.Transaction;
+import dev.longboat.api.Value;
 import dev.longboat.client.LongboatClient;
-import dev.longboat.client.Operation;
-import dev.longboat.client.OperationResult;
 import dev.longboat.client.Progress;
 import dev.longboat.client.Session;
 import dev.longboat.client.SessionOptions;
-import dev.longboat.client.Transaction;
-import dev.longboat.client.Value;
 import dev.longboat.rig.RandomStream;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.longboat.labs.hostile.target;
 
-import dev.longboat.client.Key;
+import dev.longboat.api.Key;
 import dev.longboat.rig.Ports;
 import dev.longboat.rig.ServerProcess;
 import dev.longboat.rig.ServerSettings;

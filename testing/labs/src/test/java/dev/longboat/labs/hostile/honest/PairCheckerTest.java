@@ -2,12 +2,12 @@ package dev.longboat.labs.hostile.honest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.RangeCursor;
 import dev.longboat.client.Fault;
 import dev.longboat.client.Faults;
-import dev.longboat.client.KeyValue;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.MemoryServer;
-import dev.longboat.client.RangeCursor;
 import dev.longboat.client.TestClients;
 import dev.longboat.labs.checking.Tally;
 import java.util.List;

@@ -1,0 +1,245 @@
+package dev.longboat.client;
+
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.RangeCursor;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.View;
+import dev.longboat.proto.v1.LongboatGrpc;
+import dev.longboat.proto.v1.RangeChunk;
+import dev.longboat.proto.v1.RangeEnd;
+import io.grpc.Deadline;
+import io.grpc.Status.Code;
+import io.grpc.StatusException;
+import java.lang.ref.Reference;
+import java.util.NoSuchElementException;
+import java.util.Spliterator;
+import java.util.Spliterators;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
+
+/// Returns the pairs of a range one by one. The server sends ahead of the reader only as much as
+/// the flow-control window allows, so the range may be larger than memory. If the connection
+/// breaks, the cursor connects again and continues after the last pair that it returned, at the
+/// same revision. Confined to the caller's thread.
+///
+/// One that is neither closed nor read to its end holds megabytes of native memory until a garbage
+/// collection, which a dozen such cursors bring about.
+final class ServerCursor implements RangeCursor, ForgottenCursors.Cursor {
+    private final CallDriver calls;
+    private final RangeQuery query;
+    private StreamDriver<RangeChunk> answers;
+    private RangeAssembler assembler;
+    private @Nullable KeyValue next;
+    private @Nullable KeyValue last;
+    private @Nullable RangeEnd end;
+    private long delivered;
+    private long revision;
+    private boolean closed;
+
+    /// Why the range has ended before it was whole; null if it has not.
+    private @Nullable LongboatException broken;
+
+    /// Whether the call only asks if there are more pairs beyond the limit.
+    private boolean probing;
+
+    private volatile boolean isWaiting;
+    private int attempt = 1;
+    private Deadline patience;
+
+    private ServerCursor(CallDriver calls, RangeQuery query) {
+        this.calls = calls;
+        this.query = query;
+        this.answers = open(query);
+        this.assembler = new RangeAssembler(calls, query.keysOnly());
+        this.patience = calls.deadline();
+    }
+
+    /// Opens a cursor, and waits for the first answer, so that it shows no later write. If that
+    /// fails, reading the cursor throws the reason.
+    static ServerCursor begin(CallDriver calls, RangeQuery query) {
+        ServerCursor cursor = new ServerCursor(calls, query);
+        try {
+            while (cursor.revision == 0 && cursor.end == null) {
+                cursor.advance();
+            }
+        } catch (LongboatException failure) {
+            cursor.broken = failure;
+        }
+        return cursor;
+    }
+
+    private StreamDriver<RangeChunk> open(RangeQuery part) {
+        return ForgottenCursors.tie(this, calls.stream(LongboatGrpc.getRangeMethod(), WireEncoder.range(part)));
+    }
+
+    @Override
+    public boolean isIdle() {
+        return !isWaiting;
+    }
+
+    /// Returns whether there is another pair. Waits until this is known.
+    ///
+    /// @throws LongboatException if the range failed and could not be resumed; so does every later
+    ///     call
+    /// @throws IllegalStateException on the thread that completes futures, which must not wait
+    @Override
+    public boolean hasNext() {
+        Delivery.refuseToWait();
+        if (broken != null) {
+            throw broken;
+        }
+        while (next == null && !closed) {
+            next = assembler.poll();
+            if (next != null || end != null) {
+                break;
+            }
+            advance();
+        }
+        return next != null;
+    }
+
+    @Override
+    public KeyValue next() {
+        if (!hasNext() || next == null) {
+            throw new NoSuchElementException("the range has given all its " + delivered + " pairs");
+        }
+        KeyValue given = next;
+        next = null;
+        last = given;
+        delivered++;
+        return given;
+    }
+
+    private void advance() {
+        try {
+            RangeChunk chunk = read();
+            if (probing) {
+                end = endAfterLimit(chunk);
+                return;
+            }
+            attempt = 1;
+            if (chunk.getRevision() > 0) {
+                revision = chunk.getRevision();
+            }
+            assembler.accept(chunk);
+            if (chunk.hasEnd()) {
+                answers.finish();
+                end = chunk.getEnd();
+                revision = end.getRevision();
+            }
+        } catch (LongboatException failure) {
+            resume(failure);
+        }
+    }
+
+    private RangeChunk read() {
+        isWaiting = true;
+        try {
+            RangeChunk chunk = answers.read(calls.idleMs());
+            if (chunk == null) {
+                throw Failures.local(Code.UNAVAILABLE, "the range ended before it was whole", Effect.READ, true);
+            }
+            return chunk;
+        } catch (StatusException e) {
+            throw calls.failure(e, Effect.READ, true);
+        } catch (TimeoutException e) {
+            answers.abandon("silent for too long", e);
+            throw Failures.local(
+                    Code.DEADLINE_EXCEEDED, "the range stood still for " + calls.idleMs() + " ms", Effect.READ, true);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            answers.abandon("interrupted", null);
+            throw Failures.local(Code.CANCELLED, "interrupted while reading a range", Effect.READ, true);
+        } finally {
+            isWaiting = false;
+            Reference.reachabilityFence(this);
+        }
+    }
+
+    /// Asks for the remaining pairs, as they were at the revision of the first part (K3). If no
+    /// chunk has arrived yet, the original query is sent again.
+    private void resume(LongboatException failure) {
+        if (attempt == 1) {
+            patience = calls.deadline();
+        }
+        if (!calls.pauseBeforeRetry(failure, attempt, patience)) {
+            closed = true;
+            broken = failure;
+            throw failure;
+        }
+        attempt++;
+        KeyValue behind = last;
+        if (behind == null) {
+            RangeQuery whole = revision == 0
+                    ? query
+                    : query.in(new View(revision, query.view().bound()));
+            answers = open(whole);
+        } else if (query.limit() > 0 && delivered == query.limit()) {
+            // Only the end is missing. Asking for one more key shows whether there are more pairs.
+            answers = open(rest(behind, delivered - 1).withoutValues().limit(1));
+            probing = true;
+            return;
+        } else {
+            answers = open(rest(behind, delivered));
+        }
+        assembler = new RangeAssembler(calls, query.keysOnly());
+    }
+
+    /// Returns the query for the pairs behind one. A limit must not be used up yet.
+    private RangeQuery rest(KeyValue behind, long given) {
+        KeyRange keys = query.selector();
+        return new RangeQuery(
+                query.reverse() ? keys.before(behind.key()) : keys.after(behind.key()),
+                new View(revision, query.view().bound()),
+                query.limit() == 0 ? 0 : query.limit() - given,
+                query.reverse(),
+                query.keysOnly(),
+                query.valueBytesMax());
+    }
+
+    private RangeEnd endAfterLimit(RangeChunk probe) {
+        answers.abandon("one was enough", null);
+        return RangeEnd.newBuilder()
+                .setRevision(revision)
+                .setCount(delivered)
+                .setMore(probe.getPairsCount() > 0)
+                .build();
+    }
+
+    @Override
+    public long revision() {
+        if (revision == 0 && broken != null) {
+            throw broken;
+        }
+        return revision;
+    }
+
+    @Override
+    public boolean more() {
+        if (end == null || next != null || !assembler.isEmpty()) {
+            throw new IllegalStateException("the range has not ended yet, after " + delivered + " pairs");
+        }
+        return end.getMore();
+    }
+
+    @Override
+    public Stream<KeyValue> stream() {
+        return StreamSupport.stream(
+                        Spliterators.spliteratorUnknownSize(this, Spliterator.ORDERED | Spliterator.NONNULL), false)
+                .onClose(this::close);
+    }
+
+    /// Ends the range. Pairs that have not been read are dropped.
+    @Override
+    public void close() {
+        ForgottenCursors.untie(answers);
+        if (!closed && end == null) {
+            answers.abandon("closed by its reader", null);
+        }
+        closed = true;
+        next = null;
+    }
+}

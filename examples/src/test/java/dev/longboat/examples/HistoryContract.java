@@ -1,0 +1,183 @@
+package dev.longboat.examples;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.longboat.api.HistoryPage;
+import dev.longboat.api.HistoryQuery;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyEvent;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.Operation;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.Revert;
+import dev.longboat.api.Reverted;
+import dev.longboat.api.Revisions;
+import dev.longboat.api.StoreException.Kind;
+import dev.longboat.api.Transaction;
+import dev.longboat.api.Undo;
+import dev.longboat.api.Undone;
+import dev.longboat.api.View;
+import dev.longboat.api.Watch;
+import dev.longboat.api.WatchQuery;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// What the history of a key shows, and what an undo and a revert do.
+abstract class HistoryContract extends LeaseContract {
+    private static List<String> events(HistoryPage page) {
+        return page.events().stream()
+                .map(event -> switch (event) {
+                    case KeyEvent.Put put -> put.pair().value().text();
+                    case KeyEvent.Deleted deleted -> "deleted after " + deleted.ordinal();
+                })
+                .toList();
+    }
+
+    @Test
+    void history_comesInPages_newestFirst() {
+        String key = prefix() + "a";
+        HistoryQuery query = HistoryQuery.of(key).limit(2);
+        assertThat(store().history(query)).isEqualTo(new HistoryPage(List.of(), false));
+        long first = store().put(key, "1").revision();
+        store().put(key, "2");
+        store().delete(key);
+        store().put(key, "3");
+
+        HistoryPage newest = store().history(query);
+        store().put(key, "between the pages");
+        HistoryPage oldest = store().history(query.before(newest.events().getLast()));
+
+        assertThat(events(newest)).containsExactly("3", "deleted after 2");
+        assertThat(events(oldest)).containsExactly("2", "1");
+        assertThat(List.of(newest.more(), oldest.more())).containsExactly(true, false);
+        assertThat(newest.events())
+                .extracting(KeyEvent::key, KeyEvent::revision)
+                .containsExactly(tuple(Key.of(key), first + 3), tuple(Key.of(key), first + 2));
+        assertThat(events(store().history(HistoryQuery.of(key).in(View.at(first + 1)))))
+                .containsExactly("2", "1");
+    }
+
+    @Test
+    void revisionAt_isTheNewestAtTheBeginningOfASecond() {
+        KeyVersion put = store().put(prefix() + "a", "");
+
+        assertThat(store().revisionAt(Instant.now().plus(HOUR))).isEqualTo(put.revision());
+    }
+
+    @Test
+    void trimmedPast_isForgotten_inEveryCall() {
+        String prefix = filled("a");
+        long old = store().revision();
+        long undone = store().put(prefix + "a", "2").revision();
+        long horizon = store().put(prefix + "a", "3").revision();
+        RangeQuery past = RangeQuery.prefix(prefix).in(View.at(old));
+
+        trimTo(horizon);
+
+        until(() -> catchThrowable(() -> store().count(past)) != null); // Another node may lag.
+        assertFails(Kind.FORGOTTEN, () -> store().get(Key.of(prefix + "a"), View.at(old)));
+        assertFails(Kind.FORGOTTEN, () -> shown(store().range(past)));
+        assertFails(Kind.FORGOTTEN, () -> store().count(past));
+        assertFails(Kind.FORGOTTEN, () -> store().revisionAt(Instant.EPOCH));
+        assertFails(Kind.FORGOTTEN, () -> store().undo(undone));
+        assertFails(Kind.FORGOTTEN, () -> store().revert(KeyRange.prefix(prefix), old));
+        assertFails(Kind.FORGOTTEN, () -> {
+            try (Watch watch = store().watch(WatchQuery.prefix(prefix).from(old))) {
+                watch.next(HANG);
+            }
+        });
+        assertThat(shown(store().get(Key.of(prefix + "a"), View.at(horizon)))).isEqualTo("a=3");
+    }
+
+    /// Changes `a`, deletes `b`, writes `c` as it was, and creates `d`, all in one revision.
+    private long change(String prefix) {
+        return store().commit(Transaction.of(
+                        Operation.put(prefix + "a", "9"),
+                        Operation.delete(prefix + "b"),
+                        Operation.put(prefix + "c", "3"),
+                        Operation.put(prefix + "d", "9")))
+                .revision();
+    }
+
+    @Test
+    void undo_takesBackOneRevision_andCanBeUndone() {
+        String prefix = filled("a", "b", "c");
+        long mistake = change(prefix);
+
+        Undone undone = store().undo(mistake);
+
+        assertThat(undone).isEqualTo(new Undone(mistake + 1, 3, 1, 0, List.of()));
+        assertThat(contents(prefix)).isEqualTo("a=1 b=2 c=3");
+        assertThat(store().undo(undone.revision()).keys()).isEqualTo(3);
+        assertThat(contents(prefix)).isEqualTo("a=9 c=3 d=9");
+        assertFails(Kind.INVALID, () -> store().undo(mistake + 1000));
+    }
+
+    @Test
+    void undo_leavesAKeyThatHasChangedSince_andNamesIt() {
+        String prefix = filled("a");
+        long mistake = store().put(prefix + "a", "9").revision();
+        store().put(prefix + "a", "later");
+
+        assertThat(store().undo(mistake)).isEqualTo(new Undone(0, 0, 0, 1, List.of(Key.of(prefix + "a"))));
+        assertThat(contents(prefix)).isEqualTo("a=later");
+    }
+
+    @Test
+    void undoOfSeveralRevisions_changesOnlyTheChosenKeys() {
+        String prefix = filled("a", "b", "c");
+        long first = change(prefix);
+        long last = store().put(prefix + "a", "99").revision();
+
+        Undone undone = store().undo(Undo.of(Revisions.between(first, last))
+                .within(KeyRange.between(prefix + "a", prefix + "d"))
+                .without(List.of(Key.of(prefix + "b"))));
+
+        assertThat(undone).isEqualTo(new Undone(last + 1, 1, 1, 0, List.of()));
+        assertThat(contents(prefix)).isEqualTo("a=1 c=3 d=9");
+    }
+
+    @Test
+    void revert_restoresARangeInOneRevision_whichCanBeUndone() {
+        String prefix = filled("a", "b", "c");
+        long mistake = change(prefix);
+        String other = filled("later");
+
+        Reverted reverted = store().revert(KeyRange.prefix(prefix), mistake - 1);
+
+        assertThat(reverted).isEqualTo(new Reverted(mistake + 2, 1, 1, 1, 1, 0, List.of()));
+        assertThat(List.of(contents(prefix), contents(other))).containsExactly("a=1 b=2 c=3", "later=1");
+        assertThat(store().revert(KeyRange.prefix(prefix), mistake - 1).revision())
+                .isZero();
+        store().undo(reverted.revision());
+        assertThat(contents(prefix)).isEqualTo("a=9 c=3 d=9");
+    }
+
+    @Test
+    void revert_obeysItsConditionAndItsExceptions() {
+        String prefix = filled("a", "b", "c");
+        long mistake = change(prefix);
+        Revert revert =
+                new Revert(KeyRange.prefix(prefix), mistake - 1, true, 0).without(List.of(Key.of(prefix + "b")));
+
+        assertFails(Kind.CONFLICT, () -> store().revert(revert.ifUnchangedSince(mistake - 1)));
+        assertThat(contents(prefix)).isEqualTo("a=9 c=3 d=9");
+        assertThat(store().revert(revert.ifUnchangedSince(mistake)).keys()).isOne();
+        assertThat(contents(prefix)).isEqualTo("a=1 c=3 d=9");
+    }
+
+    @Test
+    void revert_bringsBackNoKeyThatHadALease() {
+        String prefix = prefix();
+        long revision = store().put(prefix + "session", "", HOUR).revision();
+        store().delete(prefix + "session");
+
+        assertThat(store().revert(KeyRange.prefix(prefix), revision))
+                .isEqualTo(new Reverted(0, 0, 0, 0, 0, 1, List.of(Key.of(prefix + "session"))));
+        assertThat(contents(prefix)).isEmpty();
+    }
+}
