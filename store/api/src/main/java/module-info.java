@@ -6,7 +6,19 @@ module dev.longboat.api {
 
     exports dev.longboat.api;
     exports dev.longboat.api.internal to
+            dev.longboat.backup,
             dev.longboat.client,
             dev.longboat.engine,
-            longboat.quorum;
+            dev.longboat.etcd,
+            dev.longboat.grpc.server,
+            dev.longboat.optimistic,
+            dev.longboat.raft,
+            dev.longboat.rows,
+            dev.longboat.schedule,
+            dev.longboat.upgrade,
+            longboat.access,
+            longboat.calls,
+            longboat.peers,
+            longboat.quorum,
+            longboat.survey;
 }

@@ -9,7 +9,10 @@ module dev.longboat.backup {
     exports dev.longboat.backup;
     exports dev.longboat.backup.internal to
             dev.longboat.engine,
+            dev.longboat.etcd,
             dev.longboat.grpc.server,
+            dev.longboat.raft,
             dev.longboat.schedule,
-            longboat.grpc;
+            longboat.access,
+            longboat.calls;
 }

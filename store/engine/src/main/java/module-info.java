@@ -14,7 +14,30 @@ module dev.longboat.engine {
     requires static com.google.errorprone.annotations;
 
     exports dev.longboat.engine;
+    exports dev.longboat.engine.internal.core to
+            dev.longboat.etcd,
+            dev.longboat.grpc.server,
+            dev.longboat.raft,
+            dev.longboat.schedule,
+            longboat.access,
+            longboat.peers,
+            longboat.quorum,
+            longboat.survey;
+    exports dev.longboat.engine.internal.node to
+            dev.longboat.raft;
     exports dev.longboat.engine.internal.repair to
             dev.longboat.raft,
             dev.longboat.schedule;
+    exports dev.longboat.engine.internal.shared to
+            dev.longboat.etcd,
+            dev.longboat.grpc.server,
+            dev.longboat.raft,
+            dev.longboat.schedule,
+            longboat.access,
+            longboat.calls,
+            longboat.peers,
+            longboat.quorum,
+            longboat.survey;
+    exports dev.longboat.engine.internal.site to
+            longboat.access;
 }

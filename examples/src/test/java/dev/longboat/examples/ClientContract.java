@@ -12,7 +12,6 @@ import dev.longboat.api.Undo;
 import dev.longboat.client.ClientOptions;
 import dev.longboat.client.Grant;
 import dev.longboat.client.LongboatClient;
-import dev.longboat.client.Right;
 import dev.longboat.client.Role;
 import dev.longboat.concurrent.ClaimedJob;
 import dev.longboat.concurrent.Codec;
@@ -105,7 +104,7 @@ abstract class ClientContract extends TypedStoreContract {
         String password = "a long password";
         store().access().putUser("root", Optional.of(password), Optional.of(List.of("root")));
         try (LongboatClient root = loggedIn("root", password)) {
-            root.access().putRole(new Role("app", List.of(new Grant(Right.WRITE, KeyRange.prefix(prefix)))));
+            root.access().putRole(new Role("app", List.of(new Grant(Grant.Right.WRITE, KeyRange.prefix(prefix)))));
             root.access().putUser("app", Optional.of(password), Optional.of(List.of("app")));
             try (LongboatClient app = loggedIn("app", password)) {
                 long revision = root.put("secret", "").revision();

@@ -291,7 +291,7 @@ final class AdminVerbsTest {
     }
 
     private void awaitPasses(long count) throws InterruptedException {
-        while (store.scrub().status().passes() < count) {
+        while (store.core().scrub().status().passes() < count) {
             Thread.sleep(5); // The scrub runs on another thread; the loop waits for its passes.
         }
     }

@@ -3,11 +3,11 @@ package dev.longboat.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.api.RangeQuery;
-import dev.longboat.backup.BackupPart;
-import dev.longboat.backup.BackupRepository;
-import dev.longboat.backup.BackupSource;
-import dev.longboat.backup.ObjectStore;
-import dev.longboat.backup.RepositoryUpload;
+import dev.longboat.backup.internal.BackupPart;
+import dev.longboat.backup.internal.BackupRepository;
+import dev.longboat.backup.internal.BackupSource;
+import dev.longboat.backup.internal.ObjectStore;
+import dev.longboat.backup.internal.RepositoryUpload;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.LinuxDisk;
 import dev.longboat.engine.Store;
@@ -51,7 +51,7 @@ final class BackedUpStore {
         BackupRepository repository =
                 new BackupRepository(ObjectStore.on(LinuxDisk.at(Files.createDirectories(place))));
         RepositoryUpload upload = repository.upload("test", Clock.system());
-        try (BackupSource source = new BackupSource(store.image(), upload.held())) {
+        try (BackupSource source = new BackupSource(store.core().image(), upload.held())) {
             for (Optional<BackupPart> part = source.next(); part.isPresent(); part = source.next()) {
                 upload.accept(part.get());
             }

@@ -3,10 +3,10 @@ package dev.longboat.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.api.Key;
-import dev.longboat.backup.ArchiveSource;
-import dev.longboat.backup.BackupRepository;
-import dev.longboat.backup.FinishedBackup;
-import dev.longboat.backup.ObjectStore;
+import dev.longboat.backup.internal.ArchiveSource;
+import dev.longboat.backup.internal.BackupRepository;
+import dev.longboat.backup.internal.FinishedBackup;
+import dev.longboat.backup.internal.ObjectStore;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.LinuxDisk;
 import dev.longboat.engine.StoreRestore;
@@ -95,7 +95,7 @@ final class BackupAdviceTest {
     void knownDamage_ofAnArchive_isNamed() throws IOException {
         damage();
         Path archive = Files.createFile(directory.resolve("snapshot"));
-        try (ArchiveSource source = new ArchiveSource(it.store.image(), Clock.system());
+        try (ArchiveSource source = new ArchiveSource(it.store.core().image(), Clock.system());
                 FileChannel file = FileChannel.open(archive, StandardOpenOption.WRITE)) {
             for (Optional<ByteBuffer> bytes = source.next(); bytes.isPresent(); bytes = source.next()) {
                 file.write(bytes.get());

@@ -3,7 +3,7 @@ package dev.longboat.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.api.Key;
-import dev.longboat.api.Keyspace;
+import dev.longboat.api.internal.Keyspace;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreClock;
 import dev.longboat.engine.StoreOptions;

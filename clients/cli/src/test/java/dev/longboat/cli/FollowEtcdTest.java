@@ -110,7 +110,7 @@ final class FollowEtcdTest {
         assertThat(value("other")).isEqualTo("absent");
         assertThat(version("many/0").revision()).isEqualTo(version("many/2").revision());
         assertThat(version("lock/z").lease()).isZero();
-        assertThat(target.compactedRevision()).isGreaterThan(revision);
+        assertThat(target.core().compactedRevision()).isGreaterThan(revision);
 
         long before = target.revision();
         assertThat(finish()).describedAs(served.err()).isZero();
@@ -120,7 +120,7 @@ final class FollowEtcdTest {
         assertThat(version("lock/z").createRevision())
                 .isLessThan(version("lock/a").createRevision());
         assertThat(target.lease(78).orElseThrow().lease().ttl()).isEqualTo(Duration.ofHours(1));
-        assertThat(target.compactedRevision()).isGreaterThan(before);
+        assertThat(target.core().compactedRevision()).isGreaterThan(before);
         assertThat(source.revision()).isEqualTo(revision);
 
         target.put("shop/a", "in use");

@@ -91,7 +91,7 @@ final class ImportEtcdTest {
                 .allMatch(revision -> revision > source.revision());
         assertThat(version("lock").lease()).isEqualTo(77);
         assertThat(target.lease(78).orElseThrow().lease().ttl()).isEqualTo(Duration.ofHours(1));
-        assertThat(target.compactedRevision()).isEqualTo(target.revision());
+        assertThat(target.core().compactedRevision()).isEqualTo(target.revision());
     }
 
     @Test

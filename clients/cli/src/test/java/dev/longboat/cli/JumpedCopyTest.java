@@ -10,7 +10,7 @@ import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.RetentionRule;
 import dev.longboat.api.Transaction;
-import dev.longboat.backup.FinishedBackup;
+import dev.longboat.backup.internal.FinishedBackup;
 import dev.longboat.cli.source.ServerSource;
 import dev.longboat.cli.verbs.etcd.EtcdIntoOptions;
 import dev.longboat.client.LongboatClient;

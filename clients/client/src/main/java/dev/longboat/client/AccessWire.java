@@ -46,10 +46,10 @@ final class AccessWire {
     }
 
     private static Grant grant(dev.longboat.proto.v1.Grant wire) {
-        Right right = switch (wire.getRight()) {
-            case READ -> Right.READ;
-            case WRITE -> Right.WRITE;
-            case ADMIN -> Right.ADMIN;
+        Grant.Right right = switch (wire.getRight()) {
+            case READ -> Grant.Right.READ;
+            case WRITE -> Grant.Right.WRITE;
+            case ADMIN -> Grant.Right.ADMIN;
             case RIGHT_UNSPECIFIED, UNRECOGNIZED -> throw WireDecoder.notUnderstood("a right");
         };
         KeyRange keys = switch (wire.getKeysCase()) {

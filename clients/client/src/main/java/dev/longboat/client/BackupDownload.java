@@ -1,5 +1,6 @@
 package dev.longboat.client;
 
+import dev.longboat.client.internal.BackupSink;
 import dev.longboat.proto.v1.AdminGrpc;
 import dev.longboat.proto.v1.BackupRequest;
 import dev.longboat.proto.v1.BackupResponse;

@@ -6,4 +6,16 @@ import dev.longboat.api.KeyRange;
 ///
 /// @param right what is allowed
 /// @param keys  the keys on which it is allowed
-public record Grant(Right right, KeyRange keys) {}
+public record Grant(Right right, KeyRange keys) {
+    /// What a grant allows. Each right includes those before it.
+    public enum Right {
+        /// To read keys, their history and their changes.
+        READ,
+
+        /// To put and delete keys.
+        WRITE,
+
+        /// To do everything, also to remove versions for good.
+        ADMIN
+    }
+}

@@ -6,6 +6,7 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Sweep;
+import dev.longboat.client.internal.SweepQuery;
 import dev.longboat.proto.v1.AdminGrpc;
 import dev.longboat.proto.v1.AdvanceRevisionRequest;
 import dev.longboat.proto.v1.AdvanceRevisionResponse;

@@ -21,12 +21,15 @@ import dev.longboat.api.Reverted;
 import dev.longboat.api.Sweep;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.Undo;
-import dev.longboat.api.UndoBatch;
 import dev.longboat.api.Undone;
 import dev.longboat.api.Value;
 import dev.longboat.api.View;
 import dev.longboat.api.Watch;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.api.internal.UndoBatch;
+import dev.longboat.client.internal.BackupSink;
+import dev.longboat.client.internal.ScrubReport;
+import dev.longboat.client.internal.SweepQuery;
 import dev.longboat.optimistic.AbstractStore;
 import dev.longboat.optimistic.Structures;
 import io.grpc.ManagedChannel;
@@ -70,6 +73,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Inside a transaction, a call that writes keys or reads the newest ones either becomes part of
 /// it, or throws an `IllegalStateException` before anything is sent (K20).
+@SuppressWarnings("exports") // The hidden members name internal types.
 public final class LongboatClient extends AbstractStore {
     private final CallDriver calls;
     private final Structures structures;
@@ -395,6 +399,7 @@ public final class LongboatClient extends AbstractStore {
     ///
     /// @param from where the batch begins: empty for the first batch, then [SweepQuery.Batch#next]
     ///     of the previous one
+    /// @hidden
     public SweepQuery.Batch sweepBatch(SweepQuery query, Optional<Key> from) {
         calls.refuseInTransaction("a batch of a sweep");
         return calls.run(HistoryCalls.sweep(query, from));
@@ -445,6 +450,8 @@ public final class LongboatClient extends AbstractStore {
     }
 
     /// Runs an undo for as many of the first keys as fit into one new revision.
+    ///
+    /// @hidden
     public UndoBatch undoBatch(Undo undo) {
         calls.refuseInTransaction("an undo");
         return calls.runLong(RevertCalls.undoBatch(undo));
@@ -540,6 +547,7 @@ public final class LongboatClient extends AbstractStore {
     ///
     /// @param held what the caller has from earlier backups; empty for a full backup
     /// @throws IOException if the sink fails
+    /// @hidden
     public void backup(List<BackupSink.Held> held, BackupSink sink) throws IOException {
         new BackupDownload(calls, sink).receive(held);
     }
@@ -548,6 +556,7 @@ public final class LongboatClient extends AbstractStore {
     /// state. [ScrubReport.Action#STATUS] only returns the state.
     ///
     /// @param bytesPerSecond how fast the scrub reads from now on; 0 leaves the speed as it is
+    /// @hidden
     public ScrubReport scrub(ScrubReport.Action action, long bytesPerSecond) {
         return calls.run(UnaryCall.scrub(action, bytesPerSecond));
     }

@@ -2,13 +2,13 @@ package dev.longboat.client;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.BytesValue;
-import dev.longboat.api.Activity;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyRange;
-import dev.longboat.api.LargeChange;
 import dev.longboat.api.PrefixHorizon;
 import dev.longboat.api.Tally;
+import dev.longboat.api.internal.Activity;
+import dev.longboat.api.internal.LargeChange;
 import dev.longboat.api.internal.Utf8;
 import dev.longboat.proto.internal.AdviceGrpc;
 import dev.longboat.proto.v1.FoldersRequest;
@@ -30,6 +30,7 @@ import java.util.stream.Stream;
 /// LargeChange last = client.survey().largeChanges(1).getFirst();
 /// client.undo(last.revision());
 /// ```
+@SuppressWarnings("exports") // The hidden members name internal types.
 public final class SurveyCalls {
     private final CallDriver calls;
 
@@ -43,6 +44,7 @@ public final class SurveyCalls {
     /// @param from  the beginning of the time
     /// @param to    its end, which does not belong to it
     /// @param parts into how many parts the time is divided, 1 to 1,000
+    /// @hidden
     public Activity activity(KeyRange keys, Instant from, Instant to, int parts) {
         TimelineRequest.Builder request = TimelineRequest.newBuilder()
                 .setFromMs(from.toEpochMilli())
@@ -56,6 +58,7 @@ public final class SurveyCalls {
     /// Returns the newest revisions that changed many keys, newest first.
     ///
     /// @param limit the most changes to return, up to 1,000; 0 means 100
+    /// @hidden
     public List<LargeChange> largeChanges(int limit) {
         return calls.run(new UnaryCall<>(
                 LongboatGrpc.getLargeChangesMethod(),

@@ -1,10 +1,10 @@
 package dev.longboat.client;
 
-import dev.longboat.api.Activity;
 import dev.longboat.api.KeyRange;
-import dev.longboat.api.LargeChange;
 import dev.longboat.api.PrefixHorizon;
 import dev.longboat.api.Tally;
+import dev.longboat.api.internal.Activity;
+import dev.longboat.api.internal.LargeChange;
 import dev.longboat.client.SurveyCalls.FolderEntry;
 import dev.longboat.client.SurveyCalls.FolderPage;
 import dev.longboat.proto.v1.Folder;

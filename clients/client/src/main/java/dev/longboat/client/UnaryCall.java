@@ -7,6 +7,7 @@ import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
+import dev.longboat.client.internal.ScrubReport;
 import dev.longboat.proto.v1.AdminGrpc;
 import dev.longboat.proto.v1.DeleteResponse;
 import dev.longboat.proto.v1.LongboatGrpc;

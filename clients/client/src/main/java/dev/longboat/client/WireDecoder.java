@@ -6,6 +6,7 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.api.OperationResult;
+import dev.longboat.client.internal.ScrubReport;
 import dev.longboat.proto.v1.GetResponse;
 import dev.longboat.proto.v1.ScrubFinding;
 import dev.longboat.proto.v1.ScrubResponse;

@@ -92,9 +92,9 @@ class AccessTest {
             Role role = new Role(
                     "app",
                     List.of(
-                            new Grant(Right.READ, KeyRange.prefix("")),
-                            new Grant(Right.WRITE, KeyRange.only(Key.of("app"))),
-                            new Grant(Right.ADMIN, KeyRange.between("a", "b"))));
+                            new Grant(Grant.Right.READ, KeyRange.prefix("")),
+                            new Grant(Grant.Right.WRITE, KeyRange.only(Key.of("app"))),
+                            new Grant(Grant.Right.ADMIN, KeyRange.between("a", "b"))));
             assertThat(access.putRole(role)).isTrue();
             assertThat(access.roles()).containsExactly(role);
             assertThat(access.putUser("ada", Optional.empty(), Optional.of(List.of("app"))))

@@ -20,6 +20,8 @@ import dev.longboat.api.Value;
 import dev.longboat.api.Watch;
 import dev.longboat.api.WatchBatch;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.client.internal.ScrubReport;
+import dev.longboat.client.internal.SweepQuery;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

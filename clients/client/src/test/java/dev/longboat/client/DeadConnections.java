@@ -52,7 +52,7 @@ final class DeadConnections implements AutoCloseable {
         try {
             while (true) {
                 Socket client = listener.accept();
-                Thread.sleep(delay);
+                Thread.sleep(delay); // A connection that is slow to open is what the test is about.
                 Socket server = new Socket(InetAddress.getLoopbackAddress(), serverPort);
                 int number = accepted.incrementAndGet();
                 sockets.addAll(List.of(client, server));

@@ -21,6 +21,7 @@ import dev.longboat.api.Value;
 import dev.longboat.api.View;
 import dev.longboat.api.WatchQuery;
 import dev.longboat.client.SurveyCalls.FolderQuery;
+import dev.longboat.client.internal.SweepQuery;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

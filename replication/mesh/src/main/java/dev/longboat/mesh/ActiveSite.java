@@ -2,7 +2,7 @@ package dev.longboat.mesh;
 
 import dev.longboat.api.StoreException;
 import dev.longboat.disk.Clock;
-import dev.longboat.engine.SiteStore;
+import dev.longboat.engine.internal.site.SiteStore;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

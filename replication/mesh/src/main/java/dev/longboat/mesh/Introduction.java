@@ -1,6 +1,6 @@
 package dev.longboat.mesh;
 
-import dev.longboat.api.Rank;
+import dev.longboat.api.internal.Rank;
 import java.util.regex.Pattern;
 
 /// Tells one site by which key another one signs. Its text is no secret. Immutable.

@@ -1,10 +1,10 @@
 package dev.longboat.mesh;
 
 import dev.longboat.api.Key;
-import dev.longboat.api.Keyspace;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
+import dev.longboat.api.internal.Keyspace;
 import dev.longboat.engine.Snapshot;
 import java.util.Map;
 import java.util.function.Consumer;

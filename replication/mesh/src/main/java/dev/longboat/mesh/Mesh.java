@@ -1,8 +1,8 @@
 package dev.longboat.mesh;
 
-import dev.longboat.api.Rank;
+import dev.longboat.api.internal.Rank;
 import dev.longboat.disk.Clock;
-import dev.longboat.engine.SiteStore;
+import dev.longboat.engine.internal.site.SiteStore;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;

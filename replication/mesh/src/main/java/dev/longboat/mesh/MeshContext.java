@@ -1,8 +1,8 @@
 package dev.longboat.mesh;
 
 import dev.longboat.disk.Clock;
-import dev.longboat.engine.SiteStore;
 import dev.longboat.engine.StoreClock;
+import dev.longboat.engine.internal.site.SiteStore;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

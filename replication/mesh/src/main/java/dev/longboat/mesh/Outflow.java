@@ -1,10 +1,10 @@
 package dev.longboat.mesh;
 
 import dev.longboat.api.KeyRange;
-import dev.longboat.api.Update;
-import dev.longboat.engine.Held;
-import dev.longboat.engine.SiteStore;
-import dev.longboat.engine.UpdateScan;
+import dev.longboat.api.internal.Update;
+import dev.longboat.engine.internal.shared.Held;
+import dev.longboat.engine.internal.site.SiteStore;
+import dev.longboat.engine.internal.site.UpdateScan;
 import dev.longboat.rows.RangeSet;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,8 +1,8 @@
 package dev.longboat.mesh;
 
 import dev.longboat.api.KeyRange;
-import dev.longboat.api.Rank;
 import dev.longboat.api.RevisionException;
+import dev.longboat.api.internal.Rank;
 import java.util.List;
 import java.util.Optional;
 

@@ -2,10 +2,10 @@ package dev.longboat.mesh;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
-import dev.longboat.api.Rank;
-import dev.longboat.api.Update;
-import dev.longboat.engine.Held;
-import dev.longboat.engine.SiteStore;
+import dev.longboat.api.internal.Rank;
+import dev.longboat.api.internal.Update;
+import dev.longboat.engine.internal.shared.Held;
+import dev.longboat.engine.internal.site.SiteStore;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.longboat.mesh;
 
-import dev.longboat.api.Rank;
+import dev.longboat.api.internal.Rank;
 
 /// A count that two sites pass back and forth with their pushes, each adding one to what it has
 /// heard. Neither can move it alone. So a site that hears more than one above its own count has

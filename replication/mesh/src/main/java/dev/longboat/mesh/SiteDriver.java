@@ -1,12 +1,12 @@
 package dev.longboat.mesh;
 
-import dev.longboat.api.Rank;
 import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.StoreException;
+import dev.longboat.api.internal.Rank;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.Randomness;
-import dev.longboat.engine.SiteStore;
 import dev.longboat.engine.Store;
+import dev.longboat.engine.internal.site.SiteStore;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -66,7 +66,7 @@ public final class SiteDriver implements AutoCloseable {
     ///     know this yet, and says so in its log
     public static SiteDriver start(Store store, SiteOptions options) {
         SiteDriver driver = new SiteDriver(store, options);
-        Optional<ActiveSite> first = store.isReplica() ? Optional.empty() : driver.begin();
+        Optional<ActiveSite> first = store.core().isReplica() ? Optional.empty() : driver.begin();
         Thread.ofPlatform().daemon().name("mesh").start(() -> driver.run(first));
         return driver;
     }

@@ -1,7 +1,7 @@
 package dev.longboat.mesh;
 
 import dev.longboat.api.KeyRange;
-import dev.longboat.api.Update;
+import dev.longboat.api.internal.Update;
 import dev.longboat.rows.RangeSet;
 import dev.longboat.rows.UpdateTags;
 import java.util.List;

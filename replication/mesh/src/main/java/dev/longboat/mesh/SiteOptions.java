@@ -1,6 +1,6 @@
 package dev.longboat.mesh;
 
-import dev.longboat.api.Rank;
+import dev.longboat.api.internal.Rank;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -2,14 +2,14 @@ package dev.longboat.mesh;
 
 import dev.longboat.api.Condition;
 import dev.longboat.api.Key;
-import dev.longboat.api.Keyspace;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
-import dev.longboat.engine.SiteStore;
+import dev.longboat.api.internal.Keyspace;
 import dev.longboat.engine.Snapshot;
 import dev.longboat.engine.Store;
+import dev.longboat.engine.internal.site.SiteStore;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

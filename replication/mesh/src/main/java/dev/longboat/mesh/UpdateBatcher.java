@@ -2,8 +2,8 @@ package dev.longboat.mesh;
 
 import dev.longboat.api.CorruptionException;
 import dev.longboat.api.Value;
-import dev.longboat.engine.Held;
-import dev.longboat.engine.SiteStore;
+import dev.longboat.engine.internal.shared.Held;
+import dev.longboat.engine.internal.site.SiteStore;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

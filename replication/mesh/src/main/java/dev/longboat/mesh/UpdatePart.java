@@ -1,6 +1,6 @@
 package dev.longboat.mesh;
 
-import dev.longboat.api.Update;
+import dev.longboat.api.internal.Update;
 
 /// An update on its way, or a part of one whose value is too long for a message. Immutable.
 ///

@@ -1,8 +1,8 @@
 package dev.longboat.mesh;
 
-import dev.longboat.engine.Held;
-import dev.longboat.engine.SiteStore;
-import dev.longboat.engine.UpdateFeed;
+import dev.longboat.engine.internal.shared.Held;
+import dev.longboat.engine.internal.site.SiteStore;
+import dev.longboat.engine.internal.site.UpdateFeed;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

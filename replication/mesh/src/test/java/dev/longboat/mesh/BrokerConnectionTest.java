@@ -10,7 +10,7 @@ import com.hivemq.client.mqtt.mqtt5.message.publish.Mqtt5Publish;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.engine.StorePorts;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.Installed;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;

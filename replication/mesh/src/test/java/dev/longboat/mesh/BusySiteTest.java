@@ -2,10 +2,10 @@ package dev.longboat.mesh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longboat.engine.SiteStore;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.engine.StorePorts;
+import dev.longboat.engine.internal.shared.StorePorts;
+import dev.longboat.engine.internal.site.SiteStore;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
-import dev.longboat.api.Rank;
 import dev.longboat.api.Sweep;
-import dev.longboat.api.Update;
+import dev.longboat.api.internal.Rank;
+import dev.longboat.api.internal.Update;
 import dev.longboat.engine.Store;
 import dev.longboat.testkit.Samples;
 import dev.longboat.testkit.Seeds;

@@ -3,9 +3,9 @@ package dev.longboat.mesh;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.api.Key;
-import dev.longboat.api.Rank;
 import dev.longboat.api.Retention;
-import dev.longboat.api.Update;
+import dev.longboat.api.internal.Rank;
+import dev.longboat.api.internal.Update;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import java.util.ArrayList;

@@ -21,7 +21,7 @@ enum SiteBug implements Runnable {
     // Removals
     PURGE_LEAVES_NO_TOMBSTONE(
             Mutation.dropped("engine.internal.txn.SiteEvaluation", "trim", "SiteEvaluation.raiseFloor")),
-    TOMBSTONE_IS_DROPPED_EARLY(Mutation.replaced("engine.RemovalCleanup", "purge", "Store.sweep")),
+    TOMBSTONE_IS_DROPPED_EARLY(Mutation.replaced("engine.internal.site.RemovalCleanup", "purge", "Store.sweep")),
     ERASED_VERSION_COMES_BACK(
             Mutation.dropped("engine.internal.txn.SiteEvaluation", "isObsolete", "SiteEvaluation.exists")),
     PURGED_ORDINAL_IS_USED_AGAIN(
@@ -46,7 +46,8 @@ enum SiteBug implements Runnable {
     MARK_IS_SAVED_BEFORE_ITS_UPDATES(Mutation.replaced("mesh.PeerStates", "commit", "Store.commit")),
 
     // Restores
-    COUNTER_IS_REUSED_AFTER_A_RESTORE(Mutation.dropped("engine.SiteStore", "begin", "Randomness.nextLong")),
+    COUNTER_IS_REUSED_AFTER_A_RESTORE(
+            Mutation.dropped("engine.internal.core.SiteEpochs", "begin", "Randomness.nextLong")),
     LOST_UPDATES_ARE_NOT_PASSED_ON(Mutation.replaced("mesh.PeerState", "restart", "PeerCheckpoint.first")),
     RESUMED_SITE_GOES_UNNOTICED(Mutation.dropped("mesh.Mesh", "take", "RollbackDetector.check"));
 

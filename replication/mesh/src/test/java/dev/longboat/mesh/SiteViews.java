@@ -1,20 +1,20 @@
 package dev.longboat.mesh;
 
-import dev.longboat.api.Conflict;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.Order;
-import dev.longboat.api.Rank;
-import dev.longboat.api.Update;
 import dev.longboat.api.View;
-import dev.longboat.engine.Conflicts;
-import dev.longboat.engine.Held;
-import dev.longboat.engine.SiteStore;
+import dev.longboat.api.internal.Conflict;
+import dev.longboat.api.internal.Rank;
+import dev.longboat.api.internal.Update;
 import dev.longboat.engine.Snapshot;
 import dev.longboat.engine.Store;
-import dev.longboat.engine.UpdateScan;
+import dev.longboat.engine.internal.shared.Held;
+import dev.longboat.engine.internal.site.Conflicts;
+import dev.longboat.engine.internal.site.SiteStore;
+import dev.longboat.engine.internal.site.UpdateScan;
 import dev.longboat.rows.UpdateTags;
 import java.util.ArrayList;
 import java.util.Comparator;

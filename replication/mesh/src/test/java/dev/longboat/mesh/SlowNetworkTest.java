@@ -2,9 +2,9 @@ package dev.longboat.mesh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longboat.engine.SiteStore;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.engine.internal.site.SiteStore;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;

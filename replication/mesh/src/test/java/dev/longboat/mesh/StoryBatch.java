@@ -1,7 +1,7 @@
 package dev.longboat.mesh;
 
-import dev.longboat.engine.SiteStore;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.engine.internal.site.SiteStore;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.longboat.api.Key;
-import dev.longboat.api.Rank;
-import dev.longboat.api.Update;
-import dev.longboat.engine.SiteStore;
+import dev.longboat.api.internal.Rank;
+import dev.longboat.api.internal.Update;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.engine.StorePorts;
+import dev.longboat.engine.internal.shared.StorePorts;
+import dev.longboat.engine.internal.site.SiteStore;
 import dev.longboat.testkit.CallKind;
 import dev.longboat.testkit.Fault;
 import dev.longboat.testkit.FaultEffect;

@@ -2,10 +2,10 @@ package dev.longboat.mesh;
 
 import dev.longboat.api.Commit;
 import dev.longboat.api.KeyRange;
-import dev.longboat.api.Keyspace;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Sweep;
 import dev.longboat.api.Transaction;
+import dev.longboat.api.internal.Keyspace;
 import dev.longboat.engine.Store;
 import dev.longboat.rows.RangeSet;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.longboat.peers;
 
 import dev.longboat.disk.Clock;
-import dev.longboat.engine.Features;
+import dev.longboat.engine.internal.shared.Features;
 import dev.longboat.proto.peers.Answer;
 import dev.longboat.proto.peers.Hello;
 import dev.longboat.proto.peers.Question;

@@ -1,6 +1,6 @@
 package dev.longboat.peers;
 
-import dev.longboat.api.SpaceAlarm;
+import dev.longboat.api.SpaceStatistics;
 import dev.longboat.raft.Node;
 import dev.longboat.raft.NodeId;
 import dev.longboat.raft.NodeStatus;
@@ -47,7 +47,7 @@ final class LeaderTasks {
         boolean isCurrent = knownPeers.committed().orElseThrow().members().equals(status.members());
         boolean leads = status.role() == NodeStatus.Role.LEADING;
         boolean staysFull = diskSpaceCheck.staysFull(
-                leads && node.store().statistics().space().alarm() == SpaceAlarm.DISK_FULL,
+                leads && node.store().statistics().space().alarm() == SpaceStatistics.Alarm.DISK_FULL,
                 memberDirectory.clock().monotonicNanos());
         if (!leads) {
             admissionPolicy = new AdmissionPolicy();

@@ -1,7 +1,7 @@
 package dev.longboat.peers;
 
 import dev.longboat.disk.Disk;
-import dev.longboat.engine.Features;
+import dev.longboat.engine.internal.shared.Features;
 import dev.longboat.peers.internal.HealthExchange;
 import dev.longboat.peers.internal.NodeFaults;
 import dev.longboat.proto.v1.NodeDamage;

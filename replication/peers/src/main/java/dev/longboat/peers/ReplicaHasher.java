@@ -169,8 +169,9 @@ final class ReplicaHasher {
             if (stepBytes < STEP_BYTES) {
                 return;
             }
-            long millis =
-                    order.getPaced() ? 1000 * stepBytes / store.scrub().status().bytesPerSecond() : 0;
+            long millis = order.getPaced()
+                    ? 1000 * stepBytes / store.core().scrub().status().bytesPerSecond()
+                    : 0;
             stepBytes = 0;
             for (long left = millis; left >= 0; left -= PAUSE_MILLIS_MAX) {
                 pause(moment, Math.min(left, PAUSE_MILLIS_MAX));

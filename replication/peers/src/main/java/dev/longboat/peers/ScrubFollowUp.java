@@ -1,6 +1,6 @@
 package dev.longboat.peers;
 
-import dev.longboat.api.ScrubStatus;
+import dev.longboat.api.internal.ScrubStatus;
 import dev.longboat.raft.Node;
 import dev.longboat.raft.NodeId;
 import java.util.List;
@@ -29,7 +29,7 @@ final class ScrubFollowUp {
     ///
     /// @return whether a pass has ended since the last step
     boolean step(Node node) {
-        ScrubStatus scrub = node.store().scrub().status();
+        ScrubStatus scrub = node.store().core().scrub().status();
         long hashes = replicaCheck.hasher().begunCount();
         boolean hasEnded = scrub.passes() > passes;
         passes = scrub.passes();

@@ -7,7 +7,7 @@ import dev.longboat.disk.Disk;
 import dev.longboat.disk.FileErrors;
 import dev.longboat.disk.LockedException;
 import dev.longboat.engine.Recovered;
-import dev.longboat.engine.StorePorts;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.raft.ClusterSeed;
 import java.io.IOException;
 import java.util.List;

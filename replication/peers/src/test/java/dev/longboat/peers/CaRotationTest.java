@@ -12,7 +12,7 @@ import dev.longboat.certs.Authority;
 import dev.longboat.certs.Certificates;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.LinuxDisk;
-import dev.longboat.engine.Features;
+import dev.longboat.engine.internal.shared.Features;
 import dev.longboat.proto.peers.Hello;
 import dev.longboat.proto.peers.Question;
 import dev.longboat.proto.peers.RotationOrder;

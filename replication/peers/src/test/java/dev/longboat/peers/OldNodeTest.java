@@ -2,7 +2,7 @@ package dev.longboat.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longboat.engine.Features;
+import dev.longboat.engine.internal.shared.Features;
 import dev.longboat.proto.peers.Answer;
 import dev.longboat.proto.peers.Hello;
 import dev.longboat.proto.peers.Question;

@@ -10,12 +10,13 @@ import dev.longboat.api.RetentionRule;
 import dev.longboat.api.Sweep;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.LinuxDisk;
-import dev.longboat.engine.Errand;
-import dev.longboat.engine.Replica;
-import dev.longboat.engine.ReplicaEntry;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.engine.StorePorts;
+import dev.longboat.engine.internal.core.Errand;
+import dev.longboat.engine.internal.core.ReplicaEntry;
+import dev.longboat.engine.internal.core.ReplicaHost;
+import dev.longboat.engine.internal.node.Replica;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.proto.v1.CompareReplicasResponse;
 import dev.longboat.proto.v1.NodeHash;
 import dev.longboat.proto.v1.NodeState;
@@ -87,7 +88,7 @@ final class ReplicaCheckTest extends MemberFixture {
         Member n3 = diverge(n1, three.get(2));
         awaitVerdict(n1, "Healthy. One more node may fail.");
 
-        store(three.get(1)).scrub().start();
+        store(three.get(1)).core().scrub().start();
         String verdict = "Degraded: n3 differs from n1 and n2 at revision "
                 + store(n1).revision()
                 + " (this is not repaired: replace that node). Keep the directories of the other nodes: they may have the last good copy.";
@@ -185,7 +186,7 @@ final class ReplicaCheckTest extends MemberFixture {
     }
 
     /// The host of a replica that the test steps by hand.
-    private static final class Lone implements Replica.Host {
+    private static final class Lone implements ReplicaHost {
         @Override
         public void wake() {}
 

@@ -103,7 +103,7 @@ final class StartupRepairTest extends MemberFixture {
 
         spoil("n1/tls/authority.crt", false);
         spoil("n1/PEERS", true);
-        n1.node().join().store().scrub().start();
+        n1.node().join().store().core().scrub().start();
         await(() -> Files.readString(folder.resolve("n1/tls/authority.crt")).equals(certificate));
         assertThat(folder.resolve("n1/PEERS")).exists();
 

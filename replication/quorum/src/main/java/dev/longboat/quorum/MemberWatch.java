@@ -7,7 +7,7 @@ import dev.longboat.api.WatchBatch;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
 import dev.longboat.engine.Store;
-import dev.longboat.engine.StoreWatch;
+import dev.longboat.engine.internal.core.StoreWatch;
 import dev.longboat.optimistic.AbstractWatch;
 import dev.longboat.optimistic.Transactor;
 import java.time.Duration;
@@ -36,7 +36,11 @@ final class MemberWatch extends AbstractWatch {
     }
 
     static Watch begin(MemberStores stores, Transactor transactor, WatchQuery query) {
-        return new MemberWatch(stores, transactor, query, stores.call(store -> new Source(store, store.watch(query))));
+        return new MemberWatch(
+                stores,
+                transactor,
+                query,
+                stores.call(store -> new Source(store, store.core().watch(query))));
     }
 
     @Override
@@ -54,7 +58,7 @@ final class MemberWatch extends AbstractWatch {
         if (!store.equals(source.store()) && !isClosed()) {
             WatchQuery rest = query.from(Math.max(query.fromRevision(), revision() + 1));
             source.watch().close();
-            source = new Source(store, transactor.outside(() -> store.watch(rest)));
+            source = new Source(store, transactor.outside(() -> store.core().watch(rest)));
         }
         try {
             if (isClosed()) {

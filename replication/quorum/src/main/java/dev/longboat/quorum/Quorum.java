@@ -19,7 +19,6 @@ import dev.longboat.api.Reverted;
 import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.Sweep;
-import dev.longboat.api.SweptBatch;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.Undo;
 import dev.longboat.api.Undone;
@@ -27,9 +26,10 @@ import dev.longboat.api.View;
 import dev.longboat.api.Watch;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
-import dev.longboat.engine.Caller;
+import dev.longboat.api.internal.SweptBatch;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.engine.internal.shared.Caller;
 import dev.longboat.optimistic.AbstractStore;
 import dev.longboat.optimistic.Structures;
 import dev.longboat.optimistic.Transactor;
@@ -260,7 +260,7 @@ public final class Quorum extends AbstractStore {
 
     @Override
     public Optional<LeaseStatus> lease(long id) {
-        return stores.await(store -> store.leasesAsync(Math.max(id, 1) - 1, 1)).stream()
+        return stores.await(store -> store.core().leasesAsync(Math.max(id, 1) - 1, 1)).stream()
                 .filter(status -> status.lease().id() == id)
                 .findAny();
     }
@@ -295,7 +295,7 @@ public final class Quorum extends AbstractStore {
 
     @Override
     public Undone undo(Undo undo) {
-        return inBatches(undo, rest -> stores.call(store -> store.undoBatch(rest, "")));
+        return inBatches(undo, rest -> stores.call(store -> store.core().undoBatch(rest, "")));
     }
 
     @Override

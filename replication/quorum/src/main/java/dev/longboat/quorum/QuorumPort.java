@@ -4,11 +4,11 @@ import dev.longboat.api.KeptLease;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.Lease;
-import dev.longboat.api.LeaseRights;
 import dev.longboat.api.RangeCursor;
 import dev.longboat.api.RangeQuery;
 import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.View;
+import dev.longboat.api.internal.LeaseRights;
 import dev.longboat.engine.Snapshot;
 import dev.longboat.optimistic.Backend;
 import dev.longboat.optimistic.LeaseRenewalDriver;
@@ -48,7 +48,7 @@ record QuorumPort(Quorum store, MemberStores stores, Transactor transactor, Stri
     @Override
     public CompletableFuture<Optional<Duration>> renew(long lease) {
         try {
-            return store.store().renewAsync(lease, LeaseRights.ALL);
+            return store.store().core().renewAsync(lease, LeaseRights.ALL);
         } catch (StoreClosedException e) {
             throw stores.shown(e);
         }

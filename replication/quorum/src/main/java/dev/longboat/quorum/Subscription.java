@@ -7,7 +7,7 @@ import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
 import dev.longboat.api.internal.PinnedBatch;
 import dev.longboat.engine.Store;
-import dev.longboat.engine.StoreWatch;
+import dev.longboat.engine.internal.core.StoreWatch;
 import dev.longboat.raft.Node;
 import java.time.Duration;
 import java.util.HashSet;
@@ -94,7 +94,7 @@ public final class Subscription implements AutoCloseable {
     private void followStore() throws InterruptedException {
         Store store = node.store();
         Optional<FailedCall> failed = Optional.empty();
-        try (StoreWatch watch = store.watch(rest)) {
+        try (StoreWatch watch = store.core().watch(rest)) {
             while (!ended.isDone() && failed.isEmpty()) {
                 try (PinnedBatch batch = watch.poll(LOOK)) {
                     failed = tell(batch);

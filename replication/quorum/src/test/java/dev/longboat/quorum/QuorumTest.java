@@ -362,7 +362,7 @@ final class QuorumTest {
     void lock_excludesAMemberOfTheFormerRelease_andTheOtherWayRound() throws Exception {
         List<Quorum> three = three();
         Store former = three.get(0).store();
-        long lease = former.drawLease();
+        long lease = former.core().drawLease();
         assertThat(locksAsFormerRelease(former, lease)).isTrue();
         assertThat(three.get(1).tryLock("lead", Duration.ZERO)).isEmpty();
         assertThat(three.get(1).holder("lead")).contains("a");
@@ -371,12 +371,12 @@ final class QuorumTest {
         assertThat(former.revoke(lease)).isEqualTo(1);
 
         try (FencedLock lock = waiting.get()) {
-            assertThat(locksAsFormerRelease(former, former.drawLease())).isFalse();
+            assertThat(locksAsFormerRelease(former, former.core().drawLease())).isFalse();
             KeyValue held = former.get("lead").orElseThrow();
             assertThat(held.value().text()).isEqualTo("b");
             assertThat(held.version().createRevision()).isEqualTo(lock.token());
         }
-        assertThat(locksAsFormerRelease(former, former.drawLease())).isTrue();
+        assertThat(locksAsFormerRelease(former, former.core().drawLease())).isTrue();
     }
 
     /// QU3.

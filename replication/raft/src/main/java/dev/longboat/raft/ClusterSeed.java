@@ -3,8 +3,8 @@ package dev.longboat.raft;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.ForeignFormatException;
 import dev.longboat.engine.Recovered;
-import dev.longboat.engine.StorePorts;
 import dev.longboat.engine.StoreSeed;
+import dev.longboat.engine.internal.shared.StorePorts;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
@@ -15,6 +15,7 @@ import java.util.function.Consumer;
 /// The *seed* waits in the node's directory, and becomes its store when the node is opened as the
 /// only founder of a cluster. Other founders would be a majority that could elect a leader without
 /// the data. So the other nodes are added afterwards, and fetch a snapshot.
+@SuppressWarnings("exports") // Only the peers use it, and they know the inside of the engine.
 public final class ClusterSeed {
     /// The term of the seed's last entry, in which no leader is elected.
     static final int TERM = 1;

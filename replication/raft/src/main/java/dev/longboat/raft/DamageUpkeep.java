@@ -1,6 +1,6 @@
 package dev.longboat.raft;
 
-import dev.longboat.engine.Replica;
+import dev.longboat.engine.internal.node.Replica;
 import dev.longboat.engine.internal.repair.ReplicaDamage;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
@@ -69,7 +69,7 @@ final class DamageUpkeep {
         if (damage.hasSuspects() && checking.isDone()) {
             checking = CompletableFuture.runAsync(damage::checkSuspects, context.apart());
         }
-        long passes = replica.store().scrub().status().passes();
+        long passes = replica.store().core().scrub().status().passes();
         if (passes > scrubPasses) {
             scrubPasses = passes;
             if (directory.tryMendFile()) {

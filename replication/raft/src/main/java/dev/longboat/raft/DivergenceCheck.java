@@ -1,6 +1,6 @@
 package dev.longboat.raft;
 
-import dev.longboat.engine.ReplicaEntry;
+import dev.longboat.engine.internal.core.ReplicaEntry;
 import java.io.IOException;
 import java.util.Optional;
 

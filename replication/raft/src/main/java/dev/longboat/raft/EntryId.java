@@ -1,6 +1,6 @@
 package dev.longboat.raft;
 
-import dev.longboat.engine.ReplicaEntry;
+import dev.longboat.engine.internal.core.ReplicaEntry;
 
 /// Names an entry. Two logs that have an entry with the same id are equal up to there. Of two logs,
 /// the one whose last id is higher is the more recent. Immutable.

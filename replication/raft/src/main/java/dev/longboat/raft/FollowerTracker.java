@@ -1,7 +1,7 @@
 package dev.longboat.raft;
 
-import dev.longboat.engine.ReplicaEntry;
-import dev.longboat.engine.Slip;
+import dev.longboat.engine.internal.core.ReplicaEntry;
+import dev.longboat.engine.internal.shared.Slip;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.longboat.raft;
 
-import dev.longboat.engine.Desk;
-import dev.longboat.engine.Errand;
-import dev.longboat.engine.Errands;
-import dev.longboat.engine.Slip;
+import dev.longboat.engine.internal.core.Desk;
+import dev.longboat.engine.internal.core.Errand;
+import dev.longboat.engine.internal.core.Errands;
+import dev.longboat.engine.internal.shared.Slip;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

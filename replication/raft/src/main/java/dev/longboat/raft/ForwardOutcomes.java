@@ -1,9 +1,9 @@
 package dev.longboat.raft;
 
-import dev.longboat.engine.Caller;
-import dev.longboat.engine.Errand;
-import dev.longboat.engine.ReplicaEntry;
-import dev.longboat.engine.Slip;
+import dev.longboat.engine.internal.core.Errand;
+import dev.longboat.engine.internal.core.ReplicaEntry;
+import dev.longboat.engine.internal.shared.Caller;
+import dev.longboat.engine.internal.shared.Slip;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.longboat.raft;
 
-import dev.longboat.engine.Desk;
-import dev.longboat.engine.Replica;
+import dev.longboat.engine.internal.core.Desk;
+import dev.longboat.engine.internal.node.Replica;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

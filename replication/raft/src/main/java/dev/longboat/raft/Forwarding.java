@@ -1,8 +1,8 @@
 package dev.longboat.raft;
 
-import dev.longboat.engine.Errand;
-import dev.longboat.engine.Errands;
-import dev.longboat.engine.Replica;
+import dev.longboat.engine.internal.core.Errand;
+import dev.longboat.engine.internal.core.Errands;
+import dev.longboat.engine.internal.node.Replica;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -7,6 +7,7 @@ import dev.longboat.engine.internal.repair.StoppedStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -100,7 +101,7 @@ final class FrameRepair {
                 context.history().addRepair(1, 0);
                 hasRepaired = true;
             }
-        } catch (ExhaustedException e) {
+        } catch (ExhaustedException | NoSuchFileException e) { // The store is not in use, so the node can go on.
             LOGGER.log(System.Logger.Level.WARNING, "a damaged entry cannot be repaired now: " + e.getMessage());
         }
     }

@@ -1,8 +1,8 @@
 package dev.longboat.raft;
 
-import dev.longboat.engine.Caller;
-import dev.longboat.engine.Errand;
-import dev.longboat.engine.Errands;
+import dev.longboat.engine.internal.core.Errand;
+import dev.longboat.engine.internal.core.Errands;
+import dev.longboat.engine.internal.shared.Caller;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

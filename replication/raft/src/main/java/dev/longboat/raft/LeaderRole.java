@@ -1,6 +1,7 @@
 package dev.longboat.raft;
 
-import dev.longboat.engine.Replica;
+import dev.longboat.engine.internal.core.ReplicaBatch;
+import dev.longboat.engine.internal.node.Replica;
 import dev.longboat.engine.internal.repair.ReplicaDamage;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -209,7 +210,7 @@ final class LeaderRole {
             begin(reconfigurations.removeFirst());
             return true;
         }
-        Optional<Replica.Batch> batch = replica.propose();
+        Optional<ReplicaBatch> batch = replica.propose();
         return batch.isPresent() && begin(batch.get());
     }
 
@@ -249,13 +250,13 @@ final class LeaderRole {
     }
 
     /// @return whether the batch is decided already
-    private boolean begin(Replica.Batch batch) throws IOException {
+    private boolean begin(ReplicaBatch batch) throws IOException {
         CompletableFuture<?> decided = switch (batch) {
-            case Replica.Batch.Changing(var entry, var slips) -> {
+            case ReplicaBatch.Changing(var entry, var slips) -> {
                 log.keep(EntryId.of(entry), slips);
                 yield raft.commit(entry);
             }
-            case Replica.Batch.Reading _ -> raft.confirm();
+            case ReplicaBatch.Reading _ -> raft.confirm();
         };
         underWay = new InFlight(decided, replica::answer, this::end, () -> {});
         return decided.isDone();

@@ -1,6 +1,6 @@
 package dev.longboat.raft;
 
-import dev.longboat.engine.Features;
+import dev.longboat.engine.internal.shared.Features;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 

@@ -1,6 +1,6 @@
 package dev.longboat.raft;
 
-import dev.longboat.engine.Slip;
+import dev.longboat.engine.internal.shared.Slip;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;

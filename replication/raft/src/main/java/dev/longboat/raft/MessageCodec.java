@@ -2,7 +2,7 @@ package dev.longboat.raft;
 
 import dev.longboat.disk.Packer;
 import dev.longboat.disk.Unpacker;
-import dev.longboat.engine.Slip;
+import dev.longboat.engine.internal.shared.Slip;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Optional;

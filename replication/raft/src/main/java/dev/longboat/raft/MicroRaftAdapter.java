@@ -1,6 +1,6 @@
 package dev.longboat.raft;
 
-import dev.longboat.engine.ReplicaEntry;
+import dev.longboat.engine.internal.core.ReplicaEntry;
 import io.microraft.MembershipChangeMode;
 import io.microraft.RaftEndpoint;
 import io.microraft.model.RaftModelFactory;

@@ -1,6 +1,6 @@
 package dev.longboat.raft;
 
-import dev.longboat.engine.ReplicaEntry;
+import dev.longboat.engine.internal.core.ReplicaEntry;
 import io.microraft.impl.statemachine.InternalCommitAware;
 import io.microraft.model.groupop.UpdateRaftGroupMembersOp;
 import io.microraft.model.log.LogEntry;

@@ -10,10 +10,10 @@ import dev.longboat.disk.ForeignFormatException;
 import dev.longboat.disk.Randomness;
 import dev.longboat.disk.SealedText;
 import dev.longboat.disk.TooManyFilesException;
-import dev.longboat.engine.Features;
-import dev.longboat.engine.Replica;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreSeed;
+import dev.longboat.engine.internal.core.ReplicaHost;
+import dev.longboat.engine.internal.shared.Features;
 import dev.longboat.optimistic.Transactor;
 import dev.longboat.raft.internal.DamageReport;
 import java.io.IOException;
@@ -47,6 +47,7 @@ import java.util.function.Supplier;
 ///
 /// The futures of this class complete on the store-journal thread. What depends on them must not
 /// block.
+@SuppressWarnings("exports") // Only the peers use it, and they know the inside of the engine.
 public final class Node implements AutoCloseable {
     private static final System.Logger LOGGER = System.getLogger("dev.longboat.raft");
 
@@ -206,7 +207,6 @@ public final class Node implements AutoCloseable {
     }
 
     /// What is damaged at this node, and what is being done. The type is internal, and may change.
-    @SuppressWarnings("exports")
     public DamageReport damage() {
         return raftReplica.repairs().report();
     }
@@ -316,7 +316,7 @@ public final class Node implements AutoCloseable {
         return Optional.of(Duration.ofMillis(raftReplica.slowSyncMillis())).filter(Duration::isPositive);
     }
 
-    /// Sets the one observer that gets what [Replica.Host#noteWrite] is told. A quorum needs it for
+    /// Sets the one observer that gets what [ReplicaHost#noteWrite] is told. A quorum needs it for
     /// its subscriptions; programs have no use for it.
     public void observeWrites(Consumer<CompletableFuture<?>> observer) {
         writeObserver = observer;
@@ -324,7 +324,6 @@ public final class Node implements AutoCloseable {
 
     /// Returns what runs the transactions of all stores that this node has, one after the other. A
     /// quorum needs it; programs have no use for it.
-    @SuppressWarnings("exports")
     public Transactor transactor() {
         return transactor;
     }
@@ -515,7 +514,7 @@ public final class Node implements AutoCloseable {
     }
 
     /// The node as its store sees it. Safe for concurrent use.
-    private final class Hosting implements Replica.Host {
+    private final class Hosting implements ReplicaHost {
         @Override
         public void wake() {
             runner.wake();

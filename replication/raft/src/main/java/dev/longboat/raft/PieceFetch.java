@@ -2,7 +2,7 @@ package dev.longboat.raft;
 
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.ExhaustedException;
-import dev.longboat.engine.Replica;
+import dev.longboat.engine.internal.node.Replica;
 import dev.longboat.engine.internal.repair.PieceCopy;
 import dev.longboat.engine.internal.repair.PieceExchange;
 import dev.longboat.engine.internal.repair.PieceQuery;

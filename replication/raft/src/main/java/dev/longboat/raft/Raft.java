@@ -1,6 +1,6 @@
 package dev.longboat.raft;
 
-import dev.longboat.engine.ReplicaEntry;
+import dev.longboat.engine.internal.core.ReplicaEntry;
 import dev.longboat.raft.RepairState.Action;
 import io.microraft.Ordered;
 import io.microraft.QueryPolicy;

@@ -1,9 +1,9 @@
 package dev.longboat.raft;
 
 import dev.longboat.disk.Disk;
-import dev.longboat.engine.Replica;
-import dev.longboat.engine.ReplicaEntry;
-import dev.longboat.engine.Slip;
+import dev.longboat.engine.internal.core.ReplicaEntry;
+import dev.longboat.engine.internal.node.Replica;
+import dev.longboat.engine.internal.shared.Slip;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;

@@ -1,7 +1,7 @@
 package dev.longboat.raft;
 
 import dev.longboat.api.NotLeadingException;
-import dev.longboat.engine.Replica;
+import dev.longboat.engine.internal.node.Replica;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.longboat.raft;
 
-import dev.longboat.engine.ReplicaEntry;
+import dev.longboat.engine.internal.core.ReplicaEntry;
 import java.util.Optional;
 
 /// Entries of the leader that can be appended as they are. Confined to the store-journal thread.

@@ -1,7 +1,7 @@
 package dev.longboat.raft;
 
 import dev.longboat.disk.Disk;
-import dev.longboat.engine.Replica;
+import dev.longboat.engine.internal.node.Replica;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;

@@ -1,7 +1,7 @@
 package dev.longboat.raft;
 
 import dev.longboat.disk.ExhaustedException;
-import dev.longboat.engine.Replica;
+import dev.longboat.engine.internal.node.Replica;
 import dev.longboat.engine.internal.repair.PieceCopy;
 import dev.longboat.engine.internal.repair.PieceQuery;
 import dev.longboat.engine.internal.repair.ReplicaDamage;

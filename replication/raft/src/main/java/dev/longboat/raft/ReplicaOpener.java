@@ -3,10 +3,11 @@ package dev.longboat.raft;
 import dev.longboat.api.StoreException;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.Disk;
-import dev.longboat.engine.Replica;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.engine.StorePorts;
+import dev.longboat.engine.internal.core.ReplicaHost;
+import dev.longboat.engine.internal.node.Replica;
 import dev.longboat.engine.internal.repair.StoppedStore;
+import dev.longboat.engine.internal.shared.StorePorts;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -20,7 +21,7 @@ final class ReplicaOpener {
     private final NodeOptions options;
     private final NodeDirectory directory;
     private final SnapshotBackoff snapshotBackoff;
-    private final Replica.Host host;
+    private final ReplicaHost host;
     private final NodeRunner runner;
     private final RepairContext repairContext;
 
@@ -29,7 +30,7 @@ final class ReplicaOpener {
             NodeOptions options,
             NodeDirectory directory,
             SnapshotBackoff snapshotBackoff,
-            Replica.Host host,
+            ReplicaHost host,
             NodeRunner runner) {
         this.sender = sender;
         this.options = options;

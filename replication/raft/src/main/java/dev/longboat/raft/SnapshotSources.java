@@ -1,10 +1,10 @@
 package dev.longboat.raft;
 
 import dev.longboat.api.CorruptionException;
-import dev.longboat.backup.Image;
-import dev.longboat.backup.ImageFile;
+import dev.longboat.backup.internal.Image;
+import dev.longboat.backup.internal.ImageFile;
 import dev.longboat.disk.DataDirectory;
-import dev.longboat.engine.Replica;
+import dev.longboat.engine.internal.node.Replica;
 import dev.longboat.engine.internal.repair.ReplicaDamage;
 import java.io.IOException;
 import java.nio.ByteBuffer;

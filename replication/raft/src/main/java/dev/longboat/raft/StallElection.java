@@ -1,6 +1,6 @@
 package dev.longboat.raft;
 
-import dev.longboat.engine.Replica;
+import dev.longboat.engine.internal.node.Replica;
 import dev.longboat.raft.RepairState.Action;
 import java.io.IOException;
 import java.util.HashSet;

@@ -49,7 +49,7 @@ final class Ages {
 
     private void requireBarrier(Machine machine, Node node, Freshness wanted) {
         world.require(
-                !node.store().canAnswer(View.NEWEST, wanted),
+                !node.store().core().canAnswer(View.NEWEST, wanted),
                 () -> machine + " answers " + wanted + " at revision "
                         + node.store().revision() + " of " + newest);
     }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.longboat.engine.Replica;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.engine.internal.node.Replica;
 import dev.longboat.testkit.SimDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -7,7 +7,7 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.api.Retention;
-import dev.longboat.api.SpaceAlarm;
+import dev.longboat.api.SpaceStatistics;
 import dev.longboat.api.Sweep;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
@@ -73,9 +73,9 @@ final class BacklogTest {
                     trio.await(upload.append(ByteBuffer.allocate(limited.segmentBytes() / 2)));
                 }
                 trio.pass(Duration.ofSeconds(1));
-                assertThat(leader.statistics().space().alarm()).isNotEqualTo(SpaceAlarm.NONE);
+                assertThat(leader.statistics().space().alarm()).isNotEqualTo(SpaceStatistics.Alarm.NONE);
             }
-            trio.runUntil(() -> leader.statistics().space().alarm() == SpaceAlarm.NONE);
+            trio.runUntil(() -> leader.statistics().space().alarm() == SpaceStatistics.Alarm.NONE);
             trio.cutOnly();
             trio.catchUp(away, trio.leader());
 
@@ -97,7 +97,7 @@ final class BacklogTest {
             NodeId away = trio.followers().getFirst();
             NodeId third = trio.followers().getLast();
             Store store = trio.store(leader);
-            for (int i = 0; store.statistics().space().alarm() == SpaceAlarm.NONE; i++) {
+            for (int i = 0; store.statistics().space().alarm() == SpaceStatistics.Alarm.NONE; i++) {
                 var _ = store.putAsync(Key.of("key/" + i), Values.of(i + "x3000")); // It may be refused.
                 trio.pass(Duration.ofMillis(200));
             }
@@ -110,7 +110,7 @@ final class BacklogTest {
                 store.delete(Key.of("key/" + i));
                 trio.pass(Duration.ofSeconds(2));
             }
-            assertThat(store.statistics().space().alarm()).isEqualTo(SpaceAlarm.OVER_QUOTA);
+            assertThat(store.statistics().space().alarm()).isEqualTo(SpaceStatistics.Alarm.OVER_QUOTA);
             trio.cutOnly(leaderFails ? leader : third);
             trio.catchUp(away, leader);
 
@@ -151,7 +151,7 @@ final class BacklogTest {
                     .isInstanceOf(ResourceExhaustedException.class);
 
             store.sweep(KeyRange.prefix("more/"), new Sweep.Purge());
-            trio.runUntil(() -> store.statistics().space().alarm() == SpaceAlarm.NONE);
+            trio.runUntil(() -> store.statistics().space().alarm() == SpaceStatistics.Alarm.NONE);
 
             store.put("key", "value");
         }
@@ -170,7 +170,7 @@ final class BacklogTest {
                 }
             }
 
-            trio.runUntil(() -> store.statistics().space().alarm() == SpaceAlarm.NONE);
+            trio.runUntil(() -> store.statistics().space().alarm() == SpaceStatistics.Alarm.NONE);
 
             store.put("key", "value");
         }
@@ -190,7 +190,7 @@ final class BacklogTest {
                 }
             }
 
-            trio.runUntil(() -> store.statistics().space().alarm() == SpaceAlarm.NONE);
+            trio.runUntil(() -> store.statistics().space().alarm() == SpaceStatistics.Alarm.NONE);
 
             store.put("key", "value");
         }
@@ -220,7 +220,7 @@ final class BacklogTest {
                 }
             }
 
-            trio.runUntil(() -> store.statistics().space().alarm() == SpaceAlarm.NONE);
+            trio.runUntil(() -> store.statistics().space().alarm() == SpaceStatistics.Alarm.NONE);
         }
     }
 

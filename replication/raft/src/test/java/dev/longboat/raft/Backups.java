@@ -2,10 +2,10 @@ package dev.longboat.raft;
 
 import dev.longboat.api.StoreException;
 import dev.longboat.backup.BackupCatalogue;
-import dev.longboat.backup.BackupDirectory;
-import dev.longboat.backup.BackupSource;
-import dev.longboat.engine.Replica;
+import dev.longboat.backup.internal.BackupDirectory;
+import dev.longboat.backup.internal.BackupSource;
 import dev.longboat.engine.Store;
+import dev.longboat.engine.internal.node.Replica;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import java.io.IOException;
@@ -19,7 +19,7 @@ record Backups(Simulation simulation, World world) {
         long before = ledger.revision();
         SimDisk backup = new SimDisk();
         try (BackupDirectory directory = BackupDirectory.open(backup, new SimClock());
-                BackupSource sent = new BackupSource(store.image(), directory.held())) {
+                BackupSource sent = new BackupSource(store.core().image(), directory.held())) {
             world.pass(world.samples().below(300)); // The store goes on while its image is read.
             BackupCatalogue taken = directory.acceptAll(sent);
             world.require(taken.revision() >= before, () -> "a backup lacks revision " + before);

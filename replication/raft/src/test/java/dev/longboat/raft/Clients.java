@@ -6,7 +6,6 @@ import dev.longboat.api.CorruptionException;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
-import dev.longboat.api.Lookup;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.Operation;
@@ -17,8 +16,9 @@ import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.StoreFailedException;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
-import dev.longboat.engine.Caller;
+import dev.longboat.api.internal.Lookup;
 import dev.longboat.engine.Store;
+import dev.longboat.engine.internal.shared.Caller;
 import dev.longboat.testkit.History;
 import dev.longboat.testkit.KeyAnswer;
 import dev.longboat.testkit.KeyCall;
@@ -140,7 +140,7 @@ final class Clients {
         await(
                 isRemote
                         ? new RemoteWrite(world, machines, number, transaction).sendTo(node)
-                        : node.store().commitAsync(transaction, writer.caller()),
+                        : node.store().core().commitAsync(transaction, writer.caller()),
                 commit -> {
                     world.note(isForwarded ? "writes answered at a follower" : "writes answered", call);
                     register.history.told(asked, answer(commit));
@@ -219,7 +219,7 @@ final class Clients {
             register.history.told(
                     asked,
                     found(
-                            store.tryGet(register.key, View.NEWEST) instanceof Lookup.Found(var pair, var _)
+                            store.core().tryGet(register.key, View.NEWEST) instanceof Lookup.Found(var pair, var _)
                                     ? Optional.of(pair)
                                     : store.get(register.key)));
         }

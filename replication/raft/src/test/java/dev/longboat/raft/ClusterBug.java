@@ -31,11 +31,13 @@ enum ClusterBug implements Property {
     // Outcomes
     LOST_LEAD_IS_TAKEN_FOR_SUCCESS(
             Mutation.dropped("raft.LeaderRole", "settle", "CompletableFuture.isCompletedExceptionally")),
-    UNKNOWN_OUTCOME_IS_TOLD_AS_NOT_DONE(Mutation.dropped("engine.ReplicaWriter", "follow", "Optional.isPresent")),
+    UNKNOWN_OUTCOME_IS_TOLD_AS_NOT_DONE(
+            Mutation.dropped("engine.internal.core.ReplicaWriter", "follow", "Optional.isPresent")),
     STALL_IS_NOT_NOTICED(Mutation.dropped("raft.LeaderRole", "watchProgress", "StallDetector.isStalled")),
 
     // Backups
-    BACKUP_HAS_UNCOMMITTED_ENTRIES(Mutation.dropped("engine.StoreImage", "forBackup", "Store.isReplica")),
+    BACKUP_HAS_UNCOMMITTED_ENTRIES(
+            Mutation.dropped("engine.internal.core.StoreImage", "forBackup", "StoreCore.isReplica")),
 
     // Errands
     ERRAND_OF_UNKNOWN_OUTCOME_IS_SENT_AGAIN(Mutation.replaced("raft.ForwardClient", "close", "Errand.giveUp")),
@@ -46,10 +48,12 @@ enum ClusterBug implements Property {
     LEADER_RETIRES_WITHOUT_A_SUCCESSOR(Mutation.dropped("raft.GracefulShutdown", "isNeeded", "LeaderRole.handOver")),
 
     // Writes of remote clients
-    LATE_ATTEMPT_IS_APPLIED_IN_ANY_TERM(Mutation.replaced("engine.WriteFence", "leadsInTermOf", "OptionalLong.equals")),
-    VOID_ATTEMPT_IS_NOT_FENCED(Mutation.dropped("engine.WriteFence", "admit", "Set.contains")),
-    DUPLICATE_IS_APPLIED_AGAIN(Mutation.dropped("engine.WriteFence", "end", "SequencedSet.add")),
-    MISSING_SLIP_IS_TAKEN_FOR_NOT_APPLIED(Mutation.dropped("engine.ClientSlips", "hasAllSince", "Math.max")),
+    LATE_ATTEMPT_IS_APPLIED_IN_ANY_TERM(
+            Mutation.replaced("engine.internal.core.WriteFence", "leadsInTermOf", "OptionalLong.equals")),
+    VOID_ATTEMPT_IS_NOT_FENCED(Mutation.dropped("engine.internal.core.WriteFence", "admit", "Set.contains")),
+    DUPLICATE_IS_APPLIED_AGAIN(Mutation.dropped("engine.internal.core.WriteFence", "end", "SequencedSet.add")),
+    MISSING_SLIP_IS_TAKEN_FOR_NOT_APPLIED(
+            Mutation.dropped("engine.internal.core.ClientSlips", "hasAllSince", "Math.max")),
 
     // Reads
     FAILED_CONDITION_IS_TOLD_UNCONFIRMED(Mutation.replaced("raft.LeaderRole", "begin", "Raft.confirm")),
@@ -58,18 +62,22 @@ enum ClusterBug implements Property {
             Mutation.dropped("raft.ReadIndexQueue", "take", "Message$ReadIndexReply.index")),
     READ_RIDES_ON_AN_OLD_ANSWER(Mutation.dropped("raft.ReadIndexQueue", "nextQuestion", "MessageSender.draw")),
     READ_PASSES_NO_BARRIER(Mutation.dropped("engine.internal.read.ReadPath", "begin", "ReadBarrier.awaitCurrent")),
-    WATCH_GOES_BACK_AT_A_NODE_THAT_LAGS(Mutation.dropped("engine.StoreWatch", "begin", "ReadBarrier.awaitRevision")),
-    AGE_STANDS_STILL(Mutation.dropped("engine.ReplicaWriter", "isConfirmedWithin", "Clock.monotonicNanos")),
+    WATCH_GOES_BACK_AT_A_NODE_THAT_LAGS(
+            Mutation.dropped("engine.internal.core.StoreWatch", "begin", "ReadBarrier.awaitRevision")),
+    AGE_STANDS_STILL(
+            Mutation.dropped("engine.internal.core.ReplicaWriter", "isConfirmedWithin", "Clock.monotonicNanos")),
     AGE_COUNTS_FROM_A_BEAT_TOO_LATE(Mutation.replaced("raft.ReadIndexQueue", "pass", "Replica.caughtUp")),
-    WANTED_REVISION_IS_OVERLOOKED(Mutation.dropped("engine.ReplicaWriter", "isFresh", "Freshness$AtLeast.revision")),
+    WANTED_REVISION_IS_OVERLOOKED(
+            Mutation.dropped("engine.internal.core.ReplicaWriter", "isFresh", "Freshness$AtLeast.revision")),
 
     // Leases
-    NEW_LEADER_KEEPS_OLD_TIMES(Mutation.dropped("engine.Replica", "lead", "Lessor.restart")),
-    DEPOSED_LEADER_RENEWS(Mutation.replaced("engine.ReplicaWriter", "confirmLead", "CompletableFuture.thenRun")),
+    NEW_LEADER_KEEPS_OLD_TIMES(Mutation.dropped("engine.internal.node.Replica", "lead", "Lessor.restart")),
+    DEPOSED_LEADER_RENEWS(
+            Mutation.replaced("engine.internal.core.ReplicaWriter", "confirmLead", "CompletableFuture.thenRun")),
 
     // Large values and drafts
     REPEATED_PART_IS_TAKEN_AGAIN(Mutation.notLookedAt("raft.FollowerRole", "take", "Message$PartRequest.equals")),
-    PIECES_ARE_NOT_SYNCED_FIRST(Mutation.dropped("engine.ReplicaEntry$Parts", "add", "EntryLog.sync")),
+    PIECES_ARE_NOT_SYNCED_FIRST(Mutation.dropped("engine.internal.core.ReplicaEntry$Parts", "add", "EntryLog.sync")),
     DRAFT_KEEPS_THE_LEADERS_POINTERS(
             Mutation.dropped("engine.internal.commit.DraftWriter", "add", "DraftRow.valueRevision")),
 
@@ -83,7 +91,8 @@ enum ClusterBug implements Property {
     // Damage
     SNAPSHOT_IS_NOT_CHECKED(Mutation.dropped("raft.SnapshotCheck", "check", "StoppedStore.isDamaged")),
     BROKEN_ENTRY_OF_A_SNAPSHOT_IS_CONFIRMED(Mutation.dropped("raft.RaftLog", "isWhole", "ReplicaEntry.partCount")),
-    SNAPSHOT_NEEDS_THE_OPEN_ENTRY_ON_DISK(Mutation.dropped("engine.StoreImage", "<init>", "Optional.isPresent")),
+    SNAPSHOT_NEEDS_THE_OPEN_ENTRY_ON_DISK(
+            Mutation.dropped("engine.internal.core.StoreImage", "<init>", "Optional.isPresent")),
     RESTART_FORGETS_THE_DAMAGE(Mutation.dropped("engine.internal.repair.ReplicaDamage", "save", "DamageFile.write")),
     NODE_THAT_HAS_LOST_ITS_STORE_VOTES(Mutation.dropped("raft.ReplicaOpener", "mark", "NodeDirectory.mark")),
     NODE_THAT_DIFFERS_ANSWERS_READS(Mutation.dropped("raft.Repairs", "<init>", "ReplicaDamage.refuseReadsFor")),

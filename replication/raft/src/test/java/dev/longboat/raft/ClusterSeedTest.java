@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.api.View;
-import dev.longboat.backup.BackupDirectory;
-import dev.longboat.backup.BackupSource;
+import dev.longboat.backup.internal.BackupDirectory;
+import dev.longboat.backup.internal.BackupSource;
 import dev.longboat.disk.LockedException;
-import dev.longboat.engine.Features;
 import dev.longboat.engine.Recovered;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.engine.internal.shared.Features;
 import dev.longboat.testkit.CrashChoice;
 import dev.longboat.testkit.CrashSampling;
 import dev.longboat.testkit.Effort;
@@ -161,7 +161,7 @@ final class ClusterSeedTest {
     private static SimDisk backedUp(Store store) throws IOException {
         SimDisk backup = new SimDisk();
         try (BackupDirectory directory = BackupDirectory.open(backup, new SimClock());
-                BackupSource sent = new BackupSource(store.image(), directory.held())) {
+                BackupSource sent = new BackupSource(store.core().image(), directory.held())) {
             directory.acceptAll(sent);
         }
         return backup;

@@ -156,8 +156,8 @@ record Damage(Trio trio) implements AutoCloseable {
         trio.lose(envelope -> envelope.message() instanceof Message.Repair);
         for (NodeId node : trio.all()) {
             trio.catchUp(node, trio.leader());
-            trio.store(node).scrub().start();
-            assertThat(trio.store(node).scrub().status().findings()).isEmpty();
+            trio.store(node).core().scrub().start();
+            assertThat(trio.store(node).core().scrub().status().findings()).isEmpty();
             for (int i = 0; i < keys; i++) {
                 assertThat(get(node, i)).isEqualTo(value(i));
             }

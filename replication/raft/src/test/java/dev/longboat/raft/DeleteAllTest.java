@@ -3,13 +3,13 @@ package dev.longboat.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.longboat.api.Deleted;
 import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Operation;
-import dev.longboat.engine.Features;
+import dev.longboat.api.internal.Deleted;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.engine.internal.shared.Features;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,8 +36,8 @@ final class DeleteAllTest {
         long before = follower.revision();
         follower.trimTo(before);
 
-        assertThat(follower.deleteAll(KeyRange.prefix("a/"), "ada")).isEqualTo(new Deleted(before + 1, 2));
-        assertThat(follower.deleteAll(KeyRange.prefix("a/"), "ada")).isEqualTo(new Deleted(0, 0));
+        assertThat(follower.core().deleteAll(KeyRange.prefix("a/"), "ada")).isEqualTo(new Deleted(before + 1, 2));
+        assertThat(follower.core().deleteAll(KeyRange.prefix("a/"), "ada")).isEqualTo(new Deleted(0, 0));
 
         trio.pass(Duration.ofSeconds(1));
         assertThat(all).allMatch(id -> trio.store(id).statistics().keys() == 1);
@@ -52,7 +52,7 @@ final class DeleteAllTest {
         trio.pass(Duration.ofSeconds(1));
         Store store = trio.store(restarted);
 
-        long revision = store.commitLarge(List.of(Operation.put("c", "v")), List.of(), store.revision(), "ada");
+        long revision = store.core().commitLarge(List.of(Operation.put("c", "v")), List.of(), store.revision(), "ada");
 
         assertThat(store.get("c").orElseThrow().version().revision()).isEqualTo(revision);
         assertThat(trio.node(restarted).announcedByAll()).isEqualTo(Features.REQUIRED);
@@ -66,11 +66,11 @@ final class DeleteAllTest {
         long seen = follower.revision();
         follower.delete("b");
 
-        assertThatThrownBy(() -> follower.commitLarge(writes, read, seen, "ada"))
+        assertThatThrownBy(() -> follower.core().commitLarge(writes, read, seen, "ada"))
                 .isInstanceOfSatisfying(
                         InvalidRequestException.class,
                         e -> assertThat(e.reason()).isEqualTo(InvalidRequestException.Reason.CONFLICT));
-        assertThat(follower.commitLarge(writes, read, seen + 1, "ada")).isEqualTo(seen + 2);
+        assertThat(follower.core().commitLarge(writes, read, seen + 1, "ada")).isEqualTo(seen + 2);
 
         trio.pass(Duration.ofSeconds(1));
         for (NodeId id : all) {

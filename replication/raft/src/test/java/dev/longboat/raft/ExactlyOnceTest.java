@@ -8,9 +8,9 @@ import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
-import dev.longboat.engine.Caller;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.engine.WriteId;
+import dev.longboat.engine.internal.core.WriteId;
+import dev.longboat.engine.internal.shared.Caller;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -51,11 +51,11 @@ final class ExactlyOnceTest {
     }
 
     private Optional<Commit> commit(NodeId node, WriteId id) {
-        return await(id.commit(trio.store(node), PUT, new Caller()));
+        return await(id.commit(trio.store(node).core(), PUT, new Caller()));
     }
 
     private Optional<Commit> resolve(NodeId node, WriteId id) {
-        return await(id.resolve(trio.store(node), PUT));
+        return await(id.resolve(trio.store(node).core(), PUT));
     }
 
     private static void assertUnknown(Runnable call) {
@@ -107,9 +107,9 @@ final class ExactlyOnceTest {
         assertUnknown(() -> commit(first, id));
         assertThat(resolve(first, id).map(Commit::revision)).contains(revision);
         assertThat(resolve(second, id).map(Commit::revision)).contains(revision);
-        assertThat(await(id.resolve(trio.store(first), PUT.by("eve")))).isEmpty();
+        assertThat(await(id.resolve(trio.store(first).core(), PUT.by("eve")))).isEmpty();
         assertThatThrownBy(() -> await(id.resolve(
-                        trio.store(first),
+                        trio.store(first).core(),
                         Transaction.of(Operation.put("other", "")).by("ada"))))
                 .hasCauseInstanceOf(InvalidRequestException.class);
         assertThat(versions()).isEqualTo(2);

@@ -91,7 +91,7 @@ final class FormerStoreTest {
         trio.pass(Duration.ofSeconds(6));
         for (NodeId node : losers) {
             damage.ofMap(node, LARGE);
-            trio.store(node).scrub().start();
+            trio.store(node).core().scrub().start();
         }
         IntStream.range(Damage.KEYS, KEYS).forEach(damage::put);
         trio.cutOnly();

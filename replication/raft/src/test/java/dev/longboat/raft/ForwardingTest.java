@@ -6,7 +6,6 @@ import dev.longboat.api.Commit;
 import dev.longboat.api.Condition;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
-import dev.longboat.api.LeaseRights;
 import dev.longboat.api.LeaseStatus;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
@@ -14,14 +13,15 @@ import dev.longboat.api.Order;
 import dev.longboat.api.Revert;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.Transaction;
+import dev.longboat.api.internal.LeaseRights;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.LinuxDisk;
 import dev.longboat.disk.Randomness;
-import dev.longboat.engine.Caller;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.engine.StoreRestore;
+import dev.longboat.engine.internal.shared.Caller;
 import dev.longboat.testkit.SimRandomness;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -112,7 +112,7 @@ final class ForwardingTest {
                 commit(Transaction.of(put("key/a", "7x8"), put("key/a", "8x8"))),
                 commit(Transaction.of(new Operation.Delete(ALL))),
                 store -> store.revert(Revert.to(ALL, 3), "bob"),
-                store -> store.undo(store.revision(), "bob", _ -> {}),
+                store -> store.core().undo(store.revision(), "bob", _ -> {}),
                 store -> store.revert(ALL, 4),
                 store -> store.revert(ALL, 999),
                 commit(Transaction.of(
@@ -124,9 +124,9 @@ final class ForwardingTest {
                 commit(Transaction.of(new Operation.Grant(7, 600_000), leased("key/a"), leased("key/z"))
                         .by("ada")),
                 commit(Transaction.of(leased("key/b")).by("bob", LeaseRights.NONE)),
-                store -> store.renewAsync(7, ofAda).join(),
-                store -> store.renewAsync(7, LeaseRights.NONE).join(),
-                store -> store.leasesAsync(0, 5).join().stream()
+                store -> store.core().renewAsync(7, ofAda).join(),
+                store -> store.core().renewAsync(7, LeaseRights.NONE).join(),
+                store -> store.core().leasesAsync(0, 5).join().stream()
                         .map(LeaseStatus::lease)
                         .toList(),
                 commit(Transaction.of(new Operation.Revoke(7)).by("ada", ofAda)),
@@ -139,7 +139,7 @@ final class ForwardingTest {
                     store.trimTo(5);
                     return store.oldestRevision();
                 },
-                store -> store.trimToAsync(4, new Caller()).join());
+                store -> store.core().trimToAsync(4, new Caller()).join());
     }
 
     private static Operation put(String key, String value) {

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.longboat.api.Freshness;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
-import dev.longboat.api.Lookup;
 import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.View;
+import dev.longboat.api.internal.Lookup;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import java.io.IOException;
@@ -42,9 +42,9 @@ final class FreshReadsTest {
         leader.put("key", "new");
 
         assertThat(revisionRead(WITHIN)).isEqualTo(old);
-        assertThat(follower.tryGet(KEY, View.NEWEST)).isInstanceOf(Lookup.Unconfirmed.class);
+        assertThat(follower.core().tryGet(KEY, View.NEWEST)).isInstanceOf(Lookup.Unconfirmed.class);
         trio.pass(BOUND);
-        Lookup.Unconfirmed late = (Lookup.Unconfirmed) follower.tryGet(KEY, View.NEWEST, WITHIN);
+        Lookup.Unconfirmed late = (Lookup.Unconfirmed) follower.core().tryGet(KEY, View.NEWEST, WITHIN);
         trio.await(late.later());
         assertThat(late.later().exceptionNow()).isInstanceOf(NotLeadingException.class);
     }
@@ -56,10 +56,10 @@ final class FreshReadsTest {
         long newer = leader.put("key", "new").revision();
 
         assertThat(revisionRead(new Freshness.AtLeast(old))).isEqualTo(old);
-        assertThat(follower.canAnswer(View.NEWEST, new Freshness.AtLeast(newer)))
+        assertThat(follower.core().canAnswer(View.NEWEST, new Freshness.AtLeast(newer)))
                 .isFalse();
-        assertThat(follower.canAnswer(View.at(old), WITHIN)).isTrue();
-        assertThat(follower.canAnswer(View.at(newer), WITHIN)).isFalse();
+        assertThat(follower.core().canAnswer(View.at(old), WITHIN)).isTrue();
+        assertThat(follower.core().canAnswer(View.at(newer), WITHIN)).isFalse();
     }
 
     @Test
@@ -70,8 +70,8 @@ final class FreshReadsTest {
         trio.cutOnly();
         trio.await(slow);
 
-        assertThat(follower.canAnswer(View.NEWEST, WITHIN)).isTrue();
-        assertThat(follower.canAnswer(View.NEWEST, new Freshness.Within(Duration.ofMillis(900))))
+        assertThat(follower.core().canAnswer(View.NEWEST, WITHIN)).isTrue();
+        assertThat(follower.core().canAnswer(View.NEWEST, new Freshness.Within(Duration.ofMillis(900))))
                 .isFalse();
     }
 
@@ -79,7 +79,7 @@ final class FreshReadsTest {
     void nodeThatHasPassedNoBarrier_hasNoAge() {
         trio.catchUp(lagging, trio.leader());
 
-        assertThat(follower.canAnswer(View.NEWEST, new Freshness.Within(Duration.ofDays(1_000_000))))
+        assertThat(follower.core().canAnswer(View.NEWEST, new Freshness.Within(Duration.ofDays(1_000_000))))
                 .isFalse();
     }
 
@@ -94,6 +94,6 @@ final class FreshReadsTest {
     }
 
     private long revisionRead(Freshness wanted) {
-        return ((Lookup.Found) follower.tryGet(KEY, View.NEWEST, wanted)).revision();
+        return ((Lookup.Found) follower.core().tryGet(KEY, View.NEWEST, wanted)).revision();
     }
 }

@@ -2,8 +2,8 @@ package dev.longboat.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longboat.engine.Caller;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.engine.internal.shared.Caller;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -77,7 +77,7 @@ final class HandOverTest {
         trio.store(leader).put("key", "old");
         long revision = trio.store(leader).put("key", "value").revision();
         trio.pass(Duration.ofSeconds(2));
-        return trio.store(one).trimToAsync(revision, new Caller());
+        return trio.store(one).core().trimToAsync(revision, new Caller());
     }
 
     private void assertIsDoneWithoutTheLeader(CompletableFuture<?> request) {

@@ -2,15 +2,16 @@ package dev.longboat.raft;
 
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.Subtree;
-import dev.longboat.engine.Replica;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.engine.StorePorts;
+import dev.longboat.engine.internal.core.ReplicaHost;
+import dev.longboat.engine.internal.node.Replica;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimRandomness;
 import java.util.concurrent.CompletableFuture;
 
 /// Runs a replica that is only opened to be looked at. Immutable.
-final class IdleHost implements Replica.Host {
+final class IdleHost implements ReplicaHost {
     private IdleHost() {}
 
     static StorePorts ports(Disk disk) {

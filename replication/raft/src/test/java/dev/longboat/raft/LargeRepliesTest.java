@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.longboat.api.LeaseStatus;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
-import dev.longboat.engine.Caller;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.engine.internal.shared.Caller;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
@@ -46,7 +46,7 @@ final class LargeRepliesTest {
         Transaction gets = new Transaction(List.of(), Collections.nCopies(128, Operation.get("k")), List.of());
 
         CompletableFuture<?>[] each = new CompletableFuture<?>[400];
-        Arrays.setAll(each, _ -> store.commitAsync(gets, caller));
+        Arrays.setAll(each, _ -> store.core().commitAsync(gets, caller));
         CompletableFuture<?> all = CompletableFuture.allOf(each);
         trio.pass(Duration.ofSeconds(2));
         isAway.set(false);
@@ -69,8 +69,8 @@ final class LargeRepliesTest {
         }
         AtomicLong longest = longestAnswers(new AtomicBoolean());
 
-        CompletableFuture<List<LeaseStatus>> all = store.leasesAsync(0, Integer.MAX_VALUE);
-        CompletableFuture<List<LeaseStatus>> some = store.leasesAsync(10, 5000);
+        CompletableFuture<List<LeaseStatus>> all = store.core().leasesAsync(0, Integer.MAX_VALUE);
+        CompletableFuture<List<LeaseStatus>> some = store.core().leasesAsync(10, 5000);
         trio.await(CompletableFuture.allOf(all, some));
 
         assertThat(longest.get()).isLessThan(options.windowBytes());

@@ -7,9 +7,9 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Reverted;
 import dev.longboat.api.Transaction;
-import dev.longboat.engine.Caller;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.engine.internal.shared.Caller;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -26,11 +26,12 @@ final class LargeReplyGateTest {
             Store follower = trio.store(trio.followers().getFirst());
             Caller greedy = new Caller();
             Transaction range = Transaction.of(new Operation.Range(KeyRange.all(), 0));
-            List<CompletableFuture<Commit>> reads = Stream.generate(() -> follower.commitAsync(range, greedy))
+            List<CompletableFuture<Commit>> reads = Stream.generate(
+                            () -> follower.core().commitAsync(range, greedy))
                     .limit(20)
                     .toList();
             CompletableFuture<Commit> behind =
-                    follower.commitAsync(Transaction.of(Operation.put("behind", "")), greedy);
+                    follower.core().commitAsync(Transaction.of(Operation.put("behind", "")), greedy);
 
             follower.put("other", "");
             assertThat(reads).filteredOn(CompletableFuture::isDone).hasSizeLessThan(3);

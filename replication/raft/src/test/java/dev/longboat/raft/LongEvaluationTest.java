@@ -3,9 +3,9 @@ package dev.longboat.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.api.Commit;
-import dev.longboat.api.LeaseRights;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
+import dev.longboat.api.internal.LeaseRights;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.testkit.CallKind;
@@ -78,7 +78,7 @@ final class LongEvaluationTest {
         Store store = trio.store(follower);
         long lease = store.grant(Duration.ofSeconds(3)).id();
         List<CompletableFuture<Optional<Duration>>> renewals = new ArrayList<>();
-        everySecond = () -> renewals.add(store.renewAsync(lease, LeaseRights.ALL));
+        everySecond = () -> renewals.add(store.core().renewAsync(lease, LeaseRights.ALL));
 
         var _ = lookUpFor(Duration.ofMillis(3500));
 

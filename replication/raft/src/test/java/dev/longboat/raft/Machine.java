@@ -154,12 +154,12 @@ final class Machine implements NodeRunner, Clock {
     /// Returns whether a whole pass of the scrub could be made.
     boolean scrub() {
         long before = scrubPasses();
-        look(store -> store.scrub().start());
+        look(store -> store.core().scrub().start());
         return scrubPasses() > before;
     }
 
     private long scrubPasses() {
-        return node().map(up -> up.store().scrub().status().passes()).orElse(0L);
+        return node().map(up -> up.store().core().scrub().status().passes()).orElse(0L);
     }
 
     /// Closes the node in good order.

@@ -110,7 +110,8 @@ final class Program {
     private void refreshKey(Store store) {
         if (ledger.leases().size() < 3) {
             NewValue value = NewValue.of(Values.of("1x8"));
-            store.commit(Transaction.of(new Operation.Put(Key.of("alive"), value, store.drawLease(), TTL.toMillis())));
+            store.commit(Transaction.of(
+                    new Operation.Put(Key.of("alive"), value, store.core().drawLease(), TTL.toMillis())));
             world.note("keys refreshed", "alive");
         }
     }
@@ -119,7 +120,7 @@ final class Program {
         long begunMillis = world.millis();
         List<Long> granted = ledger.leases().stream().filter(ttls::containsKey).toList();
         if (granted.isEmpty()) {
-            long lease = store.drawLease();
+            long lease = store.core().drawLease();
             Duration ttl = samples.oneIn(3) ? LONG_TTL : TTL;
             ttls.put(lease, ttl);
             store.commit(Transaction.of(

@@ -8,9 +8,9 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.Sweep;
 import dev.longboat.api.TrimSettings;
 import dev.longboat.api.VacuumStatus;
-import dev.longboat.engine.Caller;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.engine.internal.shared.Caller;
 import dev.longboat.testkit.SimDisk;
 import java.io.IOException;
 import java.time.Duration;
@@ -105,7 +105,7 @@ final class ReclaimTest {
         Store store = trio.store(trio.leader());
         for (int i = 0; i < 300; i++) {
             store.put(Key.of("key/" + i % 10), new byte[12_000]);
-            trio.await(store.compactAsync(store.revision(), new Caller()));
+            trio.await(store.core().compactAsync(store.revision(), new Caller()));
             trio.pass(Duration.ofMillis(100));
         }
         return store;

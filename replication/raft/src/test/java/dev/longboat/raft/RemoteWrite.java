@@ -3,8 +3,8 @@ package dev.longboat.raft;
 import dev.longboat.api.Commit;
 import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.Transaction;
-import dev.longboat.engine.Caller;
-import dev.longboat.engine.WriteId;
+import dev.longboat.engine.internal.core.WriteId;
+import dev.longboat.engine.internal.shared.Caller;
 import dev.longboat.testkit.Samples;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +59,7 @@ final class RemoteWrite {
     }
 
     private CompletableFuture<Optional<Commit>> deliver(Node node, WriteId id) {
-        return id.commit(node.store(), transaction, new Caller());
+        return id.commit(node.store().core(), transaction, new Caller());
     }
 
     private void deliverLate(WriteId id) {
@@ -85,7 +85,7 @@ final class RemoteWrite {
     }
 
     private void ask(Node node, WriteId id) {
-        CompletableFuture<Optional<Commit>> outcome = id.resolve(node.store(), transaction);
+        CompletableFuture<Optional<Commit>> outcome = id.resolve(node.store().core(), transaction);
         var _ = outcome.thenAccept(commit ->
                 world.note(commit.isPresent() ? "remote writes found applied" : "remote writes found void", id));
         await(outcome, node, id);

@@ -6,14 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.longboat.api.Freshness;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
-import dev.longboat.api.Keyspace;
 import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.View;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.api.internal.Keyspace;
 import dev.longboat.engine.Snapshot;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.engine.StoreWatch;
+import dev.longboat.engine.internal.core.StoreWatch;
 import dev.longboat.raft.RepairState.Action;
 import dev.longboat.raft.RepairState.Fault;
 import java.io.IOException;
@@ -62,18 +62,18 @@ final class RepairStateTest {
             store.put(user, new byte[1]);
             long revision = store.put(key, new byte[1]).revision();
             AtomicBoolean isWoken = new AtomicBoolean();
-            try (StoreWatch watch = store.watch(WatchQuery.prefix(""), () -> isWoken.set(true));
+            try (StoreWatch watch = store.core().watch(WatchQuery.prefix(""), () -> isWoken.set(true));
                     Snapshot earlier = store.snapshot()) {
                 trio.node(odd).noteDiffers(true);
                 trio.runUntil(isWoken::get);
 
                 List<ThrowingCallable> reads = List.of(
                         watch::poll,
-                        store::image,
+                        store.core()::image,
                         () -> store.watch(WatchQuery.prefix("k").from(revision)),
                         () -> store.get(key),
                         () -> store.get(key, View.at(revision)),
-                        () -> store.tryGet(key, View.NEWEST, new Freshness.AtLeast(revision)),
+                        () -> store.core().tryGet(key, View.NEWEST, new Freshness.AtLeast(revision)),
                         () -> store.prefix("k"),
                         () -> earlier.count(KeyRange.all()),
                         () -> earlier.events(KeyRange.all(), 0),

@@ -8,8 +8,8 @@ import dev.longboat.disk.Disk;
 import dev.longboat.disk.LinuxDisk;
 import dev.longboat.disk.Randomness;
 import dev.longboat.engine.Store;
-import dev.longboat.engine.StoreImages;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.engine.internal.core.StoreImages;
 import dev.longboat.testkit.HangTimeout;
 import dev.longboat.testkit.SimRandomness;
 import java.io.IOException;
@@ -100,7 +100,7 @@ final class RolledBackClusterTest {
         for (int i = 0; i < puts; i++) {
             eventually(() -> stores.getFirst().put("key", folder).revision() > 0);
         }
-        stores.forEach(store -> eventually(() -> new StoreImages(store).noteStart(startMillis)));
+        stores.forEach(store -> eventually(() -> new StoreImages(store.core()).noteStart(startMillis)));
     }
 
     private void trim() {

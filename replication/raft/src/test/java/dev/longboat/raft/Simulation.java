@@ -1,8 +1,8 @@
 package dev.longboat.raft;
 
-import dev.longboat.engine.Features;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.engine.internal.shared.Features;
 import dev.longboat.testkit.Samples;
 import dev.longboat.testkit.SimDisk;
 import java.util.ArrayList;

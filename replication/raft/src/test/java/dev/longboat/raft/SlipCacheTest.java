@@ -9,8 +9,8 @@ import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Order;
 import dev.longboat.api.Transaction;
-import dev.longboat.engine.Caller;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.engine.internal.shared.Caller;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAccumulator;
@@ -35,7 +35,7 @@ final class SlipCacheTest {
     }
 
     private CompletableFuture<Commit> commit(Transaction transaction) {
-        return trio.store(front).commitAsync(transaction, caller);
+        return trio.store(front).core().commitAsync(transaction, caller);
     }
 
     private void killLeaderAndAwait(CompletableFuture<?> answer) {

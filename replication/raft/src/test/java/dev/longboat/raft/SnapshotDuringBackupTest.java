@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.StoreClosedException;
-import dev.longboat.backup.Image;
-import dev.longboat.backup.ImageFile;
+import dev.longboat.backup.internal.Image;
+import dev.longboat.backup.internal.ImageFile;
 import dev.longboat.engine.StoreOptions;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -25,7 +25,7 @@ final class SnapshotDuringBackupTest {
             trio.catchUp(lagging, trio.leader());
             CompletableFuture<Void> exchanged = trio.node(lagging).exchanged();
 
-            try (Image image = trio.store(lagging).image()) {
+            try (Image image = trio.store(lagging).core().image()) {
                 ImageFile table = image.files().stream()
                         .filter(file -> file.kind() == ImageFile.Kind.TABLE)
                         .findFirst()

@@ -215,7 +215,7 @@ final class SnapshotSpaceTest {
         try (Trio trio = new Trio(OPTIONS)) {
             Store waiting = trio.store(makeWait(trio));
 
-            assertThatThrownBy(() -> waiting.image().close()).isInstanceOf(NotLeadingException.class);
+            assertThatThrownBy(() -> waiting.core().image().close()).isInstanceOf(NotLeadingException.class);
         }
     }
 

@@ -87,7 +87,7 @@ final class StallElectionTest {
         trio.cutOnly();
         trio.lose(envelope -> envelope.to().equals(other));
         damage.ofTable(leader);
-        trio.store(leader).scrub().start();
+        trio.store(leader).core().scrub().start();
         long term = trio.node(leader).status().term();
         CompletableFuture<?> write = trio.putAsync(leader, "new", "value");
 

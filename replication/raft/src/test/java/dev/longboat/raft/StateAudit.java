@@ -41,14 +41,14 @@ final class StateAudit {
         require(!state.has(Fault.DIVERGED), node, "blames a leader that has all entries");
         require(state.has(Fault.DIFFERS) == differs, node, "ignores a comparison");
         require(state.may(Action.VOTE) != node.isSetBack(), node, "is wrong about its vote");
-        if (node.store().canAnswer(View.NEWEST, ANY)) {
+        if (node.store().core().canAnswer(View.NEWEST, ANY)) {
             require(answers(node.store()) == state.may(Action.READ), node, "is wrong about reads");
         }
     }
 
     private static boolean answers(Store store) {
         try {
-            var _ = store.tryGet(KEY, View.at(store.revision()), ANY);
+            var _ = store.core().tryGet(KEY, View.at(store.revision()), ANY);
             return true;
         } catch (NotLeadingException _) {
             return false;

@@ -80,7 +80,7 @@ final class StoreRepairTest {
     void follower_thatTheMajorityNeeds_confirmsWritesWhileItFetches() {
         trio.cutOnly(other);
         damage.ofTable(one);
-        trio.store(one).scrub().start();
+        trio.store(one).core().scrub().start();
         CompletableFuture<Void> exchanged = trio.node(one).exchanged();
         trio.runUntil(() -> trio.node(one).status().copiedBytes() > 0);
 
@@ -179,7 +179,7 @@ final class StoreRepairTest {
     void damagedTables_atAllNodes_areKept_andStopNeitherWritesNorAJoin() throws IOException {
         for (NodeId node : trio.all()) {
             damage.ofTable(node);
-            trio.store(node).scrub().start();
+            trio.store(node).core().scrub().start();
         }
         trio.pass(Duration.ofSeconds(10));
         long term = trio.node(one).status().term();
@@ -399,7 +399,7 @@ final class StoreRepairTest {
 
         trio.restore(one, disk);
 
-        assertThat(trio.store(one).leftOut()).isPresent();
+        assertThat(trio.store(one).core().leftOut()).isPresent();
         assertThat(trio.node(one).isSetBack()).isFalse();
     }
 
@@ -415,6 +415,29 @@ final class StoreRepairTest {
                 assertThat(small.report(node).description()).contains("cannot open");
             }
 
+            small.assertHeals(3);
+        }
+    }
+
+    @Test
+    void segment_thatIsRemovedWhileItsEntryIsFetched_endsNoNode() throws IOException {
+        try (Damage small = new Damage(new Trio(Damage.OPTIONS))) {
+            IntStream.range(0, 3).forEach(small::put);
+            small.trio().pass(Duration.ofSeconds(1));
+            NodeId first = small.trio().all().getFirst();
+            String segment = small.ofValue(first, 0);
+            small.trio().restart(first);
+            small.trio().lose(envelope -> {
+                if (envelope.message() instanceof Message.Repair(RepairMessage.FrameReply _)) {
+                    small.files(first, segment).forEach(small.trio().disk(first).atRest()::remove);
+                }
+                return envelope.message() instanceof Message.RaftRpc; // So there is no leader.
+            });
+
+            small.trio().runUntil(() -> small.files(first, segment).isEmpty());
+            small.trio().pass(Duration.ofSeconds(1));
+
+            small.trio().lose(_ -> false);
             small.assertHeals(3);
         }
     }
@@ -473,7 +496,7 @@ final class StoreRepairTest {
         byte[] whole = trio.disk(one).atRest().bytes(NodeFile.NAME);
         trio.disk(one).atRest().flipBit(NodeFile.NAME, 200);
 
-        trio.store(one).scrub().start();
+        trio.store(one).core().scrub().start();
         trio.pass(Duration.ofSeconds(1));
 
         assertThat(trio.disk(one).atRest().bytes(NodeFile.NAME)).isEqualTo(whole);

@@ -10,9 +10,9 @@ import dev.longboat.api.NewValue;
 import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
-import dev.longboat.engine.Caller;
 import dev.longboat.engine.Store;
-import dev.longboat.engine.WriteId;
+import dev.longboat.engine.internal.core.WriteId;
+import dev.longboat.engine.internal.shared.Caller;
 import dev.longboat.raft.internal.DamageReport;
 import dev.longboat.testkit.AtRest;
 import java.io.IOException;
@@ -170,9 +170,9 @@ final class StuckWriteTest {
                 1, 1, trio.node(leader).status().term(), store.put("known", "").revision());
         Transaction put = Transaction.of(new Operation.Put(Key.of("new"), NewValue.of(new byte[1])));
         loseEntries();
-        CompletableFuture<?> write = id.commit(store, put, new Caller());
+        CompletableFuture<?> write = id.commit(store.core(), put, new Caller());
         trio.pass(ANSWER_TIME_MAX);
-        CompletableFuture<?> meanwhile = id.resolve(store, put);
+        CompletableFuture<?> meanwhile = id.resolve(store.core(), put);
         trio.await(meanwhile);
 
         assertFailed(write, true);
@@ -180,7 +180,7 @@ final class StuckWriteTest {
 
         trio.cutOnly();
         trio.pass(Duration.ofSeconds(3));
-        CompletableFuture<Optional<Commit>> afterwards = id.resolve(store, put);
+        CompletableFuture<Optional<Commit>> afterwards = id.resolve(store.core(), put);
         trio.await(afterwards);
         assertThat(afterwards.join()).isPresent();
     }

@@ -12,10 +12,10 @@ import dev.longboat.api.RevisionException;
 import dev.longboat.api.Revisions;
 import dev.longboat.api.TrimSettings;
 import dev.longboat.api.Undo;
-import dev.longboat.engine.Caller;
-import dev.longboat.engine.Features;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.engine.internal.shared.Caller;
+import dev.longboat.engine.internal.shared.Features;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -76,15 +76,15 @@ final class TrimStateFeatureTest {
         follower.put("a", "1");
         follower.put("a", "2");
         follower.configureTrimming(DROPPING);
-        trio.await(follower.compactAsync(3, new Caller()));
-        assertThat(follower.compactedRevision()).isEqualTo(3);
+        trio.await(follower.core().compactAsync(3, new Caller()));
+        assertThat(follower.core().compactedRevision()).isEqualTo(3);
         assertThat(follower.revision()).isEqualTo(3);
 
         trio.pass(Duration.ofSeconds(1));
         for (NodeId id : all) {
             trio.restart(id);
         }
-        trio.runUntil(() -> all.stream().allMatch(id -> trio.store(id).compactedRevision() == 3));
+        trio.runUntil(() -> all.stream().allMatch(id -> trio.store(id).core().compactedRevision() == 3));
         assertThat(all).allMatch(id -> trio.store(id).trimSettings().equals(DROPPING));
     }
 }

@@ -9,9 +9,9 @@ import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
 import dev.longboat.api.Transaction;
-import dev.longboat.engine.Caller;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.engine.internal.shared.Caller;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -75,7 +75,7 @@ final class TurnsTest {
                     .map(key -> new Operation.Delete(KeyRange.only(key)))
                     .toArray(Operation[]::new)));
             CompletableFuture<Commit> count =
-                    leader.commitAsync(Transaction.of(new Operation.Count(KeyRange.all())), new Caller());
+                    leader.core().commitAsync(Transaction.of(new Operation.Count(KeyRange.all())), new Caller());
             aged.stepWithoutTime(1);
 
             leader.put("other", "");
@@ -115,7 +115,7 @@ final class TurnsTest {
 
     private List<CompletableFuture<Commit>> askOften(Transaction transaction) {
         Caller greedy = new Caller();
-        return Stream.generate(() -> follower.commitAsync(transaction, greedy))
+        return Stream.generate(() -> follower.core().commitAsync(transaction, greedy))
                 .limit(MANY)
                 .toList();
     }

@@ -12,9 +12,9 @@ import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.Transaction;
-import dev.longboat.backup.Image;
-import dev.longboat.backup.ImageFile;
-import dev.longboat.engine.Caller;
+import dev.longboat.backup.internal.Image;
+import dev.longboat.backup.internal.ImageFile;
+import dev.longboat.engine.internal.shared.Caller;
 import dev.longboat.raft.internal.DamageReport;
 import dev.longboat.testkit.CallKind;
 import dev.longboat.testkit.Fault;
@@ -67,7 +67,7 @@ final class ValueRepairTest {
         int number = 0;
         for (NodeId node : trio.all()) {
             damage.ofValue(node, number++);
-            trio.store(node).scrub().start();
+            trio.store(node).core().scrub().start();
             assertThat(damage.report(node).state()).isEqualTo(DamageReport.State.REPAIRING_VALUES);
         }
 
@@ -104,8 +104,8 @@ final class ValueRepairTest {
         Operation put = new Operation.Put(Key.of("result"), NewValue.of(new byte[1]));
 
         CompletableFuture<Commit> first =
-                trio.store(one).commitAsync(Transaction.when(same).then(put), caller);
-        CompletableFuture<Commit> second = trio.store(one).commitAsync(Transaction.of(put), caller);
+                trio.store(one).core().commitAsync(Transaction.when(same).then(put), caller);
+        CompletableFuture<Commit> second = trio.store(one).core().commitAsync(Transaction.of(put), caller);
         trio.await(CompletableFuture.allOf(first, second));
 
         assertThat(first.join().changed()).isTrue();
@@ -148,8 +148,9 @@ final class ValueRepairTest {
         leaveBehind(one);
         trio.cutOnly(one, other);
         NewValue value = NewValue.of((Damage.value(100) + "x".repeat(padding)).getBytes(StandardCharsets.UTF_8));
-        CompletableFuture<Commit> write =
-                trio.store(leader).commitAsync(Transaction.of(new Operation.Put(Key.of("new"), value)), new Caller());
+        CompletableFuture<Commit> write = trio.store(leader)
+                .core()
+                .commitAsync(Transaction.of(new Operation.Put(Key.of("new"), value)), new Caller());
         trio.pass(Duration.ofMillis(50));
         damage.ofValue(leader, 100);
 
@@ -164,7 +165,7 @@ final class ValueRepairTest {
 
     @Test
     void backup_ofAStoreThatASnapshotReplaces_isNotCalledDamaged() {
-        try (Image image = trio.store(one).image()) {
+        try (Image image = trio.store(one).core().image()) {
             ImageFile segment = image.files().stream()
                     .filter(file -> file.kind() == ImageFile.Kind.SEGMENT)
                     .findFirst()
@@ -189,7 +190,7 @@ final class ValueRepairTest {
         trio.cutOnly();
         trio.await(trio.node(one).exchanged());
 
-        trio.store(other).scrub().start();
+        trio.store(other).core().scrub().start();
         damage.assertHeals(Damage.KEYS + 12);
     }
 
@@ -201,7 +202,7 @@ final class ValueRepairTest {
 
         trio.restart(one);
 
-        trio.store(other).scrub().start();
+        trio.store(other).core().scrub().start();
         damage.assertHeals(Damage.KEYS);
     }
 
@@ -234,7 +235,7 @@ final class ValueRepairTest {
         trio.cutOnly(other);
         damage.ofValue(leader, 5);
         damage.ofValue(one, 5);
-        trio.store(one).scrub().start();
+        trio.store(one).core().scrub().start();
         damage.await(one, DamageReport.State.VALUES_LOST);
 
         trio.cutOnly();
@@ -249,7 +250,7 @@ final class ValueRepairTest {
         trio.store(leader).trimTo(trio.store(leader).revision());
         trio.pass(Duration.ofSeconds(1));
 
-        trio.all().forEach(node -> trio.store(node).scrub().start());
+        trio.all().forEach(node -> trio.store(node).core().scrub().start());
 
         trio.runUntil(() -> damage.report(one).state() != DamageReport.State.REPAIRING_VALUES);
         assertThat(damage.report(one).state()).isEqualTo(DamageReport.State.NONE);
@@ -261,7 +262,7 @@ final class ValueRepairTest {
         int rounds = 0;
         while (damage.report(one).state() == DamageReport.State.NONE && rounds++ <= RepairHistory.SERIES_MAX) {
             damage.ofValue(one, 1);
-            trio.store(one).scrub().start();
+            trio.store(one).core().scrub().start();
             trio.pass(Duration.ofSeconds(1));
         }
         trio.restart(one);

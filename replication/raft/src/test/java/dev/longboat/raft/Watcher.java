@@ -7,7 +7,7 @@ import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
 import dev.longboat.api.internal.PinnedBatch;
 import dev.longboat.engine.Store;
-import dev.longboat.engine.StoreWatch;
+import dev.longboat.engine.internal.core.StoreWatch;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
@@ -35,7 +35,7 @@ final class Watcher {
         long oldest = Math.max(store.oldestRevision(), store.prefixHorizons().oldestRevision(KeyRange.all()));
         if (watch == null || !store.equals(watched) || told < oldest) {
             long from = Math.max(told, oldest) + 1;
-            StoreWatch next = store.watch(WatchQuery.of(KeyRange.all()).from(from));
+            StoreWatch next = store.core().watch(WatchQuery.of(KeyRange.all()).from(from));
             if (watch != null) {
                 watch.close();
             }

@@ -13,7 +13,7 @@ import dev.longboat.api.Transaction;
 import dev.longboat.calls.Failures;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.calls.Reply;
-import dev.longboat.engine.Caller;
+import dev.longboat.engine.internal.shared.Caller;
 import dev.longboat.grpc.method.SharedBytes;
 import dev.longboat.proto.kvs.ChaveValor;
 import java.util.concurrent.CompletableFuture;

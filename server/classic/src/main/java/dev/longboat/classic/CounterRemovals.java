@@ -15,7 +15,7 @@ import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
 import dev.longboat.calls.Failures;
 import dev.longboat.calls.RefusedException;
-import dev.longboat.engine.Caller;
+import dev.longboat.engine.internal.shared.Caller;
 import dev.longboat.proto.kvs.ChaveVersao;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -15,7 +15,7 @@ import dev.longboat.calls.StreamControl;
 import dev.longboat.disk.Randomness;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.engine.StorePorts;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.grpc.method.GrpcSetup;
 import dev.longboat.proto.keyvalue.GetPrefixRequest;
 import dev.longboat.proto.keyvalue.GetPrefixResponse;

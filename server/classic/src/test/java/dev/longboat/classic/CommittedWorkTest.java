@@ -18,7 +18,7 @@ import dev.longboat.api.KeyVersion;
 import dev.longboat.api.OperationResult;
 import dev.longboat.calls.Failure;
 import dev.longboat.calls.RefusedException;
-import dev.longboat.engine.Caller;
+import dev.longboat.engine.internal.shared.Caller;
 import dev.longboat.proto.kvs.ChaveValor;
 import dev.longboat.proto.kvs.ChaveVersao;
 import dev.longboat.proto.kvs.KVSGrpc;

@@ -3,7 +3,7 @@ package dev.longboat.classic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.access.GuardedStore;
-import dev.longboat.engine.Caller;
+import dev.longboat.engine.internal.shared.Caller;
 import dev.longboat.proto.kvs.ChaveVersao;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -9,7 +9,7 @@ import com.google.protobuf.CodedInputStream;
 import dev.longboat.api.Commit;
 import dev.longboat.api.Key;
 import dev.longboat.calls.Failure;
-import dev.longboat.engine.Caller;
+import dev.longboat.engine.internal.shared.Caller;
 import dev.longboat.proto.project.KeyValueRequest;
 import dev.longboat.proto.project.KeyValueStoreGrpc;
 import dev.longboat.proto.project.PutReply;

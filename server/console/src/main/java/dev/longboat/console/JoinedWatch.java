@@ -8,7 +8,7 @@ import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
 import dev.longboat.api.internal.PinnedBatch;
 import dev.longboat.calls.ConnectionBudget;
-import dev.longboat.engine.StoreWatch;
+import dev.longboat.engine.internal.core.StoreWatch;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -2,11 +2,11 @@ package dev.longboat.console;
 
 import dev.longboat.access.GuardedSnapshot;
 import dev.longboat.access.GuardedStore;
-import dev.longboat.api.Activity;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.SpaceStatistics;
 import dev.longboat.api.StoreStatistics;
 import dev.longboat.api.Tally;
+import dev.longboat.api.internal.Activity;
 import dev.longboat.backup.internal.BackupStatus;
 import dev.longboat.calls.CallResources;
 import dev.longboat.calls.ConditionReport;

@@ -1,7 +1,7 @@
 package dev.longboat.console;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.longboat.api.LargeChange;
+import dev.longboat.api.internal.LargeChange;
 import java.util.Optional;
 
 /// A change of many keys, in a document. Immutable.

@@ -2,7 +2,7 @@ package dev.longboat.console;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.google.protobuf.ByteString;
-import dev.longboat.api.Conflict;
+import dev.longboat.api.internal.Conflict;
 import dev.longboat.calls.ConflictResolution;
 import dev.longboat.calls.Sites;
 import dev.longboat.proto.v1.BringBackRequest;

@@ -6,7 +6,7 @@ import dev.longboat.api.FileUse;
 import dev.longboat.api.SpaceStatistics;
 import dev.longboat.api.StoreStatistics;
 import dev.longboat.calls.Measurement;
-import dev.longboat.engine.RuleWait;
+import dev.longboat.engine.internal.shared.RuleWait;
 import java.util.List;
 import java.util.Optional;
 

@@ -74,7 +74,10 @@ final class LeftOutTest {
     void storage_saysThatTheRuleWaits_onceAClientHasCompacted() {
         assertThat(page.get("/storage").at("/retention_waits")).isEmpty();
 
-        console.store.compactAsync(5, new dev.longboat.engine.Caller()).join();
+        console.store
+                .core()
+                .compactAsync(5, new dev.longboat.engine.internal.shared.Caller())
+                .join();
 
         assertThat(page.get("/storage").at("/retention_waits"))
                 .startsWith("[{\"prefix\":\"/registry/leases/\",\"compacted\":5,\"until_ms\":");

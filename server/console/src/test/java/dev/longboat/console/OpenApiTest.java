@@ -18,17 +18,17 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
-import dev.longboat.api.Rank;
 import dev.longboat.api.RetentionRule;
 import dev.longboat.api.Transaction;
-import dev.longboat.api.Update;
+import dev.longboat.api.internal.Rank;
+import dev.longboat.api.internal.Update;
 import dev.longboat.backup.internal.BackupStatus;
 import dev.longboat.calls.ConditionReport;
 import dev.longboat.calls.SlowCalls;
 import dev.longboat.disk.Clock;
-import dev.longboat.engine.SiteStore;
 import dev.longboat.engine.Snapshot;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.engine.internal.site.SiteStore;
 import dev.longboat.etcdproto.TxnResponse;
 import dev.longboat.etcdproto.internal.copy.EtcdEditor;
 import dev.longboat.proto.v1.ReportedCondition;
@@ -173,8 +173,8 @@ final class OpenApiTest {
         put("gone/1", "v");
         console.store.put(Key.of(new byte[] {(byte) 0xff}), "y".repeat(10_000).getBytes(UTF_8));
         console.store.put(Key.of(new byte[] {(byte) 0xff, '/', '1'}), new byte[] {(byte) 0xff});
-        console.store.commit(Transaction.of(
-                new Operation.Put(Key.of("leased"), NewValue.of(new byte[0]), console.store.drawLease(), 3_600_000)));
+        console.store.commit(Transaction.of(new Operation.Put(
+                Key.of("leased"), NewValue.of(new byte[0]), console.store.core().drawLease(), 3_600_000)));
         for (String folder : List.of("many/", "\u00fe/")) {
             List<Operation> puts = new ArrayList<>();
             IntStream.range(0, 201)
@@ -277,7 +277,10 @@ final class OpenApiTest {
         get(root, "/undo", "revisions", last, "skip_forgotten", true);
         send(root, "POST", "/undo", "revision", last, "skip_forgotten", true);
         send(root, "POST", "/revert", "prefix", "", "at", then, "skip_forgotten", true);
-        other.store.compactAsync(last, new dev.longboat.engine.Caller()).join();
+        other.store
+                .core()
+                .compactAsync(last, new dev.longboat.engine.internal.shared.Caller())
+                .join();
         get(root, "/storage");
     }
 
@@ -320,7 +323,7 @@ final class OpenApiTest {
                         .number("/keys"))
                 .isEqualTo(1);
         timeInDoubt(root);
-        console.store.deleteAll(KeyRange.prefix(".longboat/"), "");
+        console.store.core().deleteAll(KeyRange.prefix(".longboat/"), "");
         console.site = usual;
     }
 

@@ -14,7 +14,7 @@ import dev.longboat.calls.SingleServer;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.engine.StorePorts;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;

@@ -12,9 +12,9 @@ import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.api.Retention;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.Transaction;
-import dev.longboat.backup.BackupDirectory;
-import dev.longboat.backup.BackupPart;
-import dev.longboat.backup.BackupSource;
+import dev.longboat.backup.internal.BackupDirectory;
+import dev.longboat.backup.internal.BackupPart;
+import dev.longboat.backup.internal.BackupSource;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.engine.Snapshot;
 import dev.longboat.engine.Store;
@@ -292,7 +292,7 @@ final class WatchCallTest {
 
     private void backUp(Path directory) throws Exception {
         try (BackupDirectory backup = BackupDirectory.open(directory);
-                BackupSource source = new BackupSource(console.store.image(), backup.held())) {
+                BackupSource source = new BackupSource(console.store.core().image(), backup.held())) {
             for (Optional<BackupPart> part = source.next(); part.isPresent(); part = source.next()) {
                 backup.accept(part.get());
             }

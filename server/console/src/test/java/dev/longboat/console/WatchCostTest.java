@@ -9,7 +9,7 @@ import dev.longboat.api.WatchQuery;
 import dev.longboat.api.internal.PinnedBatch;
 import dev.longboat.calls.CallStatistics;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.engine.StoreWatch;
+import dev.longboat.engine.internal.core.StoreWatch;
 import dev.longboat.testkit.SimDisk;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -88,8 +88,9 @@ final class WatchCostTest {
         try (JoinedWatch many = JoinedWatch.open(
                 console.access.withoutCredentials(), ranges, 2, PrefixHorizons.NONE, page.connectionBudget())) {
             assertThat(many.next()).isPresent();
-            try (StoreWatch other =
-                            console.store.watch(WatchQuery.of(KeyRange.all()).from(2));
+            try (StoreWatch other = console.store
+                            .core()
+                            .watch(WatchQuery.of(KeyRange.all()).from(2));
                     PinnedBatch batch = other.poll()) {
                 assertThat(batch.events()).hasSizeGreaterThan(15);
             }

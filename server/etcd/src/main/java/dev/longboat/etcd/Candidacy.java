@@ -25,7 +25,7 @@ import dev.longboat.calls.RefusedException;
 import dev.longboat.calls.Reply;
 import dev.longboat.calls.Responder;
 import dev.longboat.calls.Writing;
-import dev.longboat.engine.StoreWatch;
+import dev.longboat.engine.internal.core.StoreWatch;
 import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;

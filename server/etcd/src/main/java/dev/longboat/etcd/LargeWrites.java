@@ -1,9 +1,9 @@
 package dev.longboat.etcd;
 
 import dev.longboat.access.GuardedStore;
-import dev.longboat.api.Deleted;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.View;
+import dev.longboat.api.internal.Deleted;
 import dev.longboat.calls.CallStatistics;
 import dev.longboat.calls.OneByOne;
 import dev.longboat.calls.ReaderPool;

@@ -2,7 +2,7 @@ package dev.longboat.etcd;
 
 import dev.longboat.access.Alarms;
 import dev.longboat.access.Principal;
-import dev.longboat.api.SpaceAlarm;
+import dev.longboat.api.SpaceStatistics;
 import dev.longboat.api.StoreStatistics;
 import dev.longboat.calls.CallResources;
 import dev.longboat.calls.KeysHash;
@@ -114,7 +114,7 @@ final class MaintenanceService implements BindableService {
         } else {
             status.setLeader(Long.parseUnsignedLong(node.getLeaderId(), 16));
         }
-        if (store.space().alarm() != SpaceAlarm.NONE) {
+        if (store.space().alarm() != SpaceStatistics.Alarm.NONE) {
             status.addErrors("memberID:" + Long.toUnsignedString(header.getMemberId()) + " alarm:NOSPACE ");
         }
         RaisedAlarms.of(resources.access().alarms())
@@ -163,7 +163,7 @@ final class MaintenanceService implements BindableService {
     /// @param wanted the kind of alarms to list; `NONE` for all
     private AlarmResponse alarms(ClusterStatus status, AlarmType wanted) {
         AlarmResponse.Builder alarms = AlarmResponse.newBuilder().setHeader(header());
-        boolean isFullHere = local.statistics().get().space().alarm() != SpaceAlarm.NONE;
+        boolean isFullHere = local.statistics().get().space().alarm() != SpaceStatistics.Alarm.NONE;
         for (NodeState node : status.getNodesList()) {
             boolean isFull = node.getRole() == NodeState.Role.ALONE ? isFullHere : node.getFull();
             if (isFull && wanted != AlarmType.CORRUPT) {

@@ -10,7 +10,7 @@ import dev.longboat.api.WatchQuery;
 import dev.longboat.api.internal.PinnedBatch;
 import dev.longboat.calls.Limits;
 import dev.longboat.calls.Reply;
-import dev.longboat.engine.StoreWatch;
+import dev.longboat.engine.internal.core.StoreWatch;
 import dev.longboat.etcdproto.LeaderResponse;
 import dev.longboat.grpc.method.ReplySource;
 import java.util.Optional;

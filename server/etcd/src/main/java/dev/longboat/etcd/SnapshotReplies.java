@@ -2,7 +2,7 @@ package dev.longboat.etcd;
 
 import com.google.protobuf.UnsafeByteOperations;
 import dev.longboat.access.GuardedStore;
-import dev.longboat.backup.ArchiveSource;
+import dev.longboat.backup.internal.ArchiveSource;
 import dev.longboat.calls.Reply;
 import dev.longboat.disk.Clock;
 import dev.longboat.etcdproto.SnapshotResponse;

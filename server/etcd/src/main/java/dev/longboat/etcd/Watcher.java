@@ -7,7 +7,7 @@ import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
 import dev.longboat.api.internal.PinnedBatch;
 import dev.longboat.calls.ConnectionBudget;
-import dev.longboat.engine.StoreWatch;
+import dev.longboat.engine.internal.core.StoreWatch;
 import dev.longboat.etcd.metrics.SizeRefusals;
 import dev.longboat.etcdproto.Event;
 import dev.longboat.etcdproto.WatchCreateRequest;

@@ -12,7 +12,7 @@ import dev.longboat.calls.SingleServer;
 import dev.longboat.calls.StreamControl;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.engine.StorePorts;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.etcdproto.KVGrpc;
 import dev.longboat.grpc.method.GrpcSetup;
 import dev.longboat.testkit.SimClock;

@@ -12,8 +12,8 @@ import dev.longboat.api.Operation;
 import dev.longboat.api.RetentionRule;
 import dev.longboat.api.Transaction;
 import dev.longboat.calls.AnswerSender;
-import dev.longboat.engine.Caller;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.engine.internal.shared.Caller;
 import dev.longboat.etcdproto.Event;
 import dev.longboat.etcdproto.WatchCreateRequest;
 import dev.longboat.etcdproto.WatchResponse;
@@ -138,7 +138,7 @@ final class WatchTest {
     void compactedStart_isCreatedAndThenCanceled_butADeleteAtTheMarkIsSeen() {
         put("a", "1");
         long mark = commit(Operation.delete("a"));
-        etcd.store.compactAsync(mark, new Caller()).join();
+        etcd.store.core().compactAsync(mark, new Caller()).join();
 
         assertThat(call.create(key("a").setStartRevision(mark - 1)).getCanceled())
                 .isFalse();

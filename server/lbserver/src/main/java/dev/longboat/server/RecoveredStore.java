@@ -12,7 +12,7 @@ import dev.longboat.disk.Randomness;
 import dev.longboat.engine.Snapshot;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.engine.StorePorts;
+import dev.longboat.engine.internal.shared.StorePorts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.longboat.api.Key;
-import dev.longboat.backup.ObjectStore;
 import dev.longboat.backup.internal.BackupListing;
 import dev.longboat.backup.internal.IndexHeader;
+import dev.longboat.backup.internal.ObjectStore;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.disk.LinuxDisk;
 import dev.longboat.server.config.Setting;
@@ -147,6 +147,6 @@ final class BackedUpServersTest {
         RunningServer server = servers.start(settings);
 
         assertThat(server.store().statistics().leases()).isEqualTo(1);
-        assertThat(server.store().scrub().status().findings()).isEmpty();
+        assertThat(server.store().core().scrub().status().findings()).isEmpty();
     }
 }

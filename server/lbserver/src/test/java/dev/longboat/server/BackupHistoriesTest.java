@@ -10,19 +10,19 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Sweep;
-import dev.longboat.backup.BackupPart;
-import dev.longboat.backup.BackupRepository;
-import dev.longboat.backup.BackupSource;
-import dev.longboat.backup.FinishedBackup;
-import dev.longboat.backup.ObjectStore;
-import dev.longboat.backup.RepositoryUpload;
 import dev.longboat.backup.internal.BackupIndex;
 import dev.longboat.backup.internal.BackupListing;
+import dev.longboat.backup.internal.BackupPart;
+import dev.longboat.backup.internal.BackupRepository;
+import dev.longboat.backup.internal.BackupSource;
 import dev.longboat.backup.internal.BackupStatus;
+import dev.longboat.backup.internal.FinishedBackup;
 import dev.longboat.backup.internal.IndexCodec;
 import dev.longboat.backup.internal.IndexHeader;
 import dev.longboat.backup.internal.KeepPolicy;
 import dev.longboat.backup.internal.Lines;
+import dev.longboat.backup.internal.ObjectStore;
+import dev.longboat.backup.internal.RepositoryUpload;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
@@ -290,7 +290,7 @@ final class BackupHistoriesTest {
         RepositoryUpload upload =
                 new BackupRepository(place().openToWrite(NO_BUCKET)).upload(IndexHeader.MANUAL, Clock.system());
         try (Store store = open(name, key);
-                BackupSource source = new BackupSource(store.image(), upload.held())) {
+                BackupSource source = new BackupSource(store.core().image(), upload.held())) {
             for (Optional<BackupPart> part = source.next(); part.isPresent(); part = source.next()) {
                 upload.accept(part.get());
             }

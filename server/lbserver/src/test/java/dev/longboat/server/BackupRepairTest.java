@@ -6,22 +6,22 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.longboat.api.Key;
 import dev.longboat.api.StoreException;
 import dev.longboat.backup.BackupCatalogue;
-import dev.longboat.backup.BackupPart;
-import dev.longboat.backup.BackupRepository;
-import dev.longboat.backup.BackupSource;
-import dev.longboat.backup.FinishedBackup;
-import dev.longboat.backup.ObjectStore;
 import dev.longboat.backup.internal.BackupIndex;
 import dev.longboat.backup.internal.BackupListing;
+import dev.longboat.backup.internal.BackupPart;
+import dev.longboat.backup.internal.BackupRepository;
+import dev.longboat.backup.internal.BackupSource;
+import dev.longboat.backup.internal.FinishedBackup;
 import dev.longboat.backup.internal.IndexCodec;
 import dev.longboat.backup.internal.IndexHeader;
 import dev.longboat.backup.internal.KeepPolicy;
+import dev.longboat.backup.internal.ObjectStore;
 import dev.longboat.backup.internal.Piece;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.LinuxDisk;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.engine.StorePorts;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.s3.schedule.BackupOrigin;
 import dev.longboat.s3.schedule.BackupPolicy;
 import dev.longboat.s3.schedule.BackupRepair;
@@ -172,11 +172,11 @@ final class BackupRepairTest {
     }
 
     private void assertWhole() {
-        assertThat(store.scrub().status().findings()).isEmpty();
+        assertThat(store.core().scrub().status().findings()).isEmpty();
         model.forEach((key, value) ->
                 assertThat(store.get(Key.of(key)).orElseThrow().value().bytes()).isEqualTo(value));
-        store.scrub().start();
-        assertThat(store.scrub().status().findings()).isEmpty();
+        store.core().scrub().start();
+        assertThat(store.core().scrub().status().findings()).isEmpty();
         assertThat(disk.atRest().files()).noneMatch(file -> file.contains("scratch"));
     }
 
@@ -200,7 +200,7 @@ final class BackupRepairTest {
         long revision = store.revision();
         String file = files(directory).getFirst();
         damage(file, how);
-        store.scrub().start();
+        store.core().scrub().start();
         backUp();
 
         assertThat(repair()).containsExactly(file);
@@ -248,7 +248,7 @@ final class BackupRepairTest {
             assertThat(repairStopped()).containsExactly(file);
             start();
         } else {
-            store.scrub().start();
+            store.core().scrub().start();
             assertThat(repair()).containsExactly(file);
         }
         assertWhole();
@@ -346,7 +346,7 @@ final class BackupRepairTest {
     void outlook_saysToWait_untilNoBackupHasACopy() {
         write(60);
         damage(files("journal").getFirst(), "body");
-        store.scrub().start();
+        store.core().scrub().start();
 
         try (BackupRepair repair = BackupRepair.of(store, "data", Bucket::new, clock)) {
             assertThat(repair.outlook()).isEqualTo(BackupRepair.Outlook.PENDING);
@@ -406,7 +406,7 @@ final class BackupRepairTest {
         stop();
         start();
         String file = files("tables").getFirst();
-        try (BackupSource source = new BackupSource(store.image(), List.of())) {
+        try (BackupSource source = new BackupSource(store.core().image(), List.of())) {
             BackupPart part;
             do {
                 part = source.next().orElseThrow();
@@ -415,7 +415,7 @@ final class BackupRepairTest {
             damage(file, "body");
             assertThat(source.next()).containsInstanceOf(BackupPart.Chunk.class);
             if (isRepaired) {
-                store.scrub().start();
+                store.core().scrub().start();
                 assertThat(repair()).containsExactly(file);
             }
             assertThat(((BackupPart.FileEnd) source.next().orElseThrow()).damage())

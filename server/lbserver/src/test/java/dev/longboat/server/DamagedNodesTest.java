@@ -127,7 +127,7 @@ final class DamagedNodesTest {
 
         if (!hasMetDamage("n1")) { // On a busy machine, an election may have come before the writes.
             try {
-                node("n1").server().store().scrub().start();
+                node("n1").server().store().core().scrub().start();
             } catch (StoreClosedException _) {
                 // The repair is replacing the store just now.
             }
@@ -148,7 +148,7 @@ final class DamagedNodesTest {
                 SealedText.of("Longboat repairs\nformat 1\nvalues 0 files 0 stores 0\nseries 1000 until "
                         + System.currentTimeMillis() + "\n"));
         start("n1");
-        node("n1").server().store().scrub().start();
+        node("n1").server().store().core().scrub().start();
         await().until(() -> node("n1").member().here().getDamage().getSidelined());
         await().until(() -> status("n2").getTakesWrites());
 
@@ -176,7 +176,7 @@ final class DamagedNodesTest {
             rotTable(name);
         }
         start("n1", "n2", "n3");
-        NAMES.forEach(name -> node(name).server().store().scrub().start());
+        NAMES.forEach(name -> node(name).server().store().core().scrub().start());
 
         await().untilAsserted(() -> assertThat(status("n1").getNodesList())
                 .allMatch(node -> node.getReady() && node.getDamage().getState() == NodeDamage.State.NO_SOUND_STORE));
@@ -209,7 +209,7 @@ final class DamagedNodesTest {
         awaitHealthy();
         assertAllValuesAt(endpoint("n1"));
         await().ignoreExceptions().until(() -> !files("backups/backups", "").isEmpty());
-        assertThat(node("n1").server().store().scrub().status().bytesPerSecond())
+        assertThat(node("n1").server().store().core().scrub().status().bytesPerSecond())
                 .isEqualTo(3 << 20);
     }
 

@@ -11,7 +11,7 @@ import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.VacuumStatus;
-import dev.longboat.engine.StoreVerifier;
+import dev.longboat.engine.internal.inspect.StoreVerifier;
 import dev.longboat.etcdproto.DeleteRangeRequest;
 import dev.longboat.etcdproto.KVGrpc;
 import dev.longboat.etcdproto.LeaseTimeToLiveResponse;

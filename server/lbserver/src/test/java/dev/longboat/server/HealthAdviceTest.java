@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.longboat.api.Key;
-import dev.longboat.api.Keyspace;
+import dev.longboat.api.internal.Keyspace;
 import dev.longboat.engine.Store;
 import dev.longboat.proto.v1.ReportedCondition;
 import dev.longboat.server.config.Setting;

@@ -9,7 +9,6 @@ import dev.longboat.client.ClusterCalls.HealthCondition;
 import dev.longboat.client.Grant;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.Right;
 import dev.longboat.client.Role;
 import dev.longboat.server.config.Setting;
 import dev.longboat.server.health.HealthFinding;
@@ -42,7 +41,8 @@ final class HealthRightsTest {
                             new HealthFinding(ConditionType.BACKUP_OLD, "A secret bucket.", "Act."),
                             new HealthFinding(ConditionType.DAMAGE, "A secret key.", "Act.")));
             try (LongboatClient stranger = connect(server, "")) {
-                stranger.access().addRole(new Role("shop", List.of(new Grant(Right.READ, KeyRange.prefix("shop/")))));
+                stranger.access()
+                        .addRole(new Role("shop", List.of(new Grant(Grant.Right.READ, KeyRange.prefix("shop/")))));
                 stranger.access().addUser("root", Optional.of(PASSWORD), List.of("root"));
                 try (LongboatClient root = connect(
                         server,

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.longboat.access.Access;
 import dev.longboat.access.CertifiedUser;
 import dev.longboat.api.Key;
-import dev.longboat.api.Keyspace;
+import dev.longboat.api.internal.Keyspace;
 import dev.longboat.certs.Authority;
 import dev.longboat.certs.Certificates;
 import dev.longboat.client.LongboatClient;

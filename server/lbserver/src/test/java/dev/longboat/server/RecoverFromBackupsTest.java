@@ -4,16 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.Retention;
-import dev.longboat.backup.ObjectStore;
 import dev.longboat.backup.internal.KeepPolicy;
+import dev.longboat.backup.internal.ObjectStore;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.LinuxDisk;
 import dev.longboat.engine.RecoveryOptions;
 import dev.longboat.engine.SalvageLoss;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.engine.StorePorts;
 import dev.longboat.engine.StoreRecovery;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.s3.schedule.BackupOrigin;
 import dev.longboat.s3.schedule.BackupPolicy;
 import dev.longboat.s3.schedule.BackupSchedule;

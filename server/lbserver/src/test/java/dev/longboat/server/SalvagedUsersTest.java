@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import dev.longboat.api.KeyRange;
 import dev.longboat.client.Grant;
 import dev.longboat.client.LongboatClient;
-import dev.longboat.client.Right;
 import dev.longboat.client.Role;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
@@ -44,7 +43,8 @@ final class SalvagedUsersTest {
                     .createToken(Optional.of("ada"), "", Duration.ZERO)
                     .token();
             // A long value lies outside the tables, so its damage spares the other rows.
-            root.access().addRole(new Role("long", List.of(new Grant(Right.READ, KeyRange.prefix("z".repeat(900))))));
+            root.access()
+                    .addRole(new Role("long", List.of(new Grant(Grant.Right.READ, KeyRange.prefix("z".repeat(900))))));
         }
         assertThat(LostRows.salvage(folder.resolve("old"), "7a".repeat(900), folder.resolve("salvaged")))
                 .anyMatch(advice -> advice.contains(VERB));

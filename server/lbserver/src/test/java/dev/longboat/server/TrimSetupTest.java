@@ -8,7 +8,7 @@ import dev.longboat.api.RetentionRule;
 import dev.longboat.api.TrimSettings;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.engine.StorePorts;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.server.config.ConfigException;
 import dev.longboat.server.config.ConfigReading;
 import dev.longboat.server.config.Given;

@@ -1,7 +1,7 @@
 package dev.longboat.web;
 
 import com.sun.management.OperatingSystemMXBean;
-import dev.longboat.api.SpaceAlarm;
+import dev.longboat.api.SpaceStatistics;
 import dev.longboat.api.StoreStatistics;
 import dev.longboat.calls.ByteBudget;
 import dev.longboat.calls.CallResources;
@@ -202,7 +202,7 @@ public final class Metrics implements AutoCloseable {
                 "longboat.store.full",
                 "",
                 "1 while a full disk or the quota makes the store refuse new values",
-                s -> s.space().alarm() == SpaceAlarm.NONE ? 0 : 1);
+                s -> s.space().alarm() == SpaceStatistics.Alarm.NONE ? 0 : 1);
         gauge("longboat.history", "bytes", "of all journal segments: values, history, padding", s -> s.journalBytes());
         gauge("longboat.tables", "", "sorted tables", s -> s.tables());
         gauge("longboat.tables.size", "bytes", "of all sorted tables", s -> s.tableBytes());

@@ -9,7 +9,7 @@ import static org.awaitility.Awaitility.await;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.calls.Failure;
 import dev.longboat.calls.RefusedException;
-import dev.longboat.engine.Caller;
+import dev.longboat.engine.internal.shared.Caller;
 import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.testkit.HangTimeout;
 import java.io.ByteArrayInputStream;

@@ -3,11 +3,11 @@ package dev.longboat.access;
 import dev.longboat.api.Commit;
 import dev.longboat.api.Condition;
 import dev.longboat.api.KeyRange;
-import dev.longboat.api.Keyspace;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.api.Transaction;
+import dev.longboat.api.internal.Keyspace;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.Randomness;
 import dev.longboat.engine.Snapshot;
@@ -546,7 +546,7 @@ public final class Access implements Authenticator, AutoCloseable {
         return change(by, people -> {
             PeopleChange planned = plan.apply(people);
             if (!planned.isEmpty()) {
-                store.useEtcdSetup();
+                store.core().useEtcdSetup();
             }
             return planned;
         });

@@ -2,7 +2,7 @@ package dev.longboat.access;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
-import dev.longboat.api.Keyspace;
+import dev.longboat.api.internal.Keyspace;
 
 /// The keys under which a store keeps what is known about its users. All of them lie in the
 /// keyspace `ACCESS`. They are part of the format in `docs/formats/access.md`. Immutable.

@@ -10,9 +10,9 @@ import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
-import dev.longboat.engine.Caller;
 import dev.longboat.engine.Snapshot;
 import dev.longboat.engine.Store;
+import dev.longboat.engine.internal.shared.Caller;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -99,7 +99,8 @@ final class AuditRing {
                         new Operation.Put(
                                 key(number),
                                 NewValue.of(event.with("number", number).encode())));
-        return store.commitAsync(adding, caller)
+        return store.core()
+                .commitAsync(adding, caller)
                 .thenCompose(
                         commit -> commit.succeeded() ? CompletableFuture.completedFuture(commit) : addLater(event));
     }

@@ -1,21 +1,21 @@
 package dev.longboat.access;
 
-import dev.longboat.api.Activity;
 import dev.longboat.api.CorruptionException;
-import dev.longboat.api.EventCursor;
-import dev.longboat.api.EventSample;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
-import dev.longboat.api.LargeChange;
 import dev.longboat.api.Order;
-import dev.longboat.api.PartialCount;
 import dev.longboat.api.PrefixHorizons;
-import dev.longboat.api.SearchBudget;
 import dev.longboat.api.Tally;
 import dev.longboat.api.View;
+import dev.longboat.api.internal.Activity;
+import dev.longboat.api.internal.EventCursor;
+import dev.longboat.api.internal.EventSample;
+import dev.longboat.api.internal.LargeChange;
+import dev.longboat.api.internal.PartialCount;
+import dev.longboat.api.internal.SearchBudget;
 import dev.longboat.engine.Snapshot;
 import java.util.List;
 import java.util.Optional;

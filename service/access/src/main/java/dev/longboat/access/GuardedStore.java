@@ -1,46 +1,46 @@
 package dev.longboat.access;
 
 import dev.longboat.api.Commit;
-import dev.longboat.api.Conflict;
-import dev.longboat.api.Deleted;
 import dev.longboat.api.FileUse;
 import dev.longboat.api.Freshness;
-import dev.longboat.api.HeldKeys;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Lease;
-import dev.longboat.api.LeaseRights;
 import dev.longboat.api.LeaseStatus;
-import dev.longboat.api.Lookup;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
 import dev.longboat.api.PrefixHorizons;
-import dev.longboat.api.Rank;
 import dev.longboat.api.Revert;
 import dev.longboat.api.Reverted;
-import dev.longboat.api.ScrubStatus;
 import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.StoreSettings;
 import dev.longboat.api.StoreStatistics;
 import dev.longboat.api.Sweep;
-import dev.longboat.api.SweptBatch;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.Undone;
 import dev.longboat.api.View;
 import dev.longboat.api.WatchQuery;
-import dev.longboat.backup.Image;
-import dev.longboat.engine.Caller;
-import dev.longboat.engine.Conflicts;
-import dev.longboat.engine.Scrub;
+import dev.longboat.api.internal.Conflict;
+import dev.longboat.api.internal.Deleted;
+import dev.longboat.api.internal.HeldKeys;
+import dev.longboat.api.internal.LeaseRights;
+import dev.longboat.api.internal.Lookup;
+import dev.longboat.api.internal.Rank;
+import dev.longboat.api.internal.ScrubStatus;
+import dev.longboat.api.internal.SweptBatch;
+import dev.longboat.backup.internal.Image;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreClock;
 import dev.longboat.engine.StoreSpace;
-import dev.longboat.engine.StoreWatch;
 import dev.longboat.engine.Upload;
-import dev.longboat.engine.WriteId;
+import dev.longboat.engine.internal.core.Scrub;
+import dev.longboat.engine.internal.core.StoreWatch;
+import dev.longboat.engine.internal.core.WriteId;
+import dev.longboat.engine.internal.shared.Caller;
+import dev.longboat.engine.internal.site.Conflicts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -167,7 +167,7 @@ public final class GuardedStore {
         } catch (DeniedException e) {
             return CompletableFuture.failedFuture(e);
         }
-        CompletableFuture<Commit> done = store.commitAsync(admitted, caller);
+        CompletableFuture<Commit> done = store.core().commitAsync(admitted, caller);
         if (leaseRights.isSharedByKeys()) {
             done = sharedLeases().explained(transaction, done);
         }
@@ -176,13 +176,13 @@ public final class GuardedStore {
 
     /// See [WriteId#commit]. The transaction must remove no versions, because that is not noted.
     public CompletableFuture<Optional<Commit>> commitAsync(Transaction transaction, Caller caller, WriteId id) {
-        return id.commit(store, filter.passed(admitted(transaction)), caller);
+        return id.commit(store.core(), filter.passed(admitted(transaction)), caller);
     }
 
     /// See [WriteId#resolve]. A principal finds only its own writes, and only those that it could
     /// still make.
     public CompletableFuture<Optional<Commit>> resolve(Transaction transaction, WriteId id) {
-        return id.resolve(store, admitted(transaction));
+        return id.resolve(store.core(), admitted(transaction));
     }
 
     /// Notes if a transaction has removed versions, because no version is left to name its author.
@@ -258,25 +258,27 @@ public final class GuardedStore {
     /// future.
     public CompletableFuture<?> barrier() {
         try {
-            return store.isReplica() ? store.barrier().thenAccept(_ -> {}) : CompletableFuture.completedFuture(true);
+            return store.core().isReplica()
+                    ? store.barrier().thenAccept(_ -> {})
+                    : CompletableFuture.completedFuture(true);
         } catch (StoreClosedException e) {
             return CompletableFuture.failedFuture(e);
         }
     }
 
-    /// Like [#barrier()], but it is passed at once if the store [Store#canAnswer] by itself.
+    /// Like [#barrier()], but it is passed at once if the store can answer by itself.
     public CompletableFuture<?> barrier(View view, Freshness wanted) {
-        return store.canAnswer(view, wanted) ? CompletableFuture.completedFuture(true) : barrier();
+        return store.core().canAnswer(view, wanted) ? CompletableFuture.completedFuture(true) : barrier();
     }
 
     /// See [Store#isReplica].
     public boolean isReplica() {
-        return store.isReplica();
+        return store.core().isReplica();
     }
 
     /// See [Store#locally].
     public <T> T locally(Supplier<T> reads) {
-        return store.locally(reads);
+        return store.core().locally(reads);
     }
 
     /// See [Store#get(Key)].
@@ -298,7 +300,7 @@ public final class GuardedStore {
     /// See [Store#tryGet(Key, View, Freshness)].
     public Lookup tryGet(Key key, View view, Freshness wanted) {
         require(Right.READ, key);
-        return store.tryGet(key, view, wanted);
+        return store.core().tryGet(key, view, wanted);
     }
 
     /// See [Store#snapshot()].
@@ -315,7 +317,7 @@ public final class GuardedStore {
     /// See [Store#watch(WatchQuery, Runnable)].
     public StoreWatch watch(WatchQuery request, Runnable signal) {
         require(Right.READ, request.keys());
-        return store.watch(request, signal);
+        return store.core().watch(request, signal);
     }
 
     /// See [Store#sweepBatchAsync].
@@ -340,19 +342,19 @@ public final class GuardedStore {
         return store.foreseeBatch(range, sweep, keysMax);
     }
 
-    /// See [Store#deleteAll].
+    /// See `StoreCore.deleteAll`.
     public Deleted deleteAll(KeyRange keys) {
         require(Right.WRITE, keys);
         filter.check(new Operation.Delete(keys));
-        return store.deleteAll(keys, principal.name());
+        return store.core().deleteAll(keys, principal.name());
     }
 
-    /// See [Store#commitLarge]. This node must have the revision `seen`.
+    /// See `StoreCore.commitLarge`. This node must have the revision `seen`.
     public long commitLarge(List<Operation> writes, List<KeyRange> read, long seen) {
         read.forEach(this::requireReading);
         new GuardedStore(store, principal, filter, notes).requireAllowed(new Transaction(List.of(), writes, List.of()));
         writes.forEach(filter::check);
-        return store.commitLarge(writes, read, seen, principal.name());
+        return store.core().commitLarge(writes, read, seen, principal.name());
     }
 
     /// See [Store#revert(Revert, String)].
@@ -385,22 +387,22 @@ public final class GuardedStore {
     /// See [Store#trimToAsync(long, Caller)].
     public CompletableFuture<Void> trimToAsync(long revision, Caller caller) {
         requireOnAll(Right.ADMIN, "forget the past of the whole store");
-        return store.trimToAsync(revision, caller).whenComplete((_, failure) -> {
+        return store.core().trimToAsync(revision, caller).whenComplete((_, failure) -> {
             if (failure == null) {
                 notes.accept("trim", "the past before revision " + revision + " was forgotten");
             }
         });
     }
 
-    /// See [Store#compactAsync]. A [DeniedException] comes through the future too. It is not noted
-    /// in the audit trail, because it removes nothing and a note would take a revision.
+    /// See `StoreCore.compactAsync`. A [DeniedException] comes through the future too. It is not
+    /// noted in the audit trail, because it removes nothing and a note would take a revision.
     public CompletableFuture<Void> compactAsync(long revision, Caller caller) {
         try {
             requireOnAll(Right.ADMIN, "compact the history of the whole store");
         } catch (DeniedException e) {
             return CompletableFuture.failedFuture(e);
         }
-        return store.compactAsync(revision, caller);
+        return store.core().compactAsync(revision, caller);
     }
 
     /// See [Store#advanceRevision].
@@ -410,10 +412,10 @@ public final class GuardedStore {
         notes.accept("settings", "the revision was moved to at least " + revision);
     }
 
-    /// See [Store#compactedRevision]. It needs no right, because it only serves to refuse requests
-    /// that need one.
+    /// See `StoreCore.compactedRevision`. It needs no right, because it only serves to refuse
+    /// requests that need one.
     public long compactedRevision() {
-        return store.compactedRevision();
+        return store.core().compactedRevision();
     }
 
     /// See [Conflicts#visit]. Keys that the principal may not read are left out.
@@ -465,10 +467,10 @@ public final class GuardedStore {
         return store.upload(caller);
     }
 
-    /// See [Store#drawLease].
+    /// See `StoreCore.drawLease`.
     public long drawLease() {
         requireSomewhere(Right.WRITE);
-        return store.drawLease();
+        return store.core().drawLease();
     }
 
     /// Whether no lease has this id. Everybody who may grant leases can find this out anyway.
@@ -481,20 +483,20 @@ public final class GuardedStore {
     /// it may not have the lease yet. Never blocks.
     public boolean mayHaveLease(long id) {
         requireLease(id);
-        return store.isReplica() || store.lease(id).isPresent();
+        return store.core().isReplica() || store.lease(id).isPresent();
     }
 
-    /// See [Store#renewAsync]. If this node does not have the lease yet, the leader checks whose it
-    /// is.
+    /// See `StoreCore.renewAsync`. If this node does not have the lease yet, the leader checks
+    /// whose it is.
     public CompletableFuture<Optional<Duration>> renewAsync(long lease) {
         requireLease(lease);
-        return store.renewAsync(lease, leaseRights);
+        return store.core().renewAsync(lease, leaseRights);
     }
 
     /// Returns the state of a lease as the leader knows it; empty when there is no such lease.
     public CompletableFuture<Optional<LeaseStatus>> leaseAsync(long id) {
         requireLease(id);
-        return store.leasesAsync(id - 1, 1).thenApply(page -> {
+        return store.core().leasesAsync(id - 1, 1).thenApply(page -> {
             Optional<LeaseStatus> found =
                     page.stream().filter(each -> each.lease().id() == id).findAny();
             found.ifPresent(this::requireUse);
@@ -502,14 +504,14 @@ public final class GuardedStore {
         });
     }
 
-    /// See [Store#leasesAsync], for which this waits. Leases that the principal may not use are
+    /// See `StoreCore.leasesAsync`, for which this waits. Leases that the principal may not use are
     /// left out.
     public List<LeaseStatus> leases(long after, int limit) {
         requireSomewhere(Right.READ);
         return new LeasePages(store, principal, leaseRights).leases(after, limit);
     }
 
-    /// See [Store#heldKeys]. Keys that the principal may not read are left out.
+    /// See `StoreCore.heldKeys`. Keys that the principal may not read are left out.
     public HeldKeys heldKeys(Lease lease, byte[] after, int keysMax) {
         requireLease(lease.id());
         return new LeasePages(store, principal, leaseRights).heldKeys(lease, after, keysMax);
@@ -566,13 +568,13 @@ public final class GuardedStore {
     /// Tells how the search for damage stands. See [Scrub#status].
     public ScrubStatus scrubStatus() {
         requireReadingAll();
-        return store.scrub().status();
+        return store.core().scrub().status();
     }
 
     /// See [Store#scrub].
     public Scrub scrub() {
         requireOnAll(Right.ADMIN, "search the store for damage");
-        return store.scrub();
+        return store.core().scrub();
     }
 
     /// See [Store#space].
@@ -581,10 +583,10 @@ public final class GuardedStore {
         return store.space();
     }
 
-    /// See [Store#image].
+    /// See `StoreCore.image`.
     public Image image() {
         requireOnAll(Right.ADMIN, "copy the whole store");
         notes.accept("backup", "of the whole store");
-        return store.image();
+        return store.core().image();
     }
 }

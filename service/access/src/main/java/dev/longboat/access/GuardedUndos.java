@@ -2,11 +2,11 @@ package dev.longboat.access;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
-import dev.longboat.api.Keyspace;
 import dev.longboat.api.Revisions;
 import dev.longboat.api.Undo;
-import dev.longboat.api.UndoBatch;
 import dev.longboat.api.Undone;
+import dev.longboat.api.internal.Keyspace;
+import dev.longboat.api.internal.UndoBatch;
 import dev.longboat.engine.Store;
 import java.util.function.ObjLongConsumer;
 
@@ -36,10 +36,10 @@ public final class GuardedUndos {
         return store.undo(undo, principal.name());
     }
 
-    /// See [Store#undoBatch].
+    /// See `StoreCore.undoBatch`.
     public UndoBatch batch(Undo undo) {
         require(Right.WRITE, undo);
-        return store.undoBatch(undo, principal.name());
+        return store.core().undoBatch(undo, principal.name());
     }
 
     /// See [Store#foreseeUndo].
@@ -51,16 +51,16 @@ public final class GuardedUndos {
     Undone undo(long revision) {
         guard.requireSomewhere(Right.WRITE);
         int rowsMax = principal.rights().allowOnAll(Right.WRITE) ? Integer.MAX_VALUE : ROWS_MAX;
-        return store.undo(
-                revision, principal.name(), key -> require(Right.WRITE, Revisions.of(revision), key), rowsMax);
+        return store.core()
+                .undo(revision, principal.name(), key -> require(Right.WRITE, Revisions.of(revision), key), rowsMax);
     }
 
     private void require(Right right, Undo undo) {
         guard.requireSomewhere(right);
         if (!principal.rights().allow(right, undo.keys())) {
-            store.forEachUndoKey(undo, ROWS_MAX, key -> require(right, undo.revisions(), key));
+            store.core().forEachUndoKey(undo, ROWS_MAX, key -> require(right, undo.revisions(), key));
         } else if (right == Right.WRITE && filter.refuses(undo.keys())) {
-            store.forEachUndoKey(undo, Long.MAX_VALUE, key -> filter.check(KeyRange.only(key)));
+            store.core().forEachUndoKey(undo, Long.MAX_VALUE, key -> filter.check(KeyRange.only(key)));
         }
     }
 

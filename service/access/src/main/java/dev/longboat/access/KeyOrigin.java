@@ -1,9 +1,9 @@
 package dev.longboat.access;
 
 import dev.longboat.api.Key;
-import dev.longboat.api.Update;
-import dev.longboat.engine.SiteStore;
+import dev.longboat.api.internal.Update;
 import dev.longboat.engine.Store;
+import dev.longboat.engine.internal.site.SiteStore;
 import java.util.Optional;
 
 /// What sites have to do with a key. Immutable.

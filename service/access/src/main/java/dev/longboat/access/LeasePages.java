@@ -1,10 +1,10 @@
 package dev.longboat.access;
 
-import dev.longboat.api.HeldKeys;
 import dev.longboat.api.Key;
 import dev.longboat.api.Lease;
-import dev.longboat.api.LeaseRights;
 import dev.longboat.api.LeaseStatus;
+import dev.longboat.api.internal.HeldKeys;
+import dev.longboat.api.internal.LeaseRights;
 import dev.longboat.engine.Store;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,11 +16,12 @@ record LeasePages(Store store, Principal principal, LeaseRights leaseRights) {
 
     List<LeaseStatus> leases(long after, int limit) {
         if (principal.rights().allowOnAll(Right.ADMIN)) {
-            return store.leasesAsync(after, limit).join();
+            return store.core().leasesAsync(after, limit).join();
         }
         List<LeaseStatus> usable = new ArrayList<>();
         for (long last = after; usable.size() < limit; ) {
-            List<LeaseStatus> page = store.leasesAsync(last, LEASES_AT_ONCE).join();
+            List<LeaseStatus> page =
+                    store.core().leasesAsync(last, LEASES_AT_ONCE).join();
             page.stream()
                     .filter(each -> leaseRights.mayUse(each.lease()))
                     .limit(limit - usable.size())
@@ -34,10 +35,10 @@ record LeasePages(Store store, Principal principal, LeaseRights leaseRights) {
     }
 
     HeldKeys heldKeys(Lease lease, byte[] after, int keysMax) {
-        HeldKeys page = store.heldKeys(lease, after, keysMax);
+        HeldKeys page = store.core().heldKeys(lease, after, keysMax);
         List<Key> readable = readable(page);
         while (readable.isEmpty() && page.more()) {
-            page = store.heldKeys(lease, page.keys().getLast().bytes(), keysMax);
+            page = store.core().heldKeys(lease, page.keys().getLast().bytes(), keysMax);
             readable = readable(page);
         }
         return new HeldKeys(readable, page.more());

@@ -1,7 +1,7 @@
 package dev.longboat.access;
 
 import dev.longboat.api.KeyRange;
-import dev.longboat.api.LeaseRights;
+import dev.longboat.api.internal.LeaseRights;
 
 /// Who makes a request, and what he may do. Immutable.
 ///

@@ -51,7 +51,7 @@ final class Recency implements AutoCloseable {
     Recency(Store store, Clock clock, Runnable whenPassed) {
         this.store = store;
         this.clock = clock;
-        this.isReplica = store.isReplica();
+        this.isReplica = store.core().isReplica();
         this.whenPassed = whenPassed;
     }
 

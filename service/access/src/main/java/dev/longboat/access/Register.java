@@ -13,7 +13,7 @@ import dev.longboat.api.internal.PinnedBatch;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.Snapshot;
 import dev.longboat.engine.Store;
-import dev.longboat.engine.StoreWatch;
+import dev.longboat.engine.internal.core.StoreWatch;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,7 +68,7 @@ final class Register implements AutoCloseable {
         this.reading = reading;
         this.trail = trail;
         this.recency = new Recency(store, clock, driver::wake);
-        this.isBehind = store.isReplica(); // What it has before its first barrier may lack rows.
+        this.isBehind = store.core().isReplica(); // What it has before its first barrier may lack rows.
         Start start = start();
         this.known = start.known();
         this.revision = start.revision();
@@ -101,7 +101,8 @@ final class Register implements AutoCloseable {
     }
 
     private StoreWatch watch(long after) {
-        return store.locally(() -> store.watch(WatchQuery.of(AccessKeys.WHO).from(after + 1), driver::wake));
+        return store.core()
+                .locally(() -> store.core().watch(WatchQuery.of(AccessKeys.WHO).from(after + 1), driver::wake));
     }
 
     /// Reads everything. Tokens that are still good stay so meanwhile.
@@ -179,7 +180,7 @@ final class Register implements AutoCloseable {
 
     /// Waits until everything is known that any node has acknowledged.
     void catchUp() {
-        if (store.isReplica()) {
+        if (store.core().isReplica()) {
             try (Snapshot current = store.snapshot()) {
                 reach(current.revision());
             }
@@ -222,7 +223,7 @@ final class Register implements AutoCloseable {
     /// @return whether everything is known that can be known now
     private boolean follow(boolean isRetry) {
         Optional<Recency.Barrier> passed = recency.passed();
-        if (passed.isEmpty() && store.isReplica()) {
+        if (passed.isEmpty() && store.core().isReplica()) {
             return true;
         }
         boolean isKnown = follow(isRetry, passed.map(Recency.Barrier::revision).orElse(0L));
@@ -246,7 +247,7 @@ final class Register implements AutoCloseable {
         }
         isBehind = true;
         StoreWatch following = watch;
-        try (PinnedBatch batch = store.locally(following::poll)) {
+        try (PinnedBatch batch = store.core().locally(following::poll)) {
             boolean peopleChanged = false;
             for (WatchEvent event : batch.events()) {
                 if (!AccessKeys.TOKENS.contains(event.key())) {

@@ -1,9 +1,9 @@
 package dev.longboat.access;
 
-import dev.longboat.api.HeldKeys;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.LeaseStatus;
 import dev.longboat.api.Operation;
+import dev.longboat.api.internal.HeldKeys;
 import dev.longboat.engine.Store;
 import java.util.Optional;
 
@@ -42,7 +42,7 @@ record RightsCheck(Store store, GuardedStore guarded, boolean sharesLeases) impl
         byte[] after = {};
         int left = Operation.Revoke.KEYS_MAX;
         while (left > 0) {
-            HeldKeys page = store.heldKeys(found.get().lease(), after, left);
+            HeldKeys page = store.core().heldKeys(found.get().lease(), after, left);
             page.keys().forEach(key -> guarded.require(Right.WRITE, key));
             after = page.more() ? page.keys().getLast().bytes() : after;
             left = page.more() ? left - page.keys().size() : 0;

@@ -1,14 +1,14 @@
 package dev.longboat.access;
 
 import dev.longboat.api.Commit;
-import dev.longboat.api.HeldKeys;
 import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.Key;
 import dev.longboat.api.Lease;
-import dev.longboat.api.LeaseRights;
 import dev.longboat.api.LeaseStatus;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
+import dev.longboat.api.internal.HeldKeys;
+import dev.longboat.api.internal.LeaseRights;
 import dev.longboat.engine.Store;
 import java.time.Duration;
 import java.util.Optional;
@@ -35,20 +35,20 @@ public final class SharedLeases {
         this.own = own;
     }
 
-    /// See [Store#renewAsync].
+    /// See `StoreCore.renewAsync`.
     ///
     /// @param readers looks at the keys, which may wait for the disk
     public CompletableFuture<Optional<Duration>> renew(long id, Executor readers) {
         if (own.usesAll()
                 || store.lease(id).filter(found -> own.mayUse(found.lease())).isPresent()) {
-            return store.renewAsync(id, own);
+            return store.core().renewAsync(id, own);
         }
         return guarded.barrier()
                 .thenComposeAsync(
                         _ -> store.lease(id)
                                 .map(found -> {
                                     require(Right.WRITE, found.lease());
-                                    return store.renewAsync(id, LeaseRights.ALL);
+                                    return store.core().renewAsync(id, LeaseRights.ALL);
                                 })
                                 .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty())),
                         readers);
@@ -58,7 +58,7 @@ public final class SharedLeases {
     ///
     /// @param readers as for [#renew]
     public CompletableFuture<Optional<LeaseStatus>> status(long id, Executor readers) {
-        return store.leasesAsync(id - 1, 1).thenCompose(page -> {
+        return store.core().leasesAsync(id - 1, 1).thenCompose(page -> {
             Optional<LeaseStatus> found =
                     page.stream().filter(each -> each.lease().id() == id).findAny();
             if (found.isEmpty() || own.mayUse(found.get().lease())) {
@@ -85,7 +85,7 @@ public final class SharedLeases {
                 throw denied(lease.id());
             }
         };
-        if (!own.mayUse(lease) && store.locally(() -> visit(lease, check)) == 0) {
+        if (!own.mayUse(lease) && store.core().locally(() -> visit(lease, check)) == 0) {
             throw denied(lease.id());
         }
     }
@@ -95,7 +95,7 @@ public final class SharedLeases {
         long count = 0;
         byte[] after = {};
         while (true) {
-            HeldKeys page = store.heldKeys(lease, after, PAGE_KEYS);
+            HeldKeys page = store.core().heldKeys(lease, after, PAGE_KEYS);
             page.keys().forEach(visitor);
             count += page.keys().size();
             if (!page.more()) {

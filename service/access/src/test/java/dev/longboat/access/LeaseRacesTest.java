@@ -9,10 +9,10 @@ import dev.longboat.api.Key;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
-import dev.longboat.engine.Caller;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.engine.StorePorts;
+import dev.longboat.engine.internal.shared.Caller;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.CallKind;
 import dev.longboat.testkit.Fault;
 import dev.longboat.testkit.FaultEffect;
@@ -61,7 +61,7 @@ final class LeaseRacesTest {
     @Test
     void foreignLeaseThatIsNotDurableYet_canNeitherBeUsedNorRevoked() {
         holdTheDisk();
-        var _ = store.commitAsync(put("lock", TTL_MILLIS).by("eva"), inOrder);
+        var _ = store.core().commitAsync(put("lock", TTL_MILLIS).by("eva"), inOrder);
         CompletableFuture<Commit> attached = mia.commitAsync(put("mia/1", 0), inOrder);
         CompletableFuture<Commit> revoked = mia.commitAsync(REVOCATION, inOrder);
         released.complete(true);

@@ -3,7 +3,6 @@ package dev.longboat.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.longboat.api.HeldKeys;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyRange;
@@ -12,14 +11,15 @@ import dev.longboat.api.LeaseStatus;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Revert;
-import dev.longboat.api.ScrubStatus;
 import dev.longboat.api.StoreSettings;
 import dev.longboat.api.Sweep;
 import dev.longboat.api.Transaction;
-import dev.longboat.engine.Caller;
+import dev.longboat.api.internal.HeldKeys;
+import dev.longboat.api.internal.ScrubStatus;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.engine.StorePorts;
+import dev.longboat.engine.internal.shared.Caller;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
@@ -65,10 +65,10 @@ final class MatrixTest {
         return new State(
                 store.revision(),
                 store.oldestRevision(),
-                store.compactedRevision(),
+                store.core().compactedRevision(),
                 store.leases(0, 100),
                 store.settings(),
-                store.scrub().status());
+                store.core().scrub().status());
     }
 
     private static List<GrantedSpans> roles() {

@@ -1,11 +1,11 @@
 package dev.longboat.calls;
 
 import dev.longboat.access.GuardedStore;
-import dev.longboat.api.Conflict;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyVersion;
-import dev.longboat.api.Rank;
+import dev.longboat.api.internal.Conflict;
+import dev.longboat.api.internal.Rank;
 import dev.longboat.proto.v1.BringBackRequest;
 import dev.longboat.proto.v1.BroughtBack;
 import dev.longboat.proto.v1.ErrorReason;

@@ -1,6 +1,6 @@
 package dev.longboat.calls;
 
-import dev.longboat.engine.Caller;
+import dev.longboat.engine.internal.shared.Caller;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 

@@ -1,6 +1,6 @@
 package dev.longboat.calls;
 
-import dev.longboat.api.ScrubFinding;
+import dev.longboat.api.internal.ScrubFinding;
 import dev.longboat.proto.v1.ClusterChange;
 import dev.longboat.proto.v1.ClusterChanged;
 import dev.longboat.proto.v1.ClusterStatus;

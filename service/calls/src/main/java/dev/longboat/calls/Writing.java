@@ -2,7 +2,7 @@ package dev.longboat.calls;
 
 import dev.longboat.api.Commit;
 import dev.longboat.api.Transaction;
-import dev.longboat.engine.Caller;
+import dev.longboat.engine.internal.shared.Caller;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;

@@ -1,9 +1,9 @@
 package dev.longboat.s3;
 
 import dev.longboat.api.BackupException;
-import dev.longboat.backup.ObjectStore;
 import dev.longboat.backup.internal.BackupIndex;
 import dev.longboat.backup.internal.IndexCodec;
+import dev.longboat.backup.internal.ObjectStore;
 import dev.longboat.backup.internal.Piece;
 import dev.longboat.disk.DamagedFileException;
 import java.io.IOException;

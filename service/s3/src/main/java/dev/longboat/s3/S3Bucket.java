@@ -1,6 +1,6 @@
 package dev.longboat.s3;
 
-import dev.longboat.backup.ObjectStore;
+import dev.longboat.backup.internal.ObjectStore;
 import dev.longboat.backup.internal.ShutdownLogger;
 import dev.longboat.disk.Clock;
 import java.io.ByteArrayInputStream;

@@ -1,7 +1,7 @@
 package dev.longboat.s3;
 
-import dev.longboat.backup.ObjectStore;
 import dev.longboat.backup.internal.BackupIndex;
+import dev.longboat.backup.internal.ObjectStore;
 import dev.longboat.disk.LockedException;
 import java.io.IOException;
 import java.util.SortedMap;

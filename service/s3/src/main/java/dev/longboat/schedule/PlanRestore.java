@@ -2,10 +2,10 @@ package dev.longboat.schedule;
 
 import dev.longboat.api.BackupException;
 import dev.longboat.backup.BackupCatalogue;
-import dev.longboat.backup.FinishedBackup;
-import dev.longboat.backup.ObjectStore;
 import dev.longboat.backup.Restored;
 import dev.longboat.backup.internal.BackupListing;
+import dev.longboat.backup.internal.FinishedBackup;
+import dev.longboat.backup.internal.ObjectStore;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.FileErrors;
 import dev.longboat.engine.StoreRestore;

@@ -10,7 +10,7 @@ import dev.longboat.disk.Clock;
 import dev.longboat.disk.DataDirectory;
 import dev.longboat.disk.FileErrors;
 import dev.longboat.engine.Store;
-import dev.longboat.engine.StoreImages;
+import dev.longboat.engine.internal.core.StoreImages;
 import dev.longboat.s3.BackupKey;
 import dev.longboat.s3.schedule.BackupDriver;
 import dev.longboat.s3.schedule.BackupLog;
@@ -56,11 +56,11 @@ public final class ScheduledBackups implements AutoCloseable {
     /// @throws IllegalStateException when the store has scheduled backups already
     /// @throws BackupException when the key file cannot be used
     public static ScheduledBackups start(Store store, BackupPlan plan) {
-        if (store.isReplica()) {
+        if (store.core().isReplica()) {
             throw new IllegalArgumentException(
                     "a node of an embedded cluster has no scheduled backups: call Store.backup");
         }
-        ScheduleSlot slot = new StoreImages(store).unwrap(ScheduleSlot.class);
+        ScheduleSlot slot = new StoreImages(store.core()).unwrap(ScheduleSlot.class);
         Path data = slot.directory()
                 .orElseThrow(() -> new IllegalArgumentException(
                         "a store in memory has no scheduled backups: open one in a directory"));
@@ -186,7 +186,7 @@ public final class ScheduledBackups implements AutoCloseable {
 
         Run(Store store, Path data, BackupPlan plan) {
             this.store = store;
-            this.lastWrite = new StoreImages(store).unwrap(LastWrite.class);
+            this.lastWrite = new StoreImages(store.core()).unwrap(LastWrite.class);
             this.timeout = plan.onClose;
             this.driver = new BackupDriver(
                     new BackupOrigin.OfServer(store, data), data, plan.location(), plan.s3, plan.policy, status::set);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.api.Key;
-import dev.longboat.backup.ObjectStore;
+import dev.longboat.backup.internal.ObjectStore;
 import dev.longboat.disk.Disk;
 import java.io.IOException;
 import java.net.URI;

@@ -7,16 +7,16 @@ import dev.longboat.api.CorruptionException;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Retention;
 import dev.longboat.api.Sweep;
-import dev.longboat.backup.BackupPart;
-import dev.longboat.backup.BackupRepository;
-import dev.longboat.backup.BackupSource;
-import dev.longboat.backup.FinishedBackup;
-import dev.longboat.backup.ObjectStore;
-import dev.longboat.backup.RepositoryUpload;
+import dev.longboat.backup.internal.BackupPart;
+import dev.longboat.backup.internal.BackupRepository;
+import dev.longboat.backup.internal.BackupSource;
+import dev.longboat.backup.internal.FinishedBackup;
+import dev.longboat.backup.internal.ObjectStore;
+import dev.longboat.backup.internal.RepositoryUpload;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.engine.StorePorts;
 import dev.longboat.engine.StoreRestore;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
@@ -48,7 +48,7 @@ final class BackupReaderTest {
 
     private void backUp() throws IOException {
         RepositoryUpload upload = new BackupRepository(objects).upload("test", clock);
-        try (BackupSource source = new BackupSource(store.image(), upload.held())) {
+        try (BackupSource source = new BackupSource(store.core().image(), upload.held())) {
             for (Optional<BackupPart> part = source.next(); part.isPresent(); part = source.next()) {
                 upload.accept(part.get());
             }

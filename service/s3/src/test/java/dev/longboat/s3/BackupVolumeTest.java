@@ -3,8 +3,8 @@ package dev.longboat.s3;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.longboat.backup.ObjectStore;
 import dev.longboat.backup.internal.BackupListing;
+import dev.longboat.backup.internal.ObjectStore;
 import dev.longboat.testkit.SimDisk;
 import java.io.IOException;
 import java.nio.file.Files;

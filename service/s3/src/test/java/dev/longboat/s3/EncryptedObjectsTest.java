@@ -3,9 +3,9 @@ package dev.longboat.s3;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.longboat.backup.ObjectStore;
 import dev.longboat.backup.internal.BackupListing;
 import dev.longboat.backup.internal.IndexCodec;
+import dev.longboat.backup.internal.ObjectStore;
 import dev.longboat.backup.internal.Piece;
 import dev.longboat.disk.SealedText;
 import dev.longboat.testkit.SimDisk;

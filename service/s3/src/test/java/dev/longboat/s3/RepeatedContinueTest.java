@@ -3,7 +3,7 @@ package dev.longboat.s3;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longboat.backup.ObjectStore;
+import dev.longboat.backup.internal.ObjectStore;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

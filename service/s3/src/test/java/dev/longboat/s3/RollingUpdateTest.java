@@ -3,11 +3,11 @@ package dev.longboat.s3;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.longboat.backup.ObjectStore;
 import dev.longboat.backup.internal.BackupIndex;
 import dev.longboat.backup.internal.BackupListing;
 import dev.longboat.backup.internal.IndexCodec;
 import dev.longboat.backup.internal.IndexHeader;
+import dev.longboat.backup.internal.ObjectStore;
 import dev.longboat.concurrent.Codec;
 import dev.longboat.concurrent.JobQueue;
 import dev.longboat.engine.Store;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.api.Key;
-import dev.longboat.backup.BackupPart;
-import dev.longboat.backup.BackupRepository;
-import dev.longboat.backup.BackupSource;
-import dev.longboat.backup.FinishedBackup;
-import dev.longboat.backup.ObjectStore;
-import dev.longboat.backup.RepositoryUpload;
+import dev.longboat.backup.internal.BackupPart;
+import dev.longboat.backup.internal.BackupRepository;
+import dev.longboat.backup.internal.BackupSource;
+import dev.longboat.backup.internal.FinishedBackup;
+import dev.longboat.backup.internal.ObjectStore;
+import dev.longboat.backup.internal.RepositoryUpload;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
@@ -156,7 +156,7 @@ final class S3BucketTest {
 
     private static void backUp(Store store, ObjectStore objects) throws IOException {
         RepositoryUpload upload = new BackupRepository(objects).upload("test", Clock.system());
-        try (BackupSource source = new BackupSource(store.image(), upload.held())) {
+        try (BackupSource source = new BackupSource(store.core().image(), upload.held())) {
             for (Optional<BackupPart> part = source.next(); part.isPresent(); part = source.next()) {
                 upload.accept(part.get());
             }

@@ -1,9 +1,9 @@
 package dev.longboat.survey;
 
-import dev.longboat.api.Activity;
-import dev.longboat.api.EventSample;
 import dev.longboat.api.KeyEvent;
-import dev.longboat.api.LargeChange;
+import dev.longboat.api.internal.Activity;
+import dev.longboat.api.internal.EventSample;
+import dev.longboat.api.internal.LargeChange;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

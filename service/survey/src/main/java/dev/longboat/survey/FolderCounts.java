@@ -3,8 +3,8 @@ package dev.longboat.survey;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
-import dev.longboat.api.SearchBudget;
 import dev.longboat.api.Tally;
+import dev.longboat.api.internal.SearchBudget;
 import java.util.List;
 
 /// Counts what is in folders, and how much of it is different now. Its work for one page is

@@ -1,10 +1,10 @@
 package dev.longboat.survey;
 
-import dev.longboat.api.EventCursor;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyRange;
-import dev.longboat.engine.Cancellation;
+import dev.longboat.api.internal.EventCursor;
+import dev.longboat.engine.internal.shared.Cancellation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package dev.longboat.survey;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyRange;
-import dev.longboat.api.LargeChange;
+import dev.longboat.api.internal.LargeChange;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashSet;

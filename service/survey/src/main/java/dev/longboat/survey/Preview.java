@@ -5,7 +5,7 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.Revert;
 import dev.longboat.api.Reverted;
-import dev.longboat.engine.Cancellation;
+import dev.longboat.engine.internal.shared.Cancellation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

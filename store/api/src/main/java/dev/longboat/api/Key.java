@@ -1,10 +1,12 @@
 package dev.longboat.api;
 
+import dev.longboat.api.internal.Keyspace;
 import dev.longboat.api.internal.Utf8;
 import dev.longboat.api.internal.ValueContent;
 import java.util.Arrays;
 
-/// A key: 1 to 65,535 bytes in a [Keyspace], ordered as unsigned bytes. Immutable.
+/// A key: 1 to 65,535 bytes, ordered as unsigned bytes. Immutable.
+@SuppressWarnings("exports") // The hidden members name internal types.
 public final class Key implements Comparable<Key> {
     /// The longest key, in bytes.
     public static final int BYTES_MAX = 65_535;
@@ -38,6 +40,7 @@ public final class Key implements Comparable<Key> {
     /// Returns the key of a keyspace whose bytes are this text in UTF-8.
     ///
     /// @throws InvalidRequestException as for [#of(String)]
+    /// @hidden
     public static Key of(Keyspace space, String text) {
         return of(space, Utf8.encode(text));
     }
@@ -56,6 +59,8 @@ public final class Key implements Comparable<Key> {
 
     /// Returns the key that a store holds in this form. The array is not copied or checked, and
     /// must not be changed any more.
+    ///
+    /// @hidden
     public static Key ofStored(byte[] stored) {
         return new Key(stored);
     }
@@ -70,11 +75,15 @@ public final class Key implements Comparable<Key> {
 
     /// The form in which a store holds the key: the byte of its keyspace, and behind it the bytes
     /// of the key. This is the key's own array, which must not be changed.
+    ///
+    /// @hidden
     public byte[] stored() {
         return stored;
     }
 
     /// Whether the key lies in this keyspace.
+    ///
+    /// @hidden
     public boolean isIn(Keyspace space) {
         return stored[0] == space.id();
     }

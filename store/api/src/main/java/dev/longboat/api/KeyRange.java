@@ -1,5 +1,6 @@
 package dev.longboat.api;
 
+import dev.longboat.api.internal.Keyspace;
 import dev.longboat.api.internal.Utf8;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -8,11 +9,11 @@ import java.util.List;
 import java.util.Optional;
 
 /// The keys from `from` (inclusive) to `to` (exclusive), in unsigned byte order. A range whose `to`
-/// is not above its `from` holds no key. All keys of a range are in one [Keyspace], which is that
-/// of programs unless another one is named. Immutable.
+/// is not above its `from` holds no key. Immutable.
 ///
 /// An end or a prefix is cut off one byte beyond the length of the longest key. The range holds the
 /// same keys then, because no comparison with a key gets further.
+@SuppressWarnings("exports") // The hidden members name internal types.
 public final class KeyRange {
     private static final byte[] NOTHING = {};
 
@@ -28,6 +29,8 @@ public final class KeyRange {
 
     /// Returns the range with these ends, in the form in which a store holds keys. The arrays are
     /// not copied or checked, and must not be changed any more.
+    ///
+    /// @hidden
     public static KeyRange ofStored(byte[] from, byte[] to) {
         return new KeyRange(from, to);
     }
@@ -56,6 +59,8 @@ public final class KeyRange {
 
     /// Returns the range of the keys of a keyspace that begin with this text in UTF-8, or of all of
     /// its keys when the text is empty.
+    ///
+    /// @hidden
     public static KeyRange prefix(Keyspace space, String prefix) {
         return prefix(space, Utf8.encode(prefix));
     }
@@ -140,17 +145,23 @@ public final class KeyRange {
 
     /// The place at which the range begins among the keys that a store holds; see [Key#stored()].
     /// This is the range's own array, which must not be changed.
+    ///
+    /// @hidden
     public byte[] storedFrom() {
         return from;
     }
 
     /// The place before which the range ends among the keys that a store holds. This is the range's
     /// own array, which must not be changed.
+    ///
+    /// @hidden
     public byte[] storedTo() {
         return to;
     }
 
     /// About how many bytes of heap the two ends of the range take.
+    ///
+    /// @hidden
     public long heapBytes() {
         return (long) from.length + to.length;
     }

@@ -6,7 +6,7 @@ import java.time.Duration;
 /// it. A lease ends when it is revoked, or when it was not renewed for its time to live. One that a
 /// put has granted also ends when its last key leaves it. Immutable.
 ///
-/// @param id the id, from 1; chosen by the caller or drawn by `Store.drawLease`
+/// @param id the id, from 1; chosen by the caller or drawn by the store
 /// @param ttl how long the lease lives unless it is renewed, from 1 ms to [#TTL_MILLIS_MAX]
 /// @param revision the store's revision at which it was granted
 /// @param author who granted it, if the transaction named somebody; otherwise empty

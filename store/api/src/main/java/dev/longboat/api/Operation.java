@@ -1,11 +1,13 @@
 package dev.longboat.api;
 
+import dev.longboat.api.internal.Update;
 import dev.longboat.api.internal.Utf8;
 import java.util.Objects;
 
 /// One step of a [Transaction]. Every store takes [Put], [Delete], [Get], [Range], [Count] and
 /// [Nested]. A server, and a transaction that is part of a running one, refuse the others; use the
 /// store's own calls for those, such as `grant` and `sweep`. Immutable.
+@SuppressWarnings("exports") // The hidden members name internal types.
 public sealed interface Operation {
     /// Returns a put of a key and a value that are given as text and stored in UTF-8.
     static Put put(String key, String value) {
@@ -91,6 +93,7 @@ public sealed interface Operation {
     ///
     /// @param value that of a put; otherwise empty
     /// @param afterOrdinal the transaction is refused unless the key has reached this ordinal
+    /// @hidden
     record Merge(Update update, NewValue value, long afterOrdinal) implements Write {
         @Override
         public Key key() {

@@ -1,5 +1,6 @@
 package dev.longboat.api;
 
+import dev.longboat.api.internal.Keyspace;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

@@ -10,4 +10,19 @@ package dev.longboat.api;
 ///     given up
 /// @param freeBytes how many bytes can still be written below the data directory; -1 when the disk
 ///     cannot tell
-public record SpaceStatistics(SpaceAlarm alarm, long usedBytes, long quotaBytes, long ballastBytes, long freeBytes) {}
+public record SpaceStatistics(Alarm alarm, long usedBytes, long quotaBytes, long ballastBytes, long freeBytes) {
+    /// The reason why new values are refused. Reads, deletes, purges, trims and background work
+    /// continue under every alarm. Immutable.
+    public enum Alarm {
+        /// New values are accepted.
+        NONE,
+
+        /// The disk is full, and the ballast has been given up or could not be made. The alarm ends
+        /// by itself when there is room on the disk again.
+        DISK_FULL,
+
+        /// The store's files take more than its quota. The alarm ends by itself when they take less
+        /// again.
+        OVER_QUOTA
+    }
+}

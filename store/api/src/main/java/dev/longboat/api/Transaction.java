@@ -1,5 +1,6 @@
 package dev.longboat.api;
 
+import dev.longboat.api.internal.LeaseRights;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
 ///     makes names him. A nested transaction has the author of the outermost one. Half a surrogate
 ///     pair, which UTF-8 cannot express, becomes a question mark
 /// @param leaseRights what it may do to leases. A nested transaction has those of the outermost one
+@SuppressWarnings("exports") // The hidden members name internal types.
 public record Transaction(
         List<Condition> conditions,
         List<Operation> then,
@@ -71,11 +73,15 @@ public record Transaction(
     }
 
     /// Returns this transaction with an author, who may do only certain things to leases.
+    ///
+    /// @hidden
     public Transaction by(String name, LeaseRights rights) {
         return new Transaction(conditions, then, otherwise, keepsPrevious, name, rights);
     }
 
     /// Returns this transaction with other operations.
+    ///
+    /// @hidden
     public Transaction doing(List<Operation> wanted, List<Operation> instead) {
         return new Transaction(conditions, wanted, instead, keepsPrevious, author, leaseRights);
     }

@@ -8,7 +8,7 @@ import java.util.Optional;
 ///
 /// @param compactedHistory for how long the past below the store's compacted revision is kept;
 ///     empty for ever. The age of a revision is measured as for [Retention.Age]
-/// @param dropsDeletedKeys whether a key of [Keyspace#DATA] counts as never seen once it has been
+/// @param dropsDeletedKeys whether a key of a program counts as never seen once it has been
 ///     deleted and its last change is below the oldest readable revision. It then takes no space,
 ///     and if it is put again, its ordinal and stamp begin anew
 public record TrimSettings(Optional<Duration> compactedHistory, boolean dropsDeletedKeys) {

@@ -37,7 +37,7 @@ public record Undo(Revisions revisions, KeyRange keys, List<Key> leftOut) {
                 Stream.concat(leftOut.stream(), prefixes.stream()).toList());
     }
 
-    /// Returns what remains of this request after a batch, from its [UndoBatch#next] on.
+    /// Returns what remains of this request from a key on.
     public Undo from(Key next) {
         return within(keys.startingAt(next.bytes()));
     }

@@ -62,6 +62,8 @@ public record BackupCatalogue(UUID store, long revision, long takenMillis, List<
     }
 
     /// Returns the bytes of the file that holds the catalogue.
+    ///
+    /// @hidden
     public byte[] encode() {
         StringBuilder text = new StringBuilder(TITLE);
         text.append("format ").append(FORMAT_VERSION).append('\n');
@@ -81,6 +83,7 @@ public record BackupCatalogue(UUID store, long revision, long takenMillis, List<
     /// @param place the name of the catalogue, for error messages
     /// @throws DamagedFileException when the catalogue is damaged
     /// @throws ForeignFormatException when the bytes are not a catalogue, or have a newer format
+    /// @hidden
     public static BackupCatalogue decode(String place, byte[] bytes) throws IOException {
         String text = new String(bytes, StandardCharsets.ISO_8859_1);
         String body = text.substring(0, Math.max(0, text.length() - SUM_LINE_CHARS));
@@ -154,7 +157,7 @@ public record BackupCatalogue(UUID store, long revision, long takenMillis, List<
         return "crc32c " + hex((int) crc.getValue()) + "\n";
     }
 
-    static String hex(int number) {
+    private static String hex(int number) {
         return HexFormat.of().toHexDigits(number);
     }
 }

@@ -3,14 +3,9 @@
 /// The module copies files without knowing what they mean. The engine says which files make a
 /// store.
 ///
-/// **Nouns.** An [Image] holds the files of a store at one revision. A [BackupSource] sends it in
-/// [BackupPart]s to a [BackupDirectory], and leaves out every [HeldFile] that is there already. A
-/// [FinishedBackup] reads the files that its [BackupCatalogue] lists. A [CheckpointWriter] makes a
-/// [Checkpoint] of an image. Checkpoints and restored stores are made in a [StagedDirectory]. An
-/// [ArchiveSource] makes an [Archive], which is a backup in one file.
-///
-/// A [BackupRepository] keeps several backups in an [ObjectStore]. They come in through a
-/// [RepositoryUpload], or by the steps of the package `internal`, which has their format.
+/// **Nouns.** A [BackupCatalogue] lists each [HeldFile] of a backup. A [Checkpoint] describes a
+/// checkpoint, and [Restored] a store that was made from a backup. The package `internal` does the
+/// work.
 ///
 /// **Files.** Those of a backup, described in `docs/formats/backup.md`.
 ///

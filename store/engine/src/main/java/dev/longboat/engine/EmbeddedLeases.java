@@ -2,12 +2,14 @@ package dev.longboat.engine;
 
 import dev.longboat.api.Commit;
 import dev.longboat.api.Lease;
-import dev.longboat.api.LeaseRights;
 import dev.longboat.api.LeaseStatus;
 import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.Transaction;
+import dev.longboat.api.View;
+import dev.longboat.api.internal.LeaseRights;
+import dev.longboat.engine.internal.read.SiteKeys;
 import dev.longboat.optimistic.LeaseRenewalDriver;
 import java.time.Duration;
 import java.util.Optional;
@@ -31,7 +33,7 @@ record EmbeddedLeases(Store store) implements LeaseRenewalDriver.Lessor {
         }
         long id;
         do {
-            id = FIRST_ID | store.drawLease();
+            id = FIRST_ID | store.core().drawLease();
         } while (store.lease(id).isPresent());
         Commit commit = store.commit(Transaction.of(new Operation.Grant(id, TimeUnit.MILLISECONDS.convert(ttl)))
                 .by(AUTHOR));
@@ -40,7 +42,7 @@ record EmbeddedLeases(Store store) implements LeaseRenewalDriver.Lessor {
 
     @Override
     public CompletableFuture<Optional<Duration>> renew(long lease) {
-        return store.renewAsync(lease, LeaseRights.ALL);
+        return store.core().renewAsync(lease, LeaseRights.ALL);
     }
 
     /// Ends the marked leases of a store that has just been opened, and returns the store.
@@ -74,6 +76,11 @@ record EmbeddedLeases(Store store) implements LeaseRenewalDriver.Lessor {
     }
 
     private static boolean isShared(Store store) {
-        return store.isReplica() || SiteStore.knownNameOf(store).isPresent();
+        if (store.core().isReplica()) {
+            return true;
+        }
+        try (Snapshot now = store.localSnapshot(View.NEWEST)) {
+            return now.get(SiteKeys.SELF).isPresent();
+        }
     }
 }

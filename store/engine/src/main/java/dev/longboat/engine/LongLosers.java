@@ -8,10 +8,11 @@ import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.Transaction;
-import dev.longboat.api.Update;
 import dev.longboat.api.View;
+import dev.longboat.api.internal.Update;
 import dev.longboat.engine.internal.commit.Intake;
 import dev.longboat.engine.internal.read.LastWrites;
+import dev.longboat.engine.internal.shared.Held;
 import dev.longboat.rows.UpdateTags;
 import java.util.Optional;
 
@@ -40,7 +41,8 @@ final class LongLosers {
 
     /// @return whether another try may succeed
     private static boolean keepNewest(Store store, Key key) {
-        Optional<Held> newest = SiteStore.read(store, history -> history.topRow(key, View.NEWEST))
+        Optional<Held> newest = store.core()
+                .readSite(history -> history.topRow(key, View.NEWEST))
                 .filter(Held::isPut);
         if (newest.isEmpty()) {
             return true;
@@ -60,10 +62,9 @@ final class LongLosers {
         }
         Update settlement =
                 UpdateTags.settlement(key, put.rank().site(), put.rank().stampMs());
-        return SiteStore.read(
-                                store,
-                                history -> new LastWrites(history)
-                                        .stored(key, put.rank().site()))
+        return store.core()
+                        .readSite(history ->
+                                new LastWrites(history).stored(key, put.rank().site()))
                         .filter(kept -> LastWrites.succeeds(kept.rank(), put.rank()))
                         .isEmpty()
                 && merge(store, settlement, NewValue.of(new byte[0]));

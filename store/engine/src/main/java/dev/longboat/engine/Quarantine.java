@@ -3,15 +3,17 @@ package dev.longboat.engine;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyRange;
-import dev.longboat.api.Keyspace;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Order;
 import dev.longboat.api.Sweep;
 import dev.longboat.api.Transaction;
+import dev.longboat.api.internal.Keyspace;
 import dev.longboat.engine.internal.base.Failures;
+import dev.longboat.engine.internal.core.SiteEpochs;
 import dev.longboat.engine.internal.read.SiteKeyHistory;
 import dev.longboat.engine.internal.read.SiteKeys;
+import dev.longboat.engine.internal.shared.Features;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -87,7 +89,9 @@ final class Quarantine {
     /// row of the present epoch may be lost or outdated, and a new epoch replaces it.
     private static void imposeOnSite(Store store) {
         store.commit(Transaction.of(put(SiteKeys.QUARANTINE, ""), put(SiteKeys.DISOWNED, "")));
-        SiteStore.nameOf(store).or(() -> nameInEpochs(store)).ifPresent(name -> SiteStore.begin(store, name));
+        SiteEpochs.nameOf(store)
+                .or(() -> nameInEpochs(store))
+                .ifPresent(name -> SiteEpochs.begin(store, store.core(), name));
     }
 
     private static Optional<String> nameInEpochs(Store store) {

@@ -12,7 +12,7 @@ import java.util.UUID;
 /// @param lastCommitMillis when that revision was made, in milliseconds since 1970; 0 for never
 /// @param revision the revision at which the new store goes on
 /// @param index the index of the last entry
-/// @param note the last [note][Replica]; empty if there is none
+/// @param note the last note; empty if there is none
 /// @param damage the damage that the new store has inherited
 public record Recovered(
         UUID store,

@@ -1,12 +1,13 @@
 package dev.longboat.engine;
 
 import dev.longboat.api.Key;
-import dev.longboat.backup.ObjectStore;
+import dev.longboat.backup.internal.ObjectStore;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.ObjLongConsumer;
 
 /// How a [StoreRecovery] makes its store. Immutable.
+@SuppressWarnings("exports") // The hidden members name internal types.
 public final class RecoveryOptions {
     final OptionalLong revisionBump;
     final Optional<ObjectStore> backups;
@@ -34,6 +35,8 @@ public final class RecoveryOptions {
 
     /// Lets a salvage take good bytes from a repository of backups, which it only reads. The caller
     /// closes the repository.
+    ///
+    /// @hidden
     public RecoveryOptions withBackups(ObjectStore repository) {
         return new RecoveryOptions(revisionBump, Optional.of(repository), lostKeys);
     }

@@ -5,6 +5,7 @@ import dev.longboat.api.Commit;
 import dev.longboat.api.Transaction;
 import dev.longboat.engine.internal.base.WriteBudget;
 import dev.longboat.engine.internal.commit.Intake;
+import dev.longboat.engine.internal.shared.Caller;
 import dev.longboat.optimistic.Transactor;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,24 +1,24 @@
 package dev.longboat.engine;
 
-import dev.longboat.api.Activity;
-import dev.longboat.api.EventCursor;
-import dev.longboat.api.EventSample;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
-import dev.longboat.api.Keyspace;
-import dev.longboat.api.LargeChange;
 import dev.longboat.api.Order;
-import dev.longboat.api.PartialCount;
 import dev.longboat.api.PrefixHorizons;
 import dev.longboat.api.RevisionException;
-import dev.longboat.api.SearchBudget;
 import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.Sweep;
 import dev.longboat.api.Tally;
 import dev.longboat.api.View;
+import dev.longboat.api.internal.Activity;
+import dev.longboat.api.internal.EventCursor;
+import dev.longboat.api.internal.EventSample;
+import dev.longboat.api.internal.Keyspace;
+import dev.longboat.api.internal.LargeChange;
+import dev.longboat.api.internal.PartialCount;
+import dev.longboat.api.internal.SearchBudget;
 import dev.longboat.engine.internal.base.Failures;
 import dev.longboat.engine.internal.lsm.RangeCost;
 import dev.longboat.engine.internal.lsm.ReadState;
@@ -50,6 +50,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 ///
 /// Safe for concurrent use. Lifetime: must be closed before the store. Cursors made from it stay
 /// usable until they are closed themselves.
+@SuppressWarnings("exports") // The hidden members name internal types.
 public final class Snapshot implements AutoCloseable {
     private final ReadState read;
     private final TableSet set;
@@ -93,6 +94,8 @@ public final class Snapshot implements AutoCloseable {
     /// Returns whether this snapshot or one of its cursors keeps files that the store would delete,
     /// and whose room it needs. It needs that room while it refuses new values, and while all
     /// readers together keep more than is left on the disk or of the quota.
+    ///
+    /// @hidden
     public boolean isInTheWay() {
         return holders.get() > 0 && space.isHinderedBy(set);
     }
@@ -262,6 +265,7 @@ public final class Snapshot implements AutoCloseable {
     /// other work.
     ///
     /// @param keysReadMax the count stops when it has had to read this many keys, from 1
+    /// @hidden
     public PartialCount count(KeyRange range, long keysReadMax) {
         checkServed(range);
         if (keysReadMax < 1) {
@@ -290,6 +294,7 @@ public final class Snapshot implements AutoCloseable {
     /// @param fromMillis the beginning of the time, in milliseconds since 1970
     /// @param toMillis its end, which is exclusive
     /// @param parts into how many equal parts it is divided, from 1
+    /// @hidden
     public Activity activity(long fromMillis, long toMillis, int parts) {
         return read(() -> {
             try (ActivityReader activities = new ActivityReader(read, values)) {
@@ -303,6 +308,7 @@ public final class Snapshot implements AutoCloseable {
     /// May block on disk.
     ///
     /// @param limit the highest number of revisions to return
+    /// @hidden
     public List<LargeChange> largeChanges(int limit) {
         return read(() -> {
             try (ActivityReader activities = new ActivityReader(read, values)) {
@@ -316,11 +322,14 @@ public final class Snapshot implements AutoCloseable {
     /// for example after a purge, are passed over. Tables without anything new enough are not read.
     ///
     /// @param after only events of higher revisions are told; 0 for all
+    /// @hidden
     public EventCursor events(KeyRange range, long after) {
         return events(range, after, new SearchBudget(Long.MAX_VALUE));
     }
 
     /// Returns a cursor like [#events(KeyRange, long)] that may stop before its end.
+    ///
+    /// @hidden
     public EventCursor events(KeyRange range, long after, SearchBudget budget) {
         checkServed(range);
         return events(() -> new HistoryCursor(set, reader, values, range, Math.max(0, after), budget));
@@ -329,6 +338,8 @@ public final class Snapshot implements AutoCloseable {
     /// Returns a cursor like [#keys] in ascending order that may stop before its end. It tells each
     /// key by the put that it has, and leaves out keys of which it is no longer known whether they
     /// existed.
+    ///
+    /// @hidden
     public EventCursor living(KeyRange range, SearchBudget budget) {
         checkServed(range);
         return events(() -> new KnownKeys(ranges().known(range), budget));
@@ -343,6 +354,7 @@ public final class Snapshot implements AutoCloseable {
     ///
     /// @param rowsMax the most rows of the range that the caller would read, counting those that
     ///     tell nothing. The fewer these are, the fewer events are returned
+    /// @hidden
     public Optional<EventSample> sample(KeyRange range, long after, long rowsMax) {
         checkServed(range);
         return read(() -> new HistorySample(set, reader, values, range, Math.max(0, after)).pick(rowsMax));
@@ -355,6 +367,7 @@ public final class Snapshot implements AutoCloseable {
     /// @param rowsMax if the range has more rows than this, counting versions and deletes, the
     ///     figures may be estimated from a sample, whose size grows with this limit. With
     ///     [Long#MAX_VALUE] all keys are counted, a million in a few seconds
+    /// @hidden
     public Tally tally(KeyRange range, long rowsMax) {
         checkServed(range);
         return read(() -> new RangeFigures(ranges(), range).tally(rowsMax));

@@ -1,10 +1,7 @@
 package dev.longboat.engine;
 
 import dev.longboat.api.Commit;
-import dev.longboat.api.Deleted;
 import dev.longboat.api.FileUse;
-import dev.longboat.api.Freshness;
-import dev.longboat.api.HeldKeys;
 import dev.longboat.api.HistoryPage;
 import dev.longboat.api.HistoryQuery;
 import dev.longboat.api.InvalidRequestException;
@@ -15,9 +12,7 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Lease;
-import dev.longboat.api.LeaseRights;
 import dev.longboat.api.LeaseStatus;
-import dev.longboat.api.Lookup;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
@@ -29,42 +24,38 @@ import dev.longboat.api.RetentionRule;
 import dev.longboat.api.Revert;
 import dev.longboat.api.Reverted;
 import dev.longboat.api.RevisionException;
-import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.StoreFailedException;
 import dev.longboat.api.StoreSettings;
 import dev.longboat.api.StoreStatistics;
 import dev.longboat.api.Sweep;
-import dev.longboat.api.SweptBatch;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.TrimSettings;
 import dev.longboat.api.Undo;
-import dev.longboat.api.UndoBatch;
 import dev.longboat.api.Undone;
 import dev.longboat.api.View;
+import dev.longboat.api.Watch;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.api.internal.SweptBatch;
 import dev.longboat.backup.BackupCatalogue;
 import dev.longboat.backup.Checkpoint;
-import dev.longboat.backup.Image;
-import dev.longboat.backup.internal.ScheduleSlot;
 import dev.longboat.engine.internal.base.Failures;
-import dev.longboat.engine.internal.base.MemoryBudget;
 import dev.longboat.engine.internal.base.Threads;
 import dev.longboat.engine.internal.commit.Compressor;
 import dev.longboat.engine.internal.commit.Copies;
 import dev.longboat.engine.internal.commit.Intake;
-import dev.longboat.engine.internal.commit.LargeCommit;
 import dev.longboat.engine.internal.commit.LargeValues;
-import dev.longboat.engine.internal.commit.LeaseDraw;
 import dev.longboat.engine.internal.commit.Replicator;
-import dev.longboat.engine.internal.commit.RevertAttempt;
-import dev.longboat.engine.internal.commit.Reverts;
 import dev.longboat.engine.internal.commit.SoloReplicator;
 import dev.longboat.engine.internal.commit.TransactionSize;
 import dev.longboat.engine.internal.commit.TrimChange;
-import dev.longboat.engine.internal.commit.Undoer;
 import dev.longboat.engine.internal.compaction.FileWalk;
-import dev.longboat.engine.internal.lsm.SyncTimer;
+import dev.longboat.engine.internal.core.OpenStore;
+import dev.longboat.engine.internal.core.Request;
+import dev.longboat.engine.internal.core.StoreCore;
+import dev.longboat.engine.internal.core.StoreImages;
+import dev.longboat.engine.internal.shared.Caller;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.optimistic.AbstractStore;
 import dev.longboat.optimistic.Structures;
 import dev.longboat.optimistic.Transactor;
@@ -80,12 +71,9 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.ObjLongConsumer;
-import java.util.function.Supplier;
 
 /// A durable key-value store that keeps every version, in a directory of its own.
 ///
@@ -116,7 +104,7 @@ import java.util.function.Supplier;
 /// [dev.longboat.concurrent.TypedStore] lets it join.
 ///
 /// Safe for concurrent use.
-@SuppressWarnings("exports") // Programs know the calls of the superclass from TypedStore.
+@SuppressWarnings("exports") // The superclass and the hidden members name internal types.
 public final class Store extends AbstractStore {
     /// How far [#advanceRevision] goes. It stays well below 2^53, which readers of JSON need.
     public static final long ADVANCE_MAX = 8_000_000_000_000_000L;
@@ -125,59 +113,31 @@ public final class Store extends AbstractStore {
 
     /// The parts of the store. [StoreRestore] and tests also use them directly.
     final OpenStore parts;
-    final Intake intake;
+
+    private final StoreCore core;
+    private final Intake intake;
     private final Transactor transactor;
     private final Structures structures;
     private final OpenCursors cursors = new OpenCursors();
     private final Compressor compressor;
-    private final AtomicLong nextUpload;
-    final int segmentBytes;
-    final Ancestry ancestry = new Ancestry(this);
-    private final Scrub scrub;
     private final StoreSpace space;
-
-    /// Brings ranges of keys back. Tests use it directly.
-    final Reverts reverts;
-
-    /// The revision that the directory had when the store was opened.
-    final long openedRevision;
-
-    final StorePorts ports;
-    final ScheduleSlot schedule;
-    private final AtomicBoolean closed = new AtomicBoolean();
 
     /// Reaches 0 when the directory has been released.
     private final CountDownLatch released = new CountDownLatch(1);
 
     Store(OpenStore parts, long openedRevision, Compressor compressor, StoreOptions options, StorePorts ports) {
+        LargeValues large = new LargeValues(
+                (caller, step) -> upload(caller).asTarget(step),
+                options.extentBytes(),
+                options.frameBytesMax() / 2,
+                compressor);
         this.parts = parts;
-        this.transactor =
-                parts.replicator() instanceof ReplicaWriter replica ? replica.host.transactor() : new Transactor();
+        this.core = new StoreCore(parts, openedRevision, large, options, ports);
+        this.intake = core.intake();
+        this.transactor = core.transactor();
         this.structures = new Structures(new EnginePort(this, transactor));
-        this.openedRevision = openedRevision;
         this.space = new StoreSpace(parts);
-        this.scrub = new Scrub(parts, ports.clock(), ports.threads());
-        this.intake = new Intake(
-                parts.writer(),
-                parts.prefetcher(),
-                parts.writeBudget(),
-                ThreadLocal.withInitial(Caller::new),
-                parts.callers(),
-                new LargeValues(
-                        (caller, step) -> upload(caller).asTarget(step),
-                        options.extentBytes(),
-                        options.frameBytesMax() / 2,
-                        compressor),
-                new LeaseDraw(this::drawLease));
         this.compressor = compressor;
-        this.segmentBytes = options.segmentBytes();
-        this.ports = ports;
-        this.schedule = new ScheduleSlot(ports.disk());
-        this.nextUpload = new AtomicLong(ports.randomness().nextLong());
-        this.reverts = new Reverts(
-                new RevertAttempt.Parts(parts.reads(), parts.writer(), parts.lessor(), parts.extentBytes()),
-                nextUpload::getAndIncrement,
-                new MemoryBudget(options.memoryBytes()).draftBytes());
     }
 
     /// Opens the store in a directory. Makes a new store if the directory is empty or does not
@@ -206,13 +166,23 @@ public final class Store extends AbstractStore {
     /// Opens a store on any disk and with any clock, for tests and simulations.
     ///
     /// @throws StoreException as for [#open(Path, StoreOptions)]
+    /// @hidden
     public static Store open(StorePorts ports, StoreOptions options) {
         return open(ports, options, new SoloReplicator());
     }
 
     /// Opens the store of one node in a group of nodes that hold the same data.
-    static Store open(StorePorts ports, StoreOptions options, Replicator replicator) {
+    ///
+    /// @hidden
+    public static Store open(StorePorts ports, StoreOptions options, Replicator replicator) {
         return StoreOpening.open(ports, options, replicator);
+    }
+
+    /// Returns the calls that only servers, nodes, sites and tools make.
+    ///
+    /// @hidden
+    public StoreCore core() {
+        return core;
     }
 
     @Override
@@ -236,14 +206,7 @@ public final class Store extends AbstractStore {
     /// @throws dev.longboat.api.InvalidRequestException only through the future, like all failures
     @Override
     public CompletableFuture<Commit> commitAsync(Transaction transaction) {
-        return commitAsync(transaction, intake.threads().get());
-    }
-
-    /// Like [#commitAsync(Transaction)], on behalf of a caller. Commits of one caller keep their
-    /// order, and callers take turns.
-    public CompletableFuture<Commit> commitAsync(Transaction transaction, Caller caller) {
-        transactor.refuseInTransaction("a write that returns a future");
-        return intake.commitAsync(transaction, caller);
+        return core.commitAsync(transaction, intake.threads().get());
     }
 
     /// Begins a sequence, which does everything it is asked for in the order of the calls.
@@ -278,7 +241,8 @@ public final class Store extends AbstractStore {
     @Override
     public Lease grant(Duration ttl) {
         transactor.refuseInTransaction("the grant of a lease");
-        Commit commit = commit(Transaction.of(new Operation.Grant(drawLease(), TimeUnit.MILLISECONDS.convert(ttl))));
+        Commit commit =
+                commit(Transaction.of(new Operation.Grant(core.drawLease(), TimeUnit.MILLISECONDS.convert(ttl))));
         return ((OperationResult.Grant) commit.results().getFirst()).lease();
     }
 
@@ -287,33 +251,17 @@ public final class Store extends AbstractStore {
         return structures.keepLease(ttl);
     }
 
-    /// Returns a random id that no lease has now.
-    public long drawLease() {
-        while (true) {
-            long id = ports.randomness().nextLong() & Long.MAX_VALUE;
-            if (id != 0 && parts.lease(id).isEmpty()) {
-                return id;
-            }
-        }
-    }
-
     /// Gives a lease its full time to live again, also beyond a restart. This takes no revision. It
-    /// may wait for the disk if the time to live is over ten seconds, and a [Replica] always waits.
+    /// may wait for the disk if the time to live is over ten seconds, and a replica always waits.
     ///
     /// On the thread that commits it returns before the disk has the renewal, so a crash or a full
-    /// disk may take that back. Use [#renewAsync] there to learn when it is durable.
+    /// disk may take that back.
     ///
     /// @return the time to live; empty when there is no such lease, or when it is about to end
     @Override
     public Optional<Duration> renew(long lease) {
-        checkOpen();
+        core.checkOpen();
         return parts.awaitRenewal(lease);
-    }
-
-    /// Like [#renew], without waiting. A lease that the rights do not allow counts as missing.
-    public CompletableFuture<Optional<Duration>> renewAsync(long lease, LeaseRights rights) {
-        checkOpen();
-        return intake.given(parts.leader().ask(new Request.Renew(lease, rights), parts));
     }
 
     /// Ends a lease and deletes the keys that it holds. Up to [Operation.Revoke#KEYS_MAX] keys are
@@ -331,7 +279,7 @@ public final class Store extends AbstractStore {
     /// may not have the newest leases, and knows their times only while it leads.
     @Override
     public Optional<LeaseStatus> lease(long id) {
-        checkOpen();
+        core.checkOpen();
         return parts.lease(id);
     }
 
@@ -340,25 +288,8 @@ public final class Store extends AbstractStore {
     /// @param after only leases with a higher id are returned; 0 to begin with the first
     /// @param limit the highest number of leases to return
     public List<LeaseStatus> leases(long after, int limit) {
-        checkOpen();
+        core.checkOpen();
         return parts.leases(after, limit);
-    }
-
-    /// Like [#leases], but a replica asks the leader. A list of thousands is gathered in pages,
-    /// and so is not from one moment.
-    public CompletableFuture<List<LeaseStatus>> leasesAsync(long after, int limit) {
-        checkOpen();
-        return intake.given(LeaseListing.of(parts, after, limit));
-    }
-
-    /// Returns keys that a lease holds, in order. It stops at about 1 MiB of keys, but returns at
-    /// least one if there is one. May block on disk.
-    ///
-    /// @param after only keys after this one are returned; empty to begin with the first
-    /// @param keysMax the highest number of keys to return
-    public HeldKeys heldKeys(Lease lease, byte[] after, int keysMax) {
-        beginAlone("a list of the keys of a lease");
-        return parts.reads().heldKeys(lease, after, keysMax);
     }
 
     @Override
@@ -372,9 +303,10 @@ public final class Store extends AbstractStore {
     /// @param keysMax the highest number of keys to look at, 1 to [SweptBatch#KEYS_MAX]
     /// @param holding is told about how many bytes of heap the batch and the range take until the
     ///     future completes. If it throws, nothing is swept. It is told again if a batch is halved
+    /// @hidden
     public CompletableFuture<SweptBatch> sweepBatchAsync(
             KeyRange range, Sweep sweep, int keysMax, Caller caller, String author, LongConsumer holding) {
-        beginAlone("a write that returns a future");
+        core.beginAlone("a write that returns a future");
         return Sweeping.sweep(this, range, sweep, keysMax, batch -> {
             TransactionSize size = TransactionSize.of(batch);
             holding.accept(size.heapBytes() + range.heapBytes());
@@ -383,34 +315,11 @@ public final class Store extends AbstractStore {
     }
 
     /// Returns what [#sweepBatchAsync] would do now. May block on disk.
-    public SweptBatch foreseeBatch(KeyRange range, Sweep sweep, int keysMax) {
-        beginAlone("a preview");
-        return Sweeping.foresee(this, range, sweep, keysMax);
-    }
-
-    /// Deletes the keys of a range in one revision, also if they are too many for a transaction.
-    /// It has the limits of [#revert(Revert, String)], and fails in the same ways.
-    public Deleted deleteAll(KeyRange keys, String author) {
-        return parts.leader().perform(new Request.DeleteAll(keys, afterOwn("deleteAll", author)), this);
-    }
-
-    /// Tells a listener, in place of any earlier one, the nanoseconds of each sync of commits. It
-    /// runs on the writing thread, and must neither block nor throw.
-    public void timeSyncs(LongConsumer nanos) {
-        parts.log().timeSyncs(new SyncTimer(ports.clock(), nanos));
-    }
-
-    /// Like [#deleteAll], for several deletes and puts that touch no key twice. A put has a value
-    /// of at most 64 KiB, and no time to live of its own.
     ///
-    /// @param read keys that must not have changed after the revision `seen`
-    /// @return the revision of the change; 0 if nothing has changed
-    /// @throws InvalidRequestException with the reason `CONFLICT` if one of them has
-    public long commitLarge(List<Operation> writes, List<KeyRange> read, long seen, String author) {
-        return parts.leader()
-                .perform(
-                        new Request.CommitLarge(new LargeCommit(writes, read, seen), afterOwn("commitLarge", author)),
-                        this);
+    /// @hidden
+    public SweptBatch foreseeBatch(KeyRange range, Sweep sweep, int keysMax) {
+        core.beginAlone("a preview");
+        return Sweeping.foresee(this, range, sweep, keysMax);
     }
 
     @Override
@@ -430,7 +339,7 @@ public final class Store extends AbstractStore {
     ///     was done, or when there is no room on the disk
     /// @throws RevisionException when one of the revisions cannot be read
     public Reverted revert(Revert revert, String author) {
-        return parts.leader().perform(new Request.RevertRange(revert, afterOwn("a revert", author)), this);
+        return parts.leader().perform(new Request.RevertRange(revert, core.afterOwn("a revert", author)), core);
     }
 
     /// Returns what [#revert(KeyRange, long)] would do now. May block on disk.
@@ -443,28 +352,8 @@ public final class Store extends AbstractStore {
     /// @param changed is told each key that would change, in order
     /// @return what would be done, with the revision at which the keys were read
     public Reverted foreseeRevert(Revert revert, Consumer<Key> changed) {
-        beginAlone("a preview");
-        return reverts.foresee(revert, changed);
-    }
-
-    /// Takes back what one revision did to the keys of programs, all of it in one new revision. A
-    /// key that has been changed again since is left alone, and so is one whose versions the
-    /// revision has removed. Otherwise this is like [#revert(Revert, String)].
-    ///
-    /// @param check is first told each key that the revision has changed, and may throw to refuse
-    /// @throws RevisionException when the revision before that one can no longer be read
-    public Undone undo(long revision, String author, Consumer<Key> check) {
-        return undo(revision, author, check, Integer.MAX_VALUE);
-    }
-
-    /// Like [#undo(long, String, Consumer)], but reads at most `rowsMax` rows to find the keys.
-    public Undone undo(long revision, String author, Consumer<Key> check, int rowsMax) {
-        String name = afterOwn("an undo", author);
-        if (!isReplica()) {
-            return reverts.undoer().undo(revision, name, check, rowsMax);
-        }
-        reverts.undoer().checkedKeys(revision, check, rowsMax);
-        return parts.leader().perform(new Request.Undo(revision, name), this);
+        core.beginAlone("a preview");
+        return core.reverts().foresee(revert, changed);
     }
 
     @Override
@@ -472,20 +361,13 @@ public final class Store extends AbstractStore {
         return undo(undo, "");
     }
 
-    /// Takes revisions back, in one new revision if the keys fit, and otherwise [#undoBatch] by
+    /// Takes revisions back, in one new revision if the keys fit, and otherwise batch by
     /// batch. If a batch fails, those before it have taken effect, and a second call does the rest.
     ///
     /// @param author who does it; empty for nobody
     /// @throws RevisionException when the revision before the first one can no longer be read
     public Undone undo(Undo undo, String author) {
-        return inBatches(undo, rest -> undoBatch(rest, author));
-    }
-
-    /// Takes revisions back for as many of the first keys as fit into one new revision.
-    public UndoBatch undoBatch(Undo undo, String author) {
-        String name = afterOwn("an undo", author);
-        Undoer.checkIsChange(undo.revisions().first());
-        return parts.leader().perform(new Request.UndoSet(undo, name), this);
+        return inBatches(undo, rest -> core.undoBatch(rest, author));
     }
 
     /// Returns what [#undo(Undo)] would do now, with 0 as the revision. May block on disk.
@@ -493,24 +375,8 @@ public final class Store extends AbstractStore {
     /// @param changed is told each key that would change, and a revision at which it had the value
     ///     that comes back; 0 if it would be deleted
     public Undone foreseeUndo(Undo undo, ObjLongConsumer<Key> changed) {
-        beginAlone("a preview");
-        return reverts.undoer().foresee(undo, changed);
-    }
-
-    /// Shows a visitor each key that the revisions have written, for example to check rights.
-    ///
-    /// @throws InvalidRequestException when more than `rowsMax` rows must be read to find them
-    public void forEachUndoKey(Undo undo, long rowsMax, Consumer<Key> visitor) {
-        checkOpen();
-        reverts.undoer().forEach(undo, rowsMax, key -> visitor.accept(Key.ofStored(key.storedKey())));
-    }
-
-    /// Waits for what this thread has asked for before, and returns the name as the store keeps it.
-    private String afterOwn(String call, String author) {
-        transactor.refuseInTransaction(call);
-        Transaction nothing = Transaction.of().by(author);
-        commit(nothing);
-        return nothing.author();
+        core.beginAlone("a preview");
+        return core.reverts().undoer().foresee(undo, changed);
     }
 
     /// Makes `revision` the oldest revision that can be read. Of each key, this forgets everything
@@ -534,32 +400,6 @@ public final class Store extends AbstractStore {
         StoreRules.trimTo(this, prefix, revision);
     }
 
-    /// Like [#trimTo(long)], without waiting, on behalf of a caller.
-    public CompletableFuture<Void> trimToAsync(long revision, Caller caller) {
-        transactor.refuseInTransaction("a trim");
-        return intake.trimToAsync(revision, caller);
-    }
-
-    /// The revision below which callers have said that they need no history, or the oldest readable
-    /// one if that is higher; 0 if the store was never compacted or trimmed. Never blocks, so a
-    /// replica may not have the newest.
-    public long compactedRevision() {
-        return parts.state().compactedRevision();
-    }
-
-    /// Raises the [#compactedRevision()], as the `Compact` of etcd does. This takes no revision,
-    /// and changes no read. The store trims what is below it when that is older than
-    /// [TrimSettings#compactedHistory], but keeps the revision just before it. When space is
-    /// short, it trims earlier, and at last that revision too.
-    ///
-    /// The future fails with a [RevisionException] when the revision is above the newest one, or
-    /// not above the compacted one, and with an `InvalidRequestException` until every node of a
-    /// cluster has announced that it knows compacted revisions.
-    public CompletableFuture<Void> compactAsync(long revision, Caller caller) {
-        transactor.refuseInTransaction("a trim");
-        return intake.changeAsync(new TrimChange.Compact(revision), caller);
-    }
-
     /// Moves the revision ahead, unless it has come that far. The revisions in between change
     /// nothing. This is for a store that takes the place of another, whose callers must not see
     /// revisions go back. It is durable when it returns, and cannot be taken back.
@@ -572,11 +412,6 @@ public final class Store extends AbstractStore {
             throw new IllegalArgumentException("the revision moves up to " + ADVANCE_MAX + ", not to " + revision);
         }
         intake.advanceTo(revision);
-    }
-
-    /// Brings [Features#ETCD_SETUP] into use, for a server that is about to store what needs it.
-    public void useEtcdSetup() {
-        intake.advanceTo(0);
     }
 
     /// What the store forgets besides what its retention says.
@@ -604,7 +439,8 @@ public final class Store extends AbstractStore {
     /// What a rule has forgotten does not come back. The names of deleted keys stay, unless the
     /// store [drops them][TrimSettings#dropsDeletedKeys].
     ///
-    /// For a day after each [#compactAsync], rules forget only what is below that revision.
+    /// For a day after each `Compact` of the etcd API, rules forget only what is below its
+    /// revision.
     ///
     /// @throws InvalidRequestException when [RetentionRule#checked] refuses the rules, at a site,
     ///     and until every node of a cluster has announced that it knows rules
@@ -628,9 +464,9 @@ public final class Store extends AbstractStore {
     ///     not on the class path, or does not work
     /// @throws InvalidRequestException when the retention does not allow the rules for prefixes
     public void configure(StoreSettings settings) {
-        beginAlone("a change of the settings");
+        core.beginAlone("a change of the settings");
         compressor.check(settings);
-        parts.leader().perform(new Request.Configure(settings), this);
+        parts.leader().perform(new Request.Configure(settings), core);
     }
 
     /// Begins the upload of a large value.
@@ -640,16 +476,12 @@ public final class Store extends AbstractStore {
 
     /// Begins the upload of a large value on behalf of a caller. Callers take turns, however many
     /// uploads each of them has.
+    ///
+    /// @hidden
     public Upload upload(Caller caller) {
-        beginAlone("an upload");
+        core.beginAlone("an upload");
         return new Upload(
-                intake,
-                parts.pinUpload(),
-                parts.space(),
-                nextUpload.getAndIncrement(),
-                parts.extentBytes(),
-                compressor,
-                caller);
+                intake, parts.pinUpload(), parts.space(), core.nextUpload(), parts.extentBytes(), compressor, caller);
     }
 
     @Override
@@ -676,20 +508,6 @@ public final class Store extends AbstractStore {
         }
     }
 
-    /// Looks up the version of a key that a view sees, using only what is in memory. Never blocks
-    /// on disk.
-    ///
-    /// @throws RevisionException when the view's revision cannot be read
-    public Lookup tryGet(Key key, View view) {
-        return tryGet(key, view, Freshness.NEWEST);
-    }
-
-    /// Like [#tryGet(Key, View)], but a replica asks no other node if it [#canAnswer] by itself.
-    public Lookup tryGet(Key key, View view, Freshness wanted) {
-        beginRead(view, "tryGet");
-        return parts.tryGet(key, view, wanted);
-    }
-
     @Override
     protected RangeCursor rangeAlone(RangeQuery query) {
         try (Snapshot snapshot = snapshotAlone(query.view())) {
@@ -714,45 +532,35 @@ public final class Store extends AbstractStore {
     ///
     /// @throws RevisionException when the view's revision cannot be read
     public Snapshot snapshot(View view) {
-        beginRead(view, "a snapshot of the newest keys");
-        return parts.snapshot(view);
+        core.beginRead(view, "a snapshot of the newest keys");
+        return newSnapshot(view);
     }
 
     /// Like [#snapshot(View)], also inside a transaction.
     Snapshot snapshotAlone(View view) {
-        checkOpen();
-        return parts.snapshot(view);
+        core.checkOpen();
+        return newSnapshot(view);
+    }
+
+    private Snapshot newSnapshot(View view) {
+        return new Snapshot(
+                parts.reads().begin(view), view, parts.values(), parts.space(), parts.replicator()::checkServesData);
     }
 
     /// Like [#snapshot(View)], but a replica does not ask others, and so may lack the newest
     /// changes. After a [#barrier()] it has all that were acknowledged before that.
+    ///
+    /// @hidden
     public Snapshot localSnapshot(View view) {
-        beginRead(view, "a snapshot of the newest keys");
-        return parts.localSnapshot(view);
-    }
-
-    /// Runs reads for a caller who has passed a [#barrier()]. They see what this node has, and wait
-    /// for no other node. Without that barrier, a replica may show them the past.
-    public <T> T locally(Supplier<T> reads) {
-        return parts.replicator().locally(reads);
-    }
-
-    /// Whether this store has the revision of a view, and knows that it is as fresh as a reader
-    /// wants. The reader then needs no [#barrier()] before it reads [#locally]. Never blocks.
-    public boolean canAnswer(View view, Freshness wanted) {
-        return parts.reads().canAnswer(view, wanted);
-    }
-
-    /// Whether this is the store of a node in a cluster.
-    public boolean isReplica() {
-        return !parts.replicator().isCurrent();
+        core.beginRead(view, "a snapshot of the newest keys");
+        return new Snapshot(parts.reads().beginHere(view), view, parts.values(), parts.space(), () -> {});
     }
 
     /// Returns a future that completes with a revision of this store which has everything that was
     /// acknowledged before this call, by any node. A replica that no leader has helped within five
     /// seconds fails it with a [dev.longboat.api.NotLeadingException].
     public CompletableFuture<Long> barrier() {
-        checkOpen();
+        core.checkOpen();
         return intake.given(parts.replicator().barrier().thenApply(_ -> revisionAlone()));
     }
 
@@ -762,20 +570,8 @@ public final class Store extends AbstractStore {
     ///     before it were lost and the store was restored from a backup. A program that followed
     ///     the store must then read it again from the start
     @Override
-    public StoreWatch watch(WatchQuery request) {
-        return watch(request, () -> {});
-    }
-
-    /// Begins to watch keys, and calls `signal` when there is something to read.
-    ///
-    /// @param signal is called when there are events again after a batch whose `more()`
-    ///     was false, and when the store fails or is closed. It may also be called without need,
-    ///     and before this method returns. It must be quick, because it runs on a thread of the
-    ///     store, or on the one that commits
-    /// @throws RevisionException as for [#watch(WatchQuery)]
-    public StoreWatch watch(WatchQuery request, Runnable signal) {
-        beginAlone("a watch");
-        return StoreWatch.begin(parts.reads(), parts.health(), parts.writer(), request, signal);
+    public Watch watch(WatchQuery request) {
+        return core.watch(request);
     }
 
     /// Never blocks, so a replica may not have the newest.
@@ -797,16 +593,8 @@ public final class Store extends AbstractStore {
     /// @throws RevisionException when that revision has been trimmed, or lost by a restore
     @Override
     public long revisionAt(Instant time) {
-        checkOpen();
+        core.checkOpen();
         return parts.reads().revisionAt(TimeUnit.MILLISECONDS.convert(Duration.between(Instant.EPOCH, time)));
-    }
-
-    /// Describes, in a sentence for a log, what was left out at the end of the journal when the
-    /// store was opened; empty when there was nothing. The files cannot tell a write that was cut
-    /// short from one that was damaged later. If an acknowledged write is missing, this helps to
-    /// find out why.
-    public Optional<String> leftOut() {
-        return parts.leftOut();
     }
 
     /// The id of this store, a random number from when its directory was made.
@@ -825,7 +613,7 @@ public final class Store extends AbstractStore {
     /// @throws ResourceExhaustedException when the disk is full
     public Checkpoint checkpoint(Path directory) {
         transactor.refuseInTransaction("a checkpoint");
-        return new StoreImages(this).checkpoint(directory);
+        return new StoreImages(core).checkpoint(directory);
     }
 
     /// Makes or updates a backup of the store as it is now, in a directory on any file system.
@@ -840,12 +628,7 @@ public final class Store extends AbstractStore {
     /// @throws ResourceExhaustedException when the disk is full; another call continues from there
     public BackupCatalogue backup(Path directory) {
         transactor.refuseInTransaction("a backup");
-        return new StoreImages(this).backup(directory);
-    }
-
-    /// The scrub, which searches for damaged files.
-    public Scrub scrub() {
-        return scrub;
+        return new StoreImages(core).backup(directory);
     }
 
     /// Frees disk space on demand, and removes purged values from the files.
@@ -858,21 +641,12 @@ public final class Store extends AbstractStore {
         parts.flush();
     }
 
-    /// Returns the files of the store as they are now. They are kept until the image is closed.
-    /// If the newest changes are damaged in the journal, they first go from memory to a table.
-    ///
-    /// @throws dev.longboat.api.CorruptionException when a file that all copies need cannot be read
-    public Image image() {
-        beginAlone("an image of the files");
-        return StoreImage.forBackup(this, Optional.empty());
-    }
-
     /// Returns what the journal's segments and the tables hold. This walks all rows, which takes
     /// seconds for millions of keys.
     ///
     /// @throws java.util.concurrent.CancellationException when the calling thread is interrupted
     public List<FileUse> files() {
-        checkOpen();
+        core.checkOpen();
         return FileWalk.of(parts.reads(), parts.manifest(), parts.journal(), parts.compactions());
     }
 
@@ -897,10 +671,10 @@ public final class Store extends AbstractStore {
     public void close() {
         parts.writer().checkMayWait();
         structures.close(true);
-        schedule.close(parts::endWrites);
-        if (closed.compareAndSet(false, true)) {
+        core.schedule().close(parts::endWrites);
+        if (core.markClosed()) {
             try {
-                scrub.close();
+                core.scrub().close();
                 parts.close();
             } catch (IOException e) {
                 throw Failures.ofWrite(e);
@@ -911,26 +685,5 @@ public final class Store extends AbstractStore {
             Threads.await(released);
         }
         parts.callers().close();
-    }
-
-    private void beginAlone(String call) {
-        transactor.refuseInTransaction(call);
-        checkOpen();
-    }
-
-    /// Begins a read that may look at the past from inside a transaction, but cannot join it.
-    private void beginRead(View view, String call) {
-        if (view.revision() == 0) {
-            transactor.refuseInTransaction(call);
-        }
-        checkOpen();
-    }
-
-    /// Begins a call. It must see the changes that a map of this thread has not committed yet.
-    void checkOpen() {
-        transactor.beforeUse();
-        if (closed.get()) {
-            throw new StoreClosedException("the store is closed");
-        }
     }
 }

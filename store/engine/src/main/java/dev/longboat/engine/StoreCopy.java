@@ -1,7 +1,7 @@
 package dev.longboat.engine;
 
 import dev.longboat.api.Finding;
-import dev.longboat.backup.StagedDirectory;
+import dev.longboat.backup.internal.StagedDirectory;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.DataDirectory;
 import dev.longboat.disk.Disk;
@@ -16,8 +16,10 @@ import dev.longboat.engine.internal.check.DamageFile;
 import dev.longboat.engine.internal.check.DamageRecorder;
 import dev.longboat.engine.internal.check.StoreExamination;
 import dev.longboat.engine.internal.commit.RecoveryReplicator;
+import dev.longboat.engine.internal.core.OpenStore;
 import dev.longboat.engine.internal.lsm.AppliedState;
 import dev.longboat.engine.internal.lsm.EntryLog;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.manifest.Manifest;
 import dev.longboat.manifest.ManifestFile;
 import dev.longboat.manifest.ManifestState;

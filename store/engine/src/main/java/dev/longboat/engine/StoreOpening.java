@@ -52,6 +52,8 @@ import dev.longboat.engine.internal.compaction.ReclaimParts;
 import dev.longboat.engine.internal.compaction.Reclaimer;
 import dev.longboat.engine.internal.compaction.SegmentCollector;
 import dev.longboat.engine.internal.compaction.WriteBursts;
+import dev.longboat.engine.internal.core.OpenStore;
+import dev.longboat.engine.internal.core.ReplicaWriter;
 import dev.longboat.engine.internal.lsm.AppliedState;
 import dev.longboat.engine.internal.lsm.EntryLog;
 import dev.longboat.engine.internal.lsm.LiveTable;
@@ -67,6 +69,7 @@ import dev.longboat.engine.internal.read.IndexPreload;
 import dev.longboat.engine.internal.read.ReadPath;
 import dev.longboat.engine.internal.repair.ReplicaDamage;
 import dev.longboat.engine.internal.repair.WantedPieces;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.engine.internal.space.LiveBytes;
 import dev.longboat.engine.internal.space.Quota;
 import dev.longboat.engine.internal.space.Shortage;
@@ -194,15 +197,8 @@ final class StoreOpening implements FrameVisitor {
         }
     }
 
-    /// @throws IllegalArgumentException if the path was meant as a URL, such as that of a bucket
-    static void refuseUrl(Path path) {
-        UrlPaths.fault(path).ifPresent(fault -> {
-            throw new IllegalArgumentException(fault);
-        });
-    }
-
     static Store open(Path root, StoreOptions options) {
-        refuseUrl(root);
+        UrlPaths.refuse(root);
         return open(
                 root.toString(),
                 () -> DataDirectory.open(root),

@@ -1,7 +1,8 @@
 package dev.longboat.engine;
 
 import dev.longboat.api.BackupException;
-import dev.longboat.backup.StagedDirectory;
+import dev.longboat.backup.internal.StagedDirectory;
+import dev.longboat.backup.internal.UrlPaths;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.ForeignFormatException;
@@ -10,6 +11,8 @@ import dev.longboat.disk.NodeLayout;
 import dev.longboat.disk.Randomness;
 import dev.longboat.disk.Subtree;
 import dev.longboat.engine.internal.base.Failures;
+import dev.longboat.engine.internal.inspect.StoreVerifier;
+import dev.longboat.engine.internal.shared.StorePorts;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,6 +25,7 @@ import java.util.function.Consumer;
 /// The new store has the node's whole log, also the end of which the node did not know whether it
 /// was committed: the cluster may have acknowledged it. The revision then moves on as after a
 /// [restore][StoreRestore]. After a crash there is the whole store or none.
+@SuppressWarnings("exports") // The hidden members name internal types.
 public final class StoreRecovery {
     private StoreRecovery() {}
 
@@ -44,7 +48,7 @@ public final class StoreRecovery {
         try {
             Disk source = LinuxDisk.at(node);
             checkIsNode(source);
-            StoreOpening.refuseUrl(target);
+            UrlPaths.refuse(target);
             Path place = resolved(target.toAbsolutePath().normalize());
             return recover(source, portsAround(place, node), place.getFileName().toString(), options, progress);
         } catch (IOException e) {
@@ -80,7 +84,7 @@ public final class StoreRecovery {
             if (!source.exists()) {
                 throw new ForeignFormatException(data + ": there is no such directory");
             }
-            StoreOpening.refuseUrl(target);
+            UrlPaths.refuse(target);
             Path place = resolved(target.toAbsolutePath().normalize());
             return new StoreSalvage(source, portsAround(place, data), StoreRestore.OPTIONS, options, progress)
                     .into(place.getFileName().toString(), losses);
@@ -112,6 +116,7 @@ public final class StoreRecovery {
     /// Recovers the store of the node in the root of any disk, for tests and simulations.
     ///
     /// @param ports its disk gets the directory `name`
+    /// @hidden
     public static Recovered recover(Disk node, StorePorts ports, String name, Consumer<String> progress)
             throws IOException {
         return recover(node, ports, name, RecoveryOptions.defaults(), progress);

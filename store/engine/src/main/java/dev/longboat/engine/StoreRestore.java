@@ -8,9 +8,10 @@ import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.StoreFormatException;
 import dev.longboat.backup.BackupCatalogue;
-import dev.longboat.backup.FinishedBackup;
 import dev.longboat.backup.Restored;
-import dev.longboat.backup.StagedDirectory;
+import dev.longboat.backup.internal.FinishedBackup;
+import dev.longboat.backup.internal.StagedDirectory;
+import dev.longboat.backup.internal.UrlPaths;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.DataDirectory;
@@ -21,6 +22,9 @@ import dev.longboat.disk.LinuxDisk;
 import dev.longboat.disk.Randomness;
 import dev.longboat.engine.internal.check.DamageRecorder;
 import dev.longboat.engine.internal.check.OlderFormat;
+import dev.longboat.engine.internal.inspect.StoreVerifier;
+import dev.longboat.engine.internal.shared.RestoredAsOf;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.manifest.Manifest;
 import dev.longboat.manifest.ManifestEdit;
 import dev.longboat.manifest.ManifestState;
@@ -57,6 +61,7 @@ import java.util.function.Consumer;
 /// ask [FinishedBackup#damageWarning] first.
 ///
 /// Confined to the thread that calls it.
+@SuppressWarnings("exports") // The hidden members name internal types.
 public final class StoreRestore {
     private static final System.Logger LOGGER = System.getLogger(StoreRestore.class.getName());
 
@@ -133,11 +138,13 @@ public final class StoreRestore {
     /// @param progress receives a line every few seconds during an upgrade
     /// @throws StoreException as for [#restore(Path, Path, long)]
     public static Restored restore(Path from, Path data, OptionalLong revisionBump, Consumer<String> progress) {
-        StoreOpening.refuseUrl(from);
+        UrlPaths.refuse(from);
         return restore(FinishedBackup.at(from), data, revisionBump, progress);
     }
 
     /// Like [#restore(Path, Path, OptionalLong, Consumer)], for a backup that is anywhere.
+    ///
+    /// @hidden
     public static Restored restore(
             FinishedBackup backup, Path data, OptionalLong revisionBump, Consumer<String> progress) {
         return restore(backup, data, revisionBump, Optional.empty(), Optional.empty(), progress)
@@ -150,6 +157,7 @@ public final class StoreRestore {
     ///
     /// @throws BackupException also when the time lies after the backup or below its horizon, or
     ///     when a version of that moment is forgotten; nothing was made
+    /// @hidden
     public static RestoredAsOf restoreAsOf(
             FinishedBackup backup, Path data, Instant time, OptionalLong revisionBump, Consumer<String> progress) {
         checkKnows(backup, time);
@@ -160,6 +168,7 @@ public final class StoreRestore {
     /// has it. A transaction may then be taken back only in part.
     ///
     /// @param skipped is told each such prefix
+    /// @hidden
     public static RestoredAsOf restoreAsOfSkippingForgotten(
             FinishedBackup backup,
             Path data,
@@ -185,7 +194,7 @@ public final class StoreRestore {
             Optional<Instant> time,
             Optional<Consumer<Key>> skipping,
             Consumer<String> progress) {
-        StoreOpening.refuseUrl(data);
+        UrlPaths.refuse(data);
         Path place = data.toAbsolutePath().normalize();
         Path parent = place.getParent();
         if (parent == null) {

@@ -18,7 +18,7 @@ final class StoreRules {
     /// Does what [Store#configureRetentionRules] says.
     static void configure(Store store, List<RetentionRule> rules) {
         List<RetentionRule> before = store.prefixHorizons().rules();
-        store.intake.change(new TrimChange.Rules(rules));
+        store.core().intake().change(new TrimChange.Rules(rules));
         warnings(before, rules).forEach(warning -> LOGGER.log(Level.WARNING, warning));
         if (!rules.isEmpty() && !store.trimSettings().dropsDeletedKeys()) {
             LOGGER.log(
@@ -55,6 +55,6 @@ final class StoreRules {
                 .orElseThrow(() -> new InvalidRequestException(
                         InvalidRequestException.Reason.CONFLICT, "there is no rule for the prefix " + prefix));
         store.parts.state().past().checkKnown(revision);
-        store.intake.change(new TrimChange.Horizons(Map.of(rule, revision)));
+        store.core().intake().change(new TrimChange.Horizons(Map.of(rule, revision)));
     }
 }

@@ -1,7 +1,7 @@
 package dev.longboat.engine;
 
 import dev.longboat.api.Finding;
-import dev.longboat.backup.StagedDirectory;
+import dev.longboat.backup.internal.StagedDirectory;
 import dev.longboat.disk.DataDirectory;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DurableDirectory;
@@ -12,6 +12,7 @@ import dev.longboat.disk.Subtree;
 import dev.longboat.engine.internal.base.ReadingDisk;
 import dev.longboat.engine.internal.check.EndMarker;
 import dev.longboat.engine.internal.check.StoreExamination;
+import dev.longboat.engine.internal.inspect.StoreVerifier;
 import dev.longboat.engine.internal.lsm.TableFiles;
 import dev.longboat.engine.internal.repair.MendedFiles;
 import dev.longboat.engine.internal.salvage.LossFile;
@@ -19,6 +20,7 @@ import dev.longboat.engine.internal.salvage.Losses;
 import dev.longboat.engine.internal.salvage.Mending;
 import dev.longboat.engine.internal.salvage.SalvageJob;
 import dev.longboat.engine.internal.salvage.SalvageProgress;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.manifest.Applied;
 import dev.longboat.manifest.Manifest;
 import dev.longboat.manifest.ManifestEdit;

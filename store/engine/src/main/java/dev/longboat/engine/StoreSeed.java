@@ -1,14 +1,16 @@
 package dev.longboat.engine;
 
 import dev.longboat.backup.BackupCatalogue;
-import dev.longboat.backup.FinishedBackup;
-import dev.longboat.backup.StagedDirectory;
+import dev.longboat.backup.internal.FinishedBackup;
+import dev.longboat.backup.internal.StagedDirectory;
 import dev.longboat.disk.DataDirectory;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.ForeignFormatException;
 import dev.longboat.disk.Identity;
 import dev.longboat.disk.NodeLayout;
 import dev.longboat.engine.internal.check.MissingCommits;
+import dev.longboat.engine.internal.inspect.StoreVerifier;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.manifest.Manifest;
 import dev.longboat.manifest.ManifestFile;
 import java.io.Closeable;
@@ -18,13 +20,16 @@ import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.Consumer;
 
-/// Makes the first [Replica] of a new cluster, its *seed*, from a stopped store or a backup of any
+/// Makes the first `Replica` of a new cluster, its *seed*, from a stopped store or a backup of any
 /// release. The source is only read. Programs have no use for it. Confined to the thread that calls
 /// it.
 ///
 /// The seed keeps the id of its source, which is in all its checksums, and its revision moves on as
 /// after a [restore][StoreRestore]. Its log has no entry to send, so every other replica begins
 /// with an image of it.
+///
+/// @hidden
+@SuppressWarnings("exports") // Only nodes use it.
 public final class StoreSeed {
     private StoreSeed() {}
 

@@ -4,8 +4,10 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.longboat.api.VacuumStatus;
 import dev.longboat.engine.internal.base.Failures;
 import dev.longboat.engine.internal.compaction.PrefixAgeing;
+import dev.longboat.engine.internal.core.OpenStore;
 import dev.longboat.engine.internal.lsm.TableSet;
 import dev.longboat.engine.internal.lsm.TimeIndex;
+import dev.longboat.engine.internal.shared.RuleWait;
 import dev.longboat.rows.TrimState;
 import java.io.IOException;
 import java.time.Instant;
@@ -17,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 
 /// Frees the disk space of a store on demand, and tells how much history it keeps. In a cluster,
 /// each node has its own files. Safe for concurrent use.
+@SuppressWarnings("exports") // The hidden members name internal types.
 public final class StoreSpace {
     private static final int REMEMBERED_MAX = 64;
 
@@ -45,6 +48,8 @@ public final class StoreSpace {
 
     /// Returns the rules for prefixes whose horizons cannot move before the next compaction. Never
     /// blocks.
+    ///
+    /// @hidden
     public List<RuleWait> ruleWaits() {
         TrimState state = parts.state().trimState();
         long nowMillis = parts.reads().clockCheck().clock().wallMillis();

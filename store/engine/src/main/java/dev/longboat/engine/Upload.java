@@ -12,6 +12,7 @@ import dev.longboat.engine.internal.commit.Intake;
 import dev.longboat.engine.internal.commit.LargeValues;
 import dev.longboat.engine.internal.lsm.UploadPins;
 import dev.longboat.engine.internal.lsm.UploadedValue;
+import dev.longboat.engine.internal.shared.Caller;
 import dev.longboat.engine.internal.space.JobStep;
 import dev.longboat.engine.internal.space.SpaceGuard;
 import dev.longboat.rows.Piece;

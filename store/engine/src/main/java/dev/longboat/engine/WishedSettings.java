@@ -24,7 +24,7 @@ final class WishedSettings {
     static Store grant(Store store, StoreOptions options) {
         try {
             StoreSettings settings = options.settings(store.settings());
-            if (store.isReplica()) {
+            if (store.core().isReplica()) {
                 configure(store, settings);
             } else {
                 configure(store, settings, options.trimSettings(store.trimSettings()), options.retentionRules());

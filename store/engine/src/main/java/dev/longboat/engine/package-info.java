@@ -1,14 +1,13 @@
 /// The store itself: keys with all their versions, ready to be embedded in a program.
 ///
-/// **Nouns.** A [Store] commits `Transaction`s and answers reads from a [Snapshot] or [StoreWatch].
-/// It keeps its `StoreSettings` itself; [StoreOptions] belong to whoever opens it. A [Replica]
-/// is a store in a cluster, and a [SiteStore] one of several sites. [StoreRestore] makes a store
-/// from a backup. [Scrub], [StoreVerifier] and [StoreDoctor] look for damage.
+/// **Nouns.** A [Store] commits `Transaction`s and answers reads from a [Snapshot] or a `Watch`.
+/// It keeps its `StoreSettings` itself; [StoreOptions] belong to whoever opens it. An [Upload]
+/// takes a large value in pieces. [StoreRestore] makes a store from a backup, and [StoreRecovery]
+/// from a node or a damaged store. [StoreSpace] frees space, and [StoreClock] corrects the time.
 ///
 /// **Layers.** This package is the API, and [StoreOpening] wires the parts behind it. They lie in
-/// the packages below `internal`, which are not exported and may change at any time. Each imports
-/// only those before it: `base`, `index` (live keys), `lsm` (memtables, tables, the applied state),
-/// `space`, `read`, `txn` (evaluation), `commit`, `compaction`, `check`, `repair`, `wire`.
+/// the packages below `internal`, which may change at any time; `ARCHITECTURE.md` has their order.
+/// What only servers call is in `core`. The packages `node` and `site` stand on the API.
 ///
 /// **Files.** Those of a store belong to the modules `disk`, `journal`, `table` and `manifest`.
 ///
@@ -49,7 +48,7 @@
 /// - E19. A reader that makes no progress holds no memory that grows with new writes.
 /// - E20. While a store is open, a clock that is wrong for less than a minute spoils no stamp.
 /// - E21. Damaged data is refused and reported, and everything else continues to work.
-/// - E22. Commits of a [Caller] keep their order, and delay other callers by one turn at most.
+/// - E22. Commits of a `Caller` keep their order, and delay other callers by one turn at most.
 /// - E23. A revert changes all of its keys at one revision, or none. It deletes no key by mistake.
 /// - E24. Sites that have merged the same updates have the same versions, in any order of arrival.
 /// - E25. While the index of live keys holds a range, reading its present costs what is alive.

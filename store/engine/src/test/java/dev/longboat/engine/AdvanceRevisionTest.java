@@ -7,6 +7,8 @@ import dev.longboat.api.Key;
 import dev.longboat.api.View;
 import dev.longboat.api.WatchQuery;
 import dev.longboat.api.internal.PinnedBatch;
+import dev.longboat.engine.internal.core.StoreWatch;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.manifest.ManifestState;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
@@ -63,14 +65,14 @@ final class AdvanceRevisionTest {
                         .value()
                         .text()
                         .equals("old"));
-        store.undo(FAR + 1, "", _ -> {});
+        store.core().undo(FAR + 1, "", _ -> {});
         assertThat(store.get(KEY).orElseThrow().value().text()).isEqualTo("old");
     }
 
     @Test
     void watches_missNothingOnEitherSideOfTheGap() {
-        try (StoreWatch current = store.watch(WatchQuery.prefix("key"));
-                StoreWatch behind = store.watch(WatchQuery.prefix("key"))) {
+        try (StoreWatch current = store.core().watch(WatchQuery.prefix("key"));
+                StoreWatch behind = store.core().watch(WatchQuery.prefix("key"))) {
             store.put("key", "old");
             assertThat(revisions(current)).containsExactly(2L);
 
@@ -80,14 +82,14 @@ final class AdvanceRevisionTest {
             assertThat(revisions(current)).containsExactly(FAR + 1);
             assertThat(revisions(behind)).containsExactly(2L, FAR + 1);
         }
-        try (StoreWatch fromTheGap = store.watch(WatchQuery.prefix("key").from(1000))) {
+        try (StoreWatch fromTheGap = store.core().watch(WatchQuery.prefix("key").from(1000))) {
             assertThat(revisions(fromTheGap)).containsExactly(FAR + 1);
         }
     }
 
     @Test
     void useEtcdSetup_keepsEarlierReleasesOut_andTakesNoRevision() {
-        store.useEtcdSetup();
+        store.core().useEtcdSetup();
 
         assertThat(store.parts.manifest().state().features()).isEqualTo(ManifestState.ETCD_SETUP);
         assertThat(store.revision()).isEqualTo(1);

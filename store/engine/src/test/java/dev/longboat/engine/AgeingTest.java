@@ -9,6 +9,7 @@ import dev.longboat.engine.internal.commit.Proposal;
 import dev.longboat.engine.internal.commit.Writer;
 import dev.longboat.engine.internal.compaction.Ageing;
 import dev.longboat.engine.internal.lsm.TableSet;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;

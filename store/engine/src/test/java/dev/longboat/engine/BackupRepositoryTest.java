@@ -6,13 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.longboat.api.BackupException;
 import dev.longboat.api.CorruptionException;
 import dev.longboat.api.Key;
-import dev.longboat.backup.BackupDirectory;
-import dev.longboat.backup.BackupPart;
-import dev.longboat.backup.BackupRepository;
-import dev.longboat.backup.BackupSource;
-import dev.longboat.backup.FinishedBackup;
-import dev.longboat.backup.ObjectStore;
-import dev.longboat.backup.RepositoryUpload;
+import dev.longboat.backup.internal.BackupDirectory;
+import dev.longboat.backup.internal.BackupPart;
+import dev.longboat.backup.internal.BackupRepository;
+import dev.longboat.backup.internal.BackupSource;
+import dev.longboat.backup.internal.FinishedBackup;
+import dev.longboat.backup.internal.ObjectStore;
+import dev.longboat.backup.internal.RepositoryUpload;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
@@ -91,7 +92,7 @@ final class BackupRepositoryTest {
 
     private RepositoryUpload send(Store from, ObjectStore to, String series) throws IOException {
         RepositoryUpload upload = new BackupRepository(to).upload(series, clock);
-        try (BackupSource source = new BackupSource(from.image(), upload.held())) {
+        try (BackupSource source = new BackupSource(from.core().image(), upload.held())) {
             for (Optional<BackupPart> part = source.next(); part.isPresent(); part = source.next()) {
                 upload.accept(part.get());
                 if (part.get() instanceof BackupPart.End end) {
@@ -270,7 +271,7 @@ final class BackupRepositoryTest {
         write(1);
         Instant began = Instant.ofEpochMilli(clock.wallMillis());
         try (BackupDirectory directory = BackupDirectory.open(disk, clock);
-                BackupSource source = new BackupSource(store.image(), directory.held())) {
+                BackupSource source = new BackupSource(store.core().image(), directory.held())) {
             write(1);
             directory.acceptAll(source);
         }

@@ -12,15 +12,16 @@ import dev.longboat.api.KeyVersion;
 import dev.longboat.api.StoreFormatException;
 import dev.longboat.api.View;
 import dev.longboat.backup.BackupCatalogue;
-import dev.longboat.backup.BackupDirectory;
-import dev.longboat.backup.BackupPart;
-import dev.longboat.backup.BackupSource;
-import dev.longboat.backup.FinishedBackup;
 import dev.longboat.backup.HeldFile;
 import dev.longboat.backup.Restored;
+import dev.longboat.backup.internal.BackupDirectory;
+import dev.longboat.backup.internal.BackupPart;
+import dev.longboat.backup.internal.BackupSource;
+import dev.longboat.backup.internal.FinishedBackup;
 import dev.longboat.disk.DataDirectory;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.Subtree;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.journal.JournalFiles;
 import dev.longboat.manifest.ManifestState;
 import dev.longboat.table.Table;
@@ -56,7 +57,6 @@ final class BackupTest {
     private static final int STRIDE = Effort.of(11, 1);
 
     private static final long BUMP = 1000;
-
     private final SimDisk storeDisk = new SimDisk();
     private final SimDisk backupDisk = new SimDisk();
     private final SimDisk target = new SimDisk();
@@ -68,7 +68,7 @@ final class BackupTest {
     private static long backup(Store store, Disk disk) throws IOException {
         long sent = 0;
         try (BackupDirectory directory = BackupDirectory.open(disk, new SimClock());
-                BackupSource source = new BackupSource(store.image(), directory.held())) {
+                BackupSource source = new BackupSource(store.core().image(), directory.held())) {
             for (Optional<BackupPart> part = source.next(); part.isPresent(); part = source.next()) {
                 directory.accept(part.get());
                 sent = part.get() instanceof BackupPart.End end ? end.sentBytes() : sent;
@@ -169,7 +169,7 @@ final class BackupTest {
             long came = 0;
             int parts = 0;
             try (BackupDirectory directory = BackupDirectory.open(backupDisk, new SimClock());
-                    BackupSource source = new BackupSource(store.image(), directory.held())) {
+                    BackupSource source = new BackupSource(store.core().image(), directory.held())) {
                 while (parts < 12) {
                     BackupPart part = source.next().orElseThrow();
                     directory.accept(part);
@@ -196,7 +196,7 @@ final class BackupTest {
             backup(store, backupDisk);
             store.put(Key.of("second"), new byte[5000]);
             try (BackupDirectory directory = BackupDirectory.open(backupDisk, new SimClock());
-                    BackupSource source = new BackupSource(store.image(), directory.held())) {
+                    BackupSource source = new BackupSource(store.core().image(), directory.held())) {
                 BackupPart part;
                 do {
                     part = source.next().orElseThrow();
@@ -389,8 +389,8 @@ final class BackupTest {
             }
             restore(backupDisk, target);
             try (Store restored = CopiedStore.open(target, "restored")) {
-                restored.scrub().start();
-                assertThat(restored.scrub().status().findings()).isEmpty();
+                restored.core().scrub().start();
+                assertThat(restored.core().scrub().status().findings()).isEmpty();
             }
         }
     }
@@ -431,7 +431,7 @@ final class BackupTest {
             storeDisk.atRest().flipBit("copy/" + table, 8L * rotten);
 
             assertThat(begin(copy, directory.held(), table).from()).isZero();
-            try (BackupSource source = new BackupSource(copy.image(), directory.held())) {
+            try (BackupSource source = new BackupSource(copy.core().image(), directory.held())) {
                 assertThat(directory.acceptAll(source).damaged()).containsExactly(table);
             }
         }
@@ -453,7 +453,7 @@ final class BackupTest {
 
     /// Returns how a backup begins to send a file.
     private static BackupPart.FileBegin begin(Store store, List<HeldFile> held, String file) {
-        try (BackupSource source = new BackupSource(store.image(), held)) {
+        try (BackupSource source = new BackupSource(store.core().image(), held)) {
             while (true) {
                 if (source.next().orElseThrow() instanceof BackupPart.FileBegin begin
                         && begin.name().equals(file)) {

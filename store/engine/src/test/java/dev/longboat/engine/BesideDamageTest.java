@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.api.CorruptionException;
-import dev.longboat.api.EventCursor;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyRange;
@@ -15,7 +14,9 @@ import dev.longboat.api.OperationResult;
 import dev.longboat.api.Order;
 import dev.longboat.api.RangeCursor;
 import dev.longboat.api.Transaction;
-import dev.longboat.backup.Image;
+import dev.longboat.api.internal.EventCursor;
+import dev.longboat.backup.internal.Image;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.journal.JournalFiles;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
@@ -80,7 +81,7 @@ final class BesideDamageTest {
         store.parts.lessor().step();
 
         assertThat(store.get(LOCK)).isEmpty();
-        assertThat(store.heldKeys(lease, new byte[0], 10).keys()).isEmpty();
+        assertThat(store.core().heldKeys(lease, new byte[0], 10).keys()).isEmpty();
     }
 
     @Test
@@ -213,7 +214,7 @@ final class BesideDamageTest {
     void rottenHeaderOfAnEmptySegment_isFound_beforeTheNextStartNeedsIt() {
         rotEmptySegment();
 
-        store.scrub().start();
+        store.core().scrub().start();
 
         store.close();
         store = open();
@@ -224,7 +225,7 @@ final class BesideDamageTest {
     void rottenHeaderOfAnEmptySegment_holdsUpNoBackup() {
         rotEmptySegment();
 
-        try (Image image = store.image()) {
+        try (Image image = store.core().image()) {
             assertThat(image.revision()).isEqualTo(store.revision());
         }
     }
@@ -241,7 +242,7 @@ final class BesideDamageTest {
 
         assertThat(store.get(Key.of("a")).orElseThrow().value().text()).startsWith("whole");
 
-        store.scrub().start();
+        store.core().scrub().start();
         store.close();
         store = open();
         assertThat(store.get(Key.of("a")).orElseThrow().value().text()).startsWith("whole");

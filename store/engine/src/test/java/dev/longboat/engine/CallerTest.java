@@ -14,6 +14,8 @@ import dev.longboat.engine.internal.commit.Committer;
 import dev.longboat.engine.internal.commit.Lane;
 import dev.longboat.engine.internal.commit.Proposal;
 import dev.longboat.engine.internal.lsm.TransactionBudget;
+import dev.longboat.engine.internal.shared.Caller;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
@@ -85,9 +87,10 @@ final class CallerTest {
                 Store.open(new StorePorts(disk, clock, new SimRandomness(7), true), StoreOptions.defaults())) {
             CountDownLatch allAsked = new CountDownLatch(1);
             CompletableFuture<Commit> first = holdWriter(store, disk, new Caller(), allAsked);
-            CompletableFuture<Commit> much = store.commitAsync(
-                    Transaction.of(new Operation.Put(Key.of("much"), NewValue.of(new byte[300_000]))), many);
-            CompletableFuture<Commit> little = store.commitAsync(put("little"), one);
+            CompletableFuture<Commit> much = store.core()
+                    .commitAsync(
+                            Transaction.of(new Operation.Put(Key.of("much"), NewValue.of(new byte[300_000]))), many);
+            CompletableFuture<Commit> little = store.core().commitAsync(put("little"), one);
             allAsked.countDown();
 
             assertThat(List.of(
@@ -107,11 +110,11 @@ final class CallerTest {
             CountDownLatch allAsked = new CountDownLatch(1);
             CompletableFuture<Commit> first = holdWriter(store, disk, one, allAsked);
             List<CompletableFuture<Commit>> bulky = IntStream.range(0, 20)
-                    .mapToObj(i ->
-                            store.commitAsync(puts(keys, i + "k".repeat(keyBytes)), i == 19 ? many : new Caller()))
+                    .mapToObj(i -> store.core()
+                            .commitAsync(puts(keys, i + "k".repeat(keyBytes)), i == 19 ? many : new Caller()))
                     .toList();
-            CompletableFuture<Commit> behindBulky = store.commitAsync(put("behind"), many);
-            CompletableFuture<Commit> little = store.commitAsync(put("little"), one);
+            CompletableFuture<Commit> behindBulky = store.core().commitAsync(put("behind"), many);
+            CompletableFuture<Commit> little = store.core().commitAsync(put("little"), one);
             allAsked.countDown();
 
             assertThat(little.get().revision()).isLessThanOrEqualTo(first.get().revision() + 3);
@@ -164,8 +167,8 @@ final class CallerTest {
             store.commit(Transaction.of(new Operation.Erase(Key.of("erased"), last)));
             CountDownLatch allAsked = new CountDownLatch(1);
             CompletableFuture<Commit> first = holdWriter(store, disk, new Caller(), allAsked);
-            CompletableFuture<Commit> much = store.commitAsync(put("erased"), many);
-            CompletableFuture<Commit> little = store.commitAsync(put("little"), one);
+            CompletableFuture<Commit> much = store.core().commitAsync(put("erased"), many);
+            CompletableFuture<Commit> little = store.core().commitAsync(put("little"), one);
             allAsked.countDown();
 
             assertThat(List.of(
@@ -188,11 +191,12 @@ final class CallerTest {
             CountDownLatch allAsked = new CountDownLatch(1);
             var _ = holdWriter(store, disk, new Caller(), allAsked);
             List<CompletableFuture<Commit>> costliest = IntStream.range(0, 10)
-                    .mapToObj(i -> store.commitAsync(listing(10, "costliest" + i), new Caller()))
+                    .mapToObj(i -> store.core().commitAsync(listing(10, "costliest" + i), new Caller()))
                     .toList();
-            CompletableFuture<Commit> writing = store.commitAsync(
-                    Transaction.of(new Operation.Put(Key.of("much"), NewValue.of(new byte[300_000]))), many);
-            CompletableFuture<Commit> reading = store.commitAsync(listing(1, "reading"), one);
+            CompletableFuture<Commit> writing = store.core()
+                    .commitAsync(
+                            Transaction.of(new Operation.Put(Key.of("much"), NewValue.of(new byte[300_000]))), many);
+            CompletableFuture<Commit> reading = store.core().commitAsync(listing(1, "reading"), one);
             allAsked.countDown();
 
             long last = costliest.getLast().get().revision();
@@ -256,8 +260,8 @@ final class CallerTest {
                 Store b = open()) {
             List<CompletableFuture<Commit>> commits = new ArrayList<>();
             for (int i = 0; i < 1000; i++) {
-                commits.add(a.commitAsync(put("a" + i), many));
-                commits.add(b.commitAsync(put("b" + i), many));
+                commits.add(a.core().commitAsync(put("a" + i), many));
+                commits.add(b.core().commitAsync(put("b" + i), many));
             }
             commits.forEach(CompletableFuture::join);
             assertThat(a.get(Key.of("a999"))).isPresent();
@@ -278,7 +282,7 @@ final class CallerTest {
                 until.await();
             }
         });
-        CompletableFuture<Commit> first = store.commitAsync(put("first"), caller);
+        CompletableFuture<Commit> first = store.core().commitAsync(put("first"), caller);
         isWriting.await();
         return first;
     }

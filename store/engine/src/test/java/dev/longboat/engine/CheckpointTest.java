@@ -15,6 +15,7 @@ import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
 import dev.longboat.disk.Subtree;
 import dev.longboat.engine.internal.lsm.StoredValue;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.journal.JournalFiles;
 import dev.longboat.journal.Pointer;
 import dev.longboat.testkit.CrashChoice;

@@ -10,6 +10,7 @@ import dev.longboat.api.Operation;
 import dev.longboat.api.Order;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.CrashChoice;
 import dev.longboat.testkit.GoldenText;
 import dev.longboat.testkit.SimClock;

@@ -7,11 +7,13 @@ import dev.longboat.api.Retention;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.TrimSettings;
 import dev.longboat.api.View;
-import dev.longboat.backup.BackupDirectory;
-import dev.longboat.backup.BackupSource;
-import dev.longboat.backup.FinishedBackup;
+import dev.longboat.backup.internal.BackupDirectory;
+import dev.longboat.backup.internal.BackupSource;
+import dev.longboat.backup.internal.FinishedBackup;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.Subtree;
+import dev.longboat.engine.internal.shared.Caller;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.CrashChoice;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
@@ -51,21 +53,23 @@ final class CompactedRevisionTest {
     }
 
     private void compact(long revision) {
-        store.compactAsync(revision, new Caller()).join();
+        store.core().compactAsync(revision, new Caller()).join();
     }
 
     private RevisionException.Reason refusal(long revision) {
-        return ((RevisionException) store.compactAsync(revision, new Caller()).exceptionNow()).reason();
+        return ((RevisionException)
+                        store.core().compactAsync(revision, new Caller()).exceptionNow())
+                .reason();
     }
 
     @Test
     void compact_takesNoRevision_andByDefaultCostsNoHistory() {
         putEverySecond(5);
-        assertThat(store.compactedRevision()).isZero();
+        assertThat(store.core().compactedRevision()).isZero();
         compact(6);
         assertThat(store.revision()).isEqualTo(6);
         putEverySecond(100);
-        assertThat(store.compactedRevision()).isEqualTo(6);
+        assertThat(store.core().compactedRevision()).isEqualTo(6);
         assertThat(store.get(KEY, View.at(2))).isPresent();
     }
 
@@ -76,7 +80,7 @@ final class CompactedRevisionTest {
         assertThat(refusal(4)).isEqualTo(RevisionException.Reason.TRIMMED);
         assertThat(refusal(11)).isEqualTo(RevisionException.Reason.FUTURE);
         store.trimTo(7);
-        assertThat(store.compactedRevision()).isEqualTo(7);
+        assertThat(store.core().compactedRevision()).isEqualTo(7);
         assertThat(refusal(6)).isEqualTo(RevisionException.Reason.TRIMMED);
     }
 
@@ -91,7 +95,7 @@ final class CompactedRevisionTest {
         assertThat(store.oldestRevision()).isBetween(store.revision() - 32, store.revision() - 30);
 
         putEverySecond(100);
-        assertThat(store.oldestRevision()).isEqualTo(store.compactedRevision() - 1);
+        assertThat(store.oldestRevision()).isEqualTo(store.core().compactedRevision() - 1);
     }
 
     @Test
@@ -101,7 +105,7 @@ final class CompactedRevisionTest {
         putEverySecond(5);
         compact(3);
         putEverySecond(100);
-        assertThat(store.compactedRevision()).isBetween(store.revision() - 52, store.revision() - 50);
+        assertThat(store.core().compactedRevision()).isBetween(store.revision() - 52, store.revision() - 50);
     }
 
     @Test
@@ -123,7 +127,7 @@ final class CompactedRevisionTest {
         compact(3);
         SimDisk backup = new SimDisk();
         try (BackupDirectory directory = BackupDirectory.open(backup, clock);
-                BackupSource source = new BackupSource(store.image(), directory.held())) {
+                BackupSource source = new BackupSource(store.core().image(), directory.held())) {
             directory.acceptAll(source);
         }
         SimDisk target = new SimDisk();
@@ -138,7 +142,7 @@ final class CompactedRevisionTest {
 
     private void requireKept(Disk copy) {
         try (Store again = open(copy)) {
-            assertThat(again.compactedRevision()).isEqualTo(3);
+            assertThat(again.core().compactedRevision()).isEqualTo(3);
             assertThat(again.trimSettings()).isEqualTo(HALF_A_MINUTE);
         }
     }

@@ -19,13 +19,17 @@ import dev.longboat.api.Retention;
 import dev.longboat.api.StoreSettings;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.Value;
-import dev.longboat.backup.BackupDirectory;
-import dev.longboat.backup.BackupPart;
-import dev.longboat.backup.BackupSource;
-import dev.longboat.backup.FinishedBackup;
+import dev.longboat.backup.internal.BackupDirectory;
+import dev.longboat.backup.internal.BackupPart;
+import dev.longboat.backup.internal.BackupSource;
+import dev.longboat.backup.internal.FinishedBackup;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
 import dev.longboat.disk.Subtree;
+import dev.longboat.engine.internal.inspect.StoreDump;
+import dev.longboat.engine.internal.inspect.StoreVerifier;
+import dev.longboat.engine.internal.shared.Caller;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.manifest.Manifest;
 import dev.longboat.manifest.ManifestFile;
 import dev.longboat.manifest.ManifestState;
@@ -416,7 +420,7 @@ final class CompressedValuesTest {
             fill(store);
             CopiedStore.checkpoint(store, disk);
             try (BackupDirectory directory = BackupDirectory.open(backup, new SimClock());
-                    BackupSource source = new BackupSource(store.image(), directory.held())) {
+                    BackupSource source = new BackupSource(store.core().image(), directory.held())) {
                 for (Optional<BackupPart> part = source.next(); part.isPresent(); part = source.next()) {
                     directory.accept(part.get());
                 }
@@ -512,8 +516,9 @@ final class CompressedValuesTest {
                 for (boolean hasRoom : new boolean[] {true, false}) {
                     Counting purse = new Counting(hasRoom);
                     Transaction put = Transaction.of(new Operation.Put(LARGE, NewValue.of(text(bytes))));
-                    Commit commit =
-                            store.commitAsync(put, Caller.accounted(purse)).join();
+                    Commit commit = store.core()
+                            .commitAsync(put, Caller.accounted(purse))
+                            .join();
                     assertThat(commit.changed()).isTrue();
                     assertThat(read(store, LARGE)).isEqualTo(text(bytes));
                     assertThat(purse.taken.get() > 0).isEqualTo(hasRoom);

@@ -5,8 +5,8 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
 import dev.longboat.backup.Checkpoint;
-import dev.longboat.backup.CheckpointWriter;
-import dev.longboat.backup.Image;
+import dev.longboat.backup.internal.CheckpointWriter;
+import dev.longboat.backup.internal.Image;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.Identity;
 import dev.longboat.disk.Subtree;
@@ -60,8 +60,9 @@ final class CopiedStore {
 
     /// Makes a checkpoint of the store that lies in the directory `from`.
     static Checkpoint checkpoint(Store store, Disk disk, String from, String name) {
-        try (Image image = store.image()) {
-            Identity identity = store.ports.renewed(store.parts.directory().identity());
+        try (Image image = store.core().image()) {
+            Identity identity =
+                    store.core().ports().renewed(store.parts.directory().identity());
             return CheckpointWriter.write(
                     image, identity, disk, name, (file, link) -> disk.link(from + "/" + file, link));
         }

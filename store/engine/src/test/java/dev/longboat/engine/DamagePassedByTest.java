@@ -13,13 +13,14 @@ import dev.longboat.api.StoreFormatException;
 import dev.longboat.api.Sweep;
 import dev.longboat.api.Transaction;
 import dev.longboat.backup.BackupCatalogue;
-import dev.longboat.backup.BackupDirectory;
-import dev.longboat.backup.BackupPart;
-import dev.longboat.backup.BackupSource;
-import dev.longboat.backup.FinishedBackup;
-import dev.longboat.backup.Image;
+import dev.longboat.backup.internal.BackupDirectory;
+import dev.longboat.backup.internal.BackupPart;
+import dev.longboat.backup.internal.BackupSource;
+import dev.longboat.backup.internal.FinishedBackup;
+import dev.longboat.backup.internal.Image;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.internal.lsm.StoredValue;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.journal.JournalFiles;
 import dev.longboat.journal.Pointer;
 import dev.longboat.testkit.CallKind;
@@ -93,7 +94,7 @@ final class DamagePassedByTest {
         overwrite();
         assertThat(store.statistics().compactions()).isGreaterThan(merges);
         assertThat(store.statistics().journalBytes()).isLessThan(2 * bytes);
-        assertThat(store.scrub().status().findings())
+        assertThat(store.core().scrub().status().findings())
                 .singleElement()
                 .satisfies(finding -> assertThat(finding.keys()).isEqualTo("\"rotten\""));
         assertThat(store.statistics().damagedFiles()).isEqualTo(1);
@@ -176,7 +177,7 @@ final class DamagePassedByTest {
             overwrite("later");
         }
         assertThat(store.statistics().tables()).isLessThan(20);
-        assertThat(store.scrub().status().findings())
+        assertThat(store.core().scrub().status().findings())
                 .singleElement()
                 .satisfies(finding -> assertThat(finding.file()).isEqualTo(table));
         assertEverythingElseIsThere(store);
@@ -277,7 +278,7 @@ final class DamagePassedByTest {
 
     private static BackupCatalogue backUp(Store store, SimDisk backup) throws IOException {
         try (BackupDirectory directory = BackupDirectory.open(backup, new SimClock());
-                BackupSource source = new BackupSource(store.image(), directory.held())) {
+                BackupSource source = new BackupSource(store.core().image(), directory.held())) {
             return directory.acceptAll(source);
         }
     }
@@ -308,7 +309,7 @@ final class DamagePassedByTest {
         rot(5000);
         SimDisk backup = new SimDisk();
         try (BackupDirectory directory = BackupDirectory.open(backup, new SimClock());
-                BackupSource source = new BackupSource(store.image(), directory.held())) {
+                BackupSource source = new BackupSource(store.core().image(), directory.held())) {
             for (BackupPart part = source.next().orElseThrow();
                     !(part instanceof BackupPart.End);
                     part = source.next().orElseThrow()) {
@@ -327,7 +328,7 @@ final class DamagePassedByTest {
         overwrite();
         String table = files("tables/").getLast();
         try (BackupDirectory directory = BackupDirectory.open(new SimDisk(), new SimClock());
-                BackupSource source = new BackupSource(store.image(), directory.held())) {
+                BackupSource source = new BackupSource(store.core().image(), directory.held())) {
             for (Optional<BackupPart> part = source.next(); part.isPresent(); part = source.next()) {
                 directory.accept(part.get());
                 if (part.get() instanceof BackupPart.FileBegin begin
@@ -385,7 +386,7 @@ final class DamagePassedByTest {
     @Test
     void newestChangeThatHasRotted_isInATable_beforeTheNextStartNeedsIt() {
         putAndRot(store);
-        store.scrub().start();
+        store.core().scrub().start();
         assertThat(store.statistics().damagedFiles()).isEqualTo(1);
         assertNextStartGoesOn();
     }
@@ -399,7 +400,7 @@ final class DamagePassedByTest {
             byte[] value = samples.bytes(5000);
             threaded.put(ROTTEN, value);
             flip(running, value);
-            try (Image image = threaded.image()) {
+            try (Image image = threaded.core().image()) {
                 assertThat(image.revision()).isEqualTo(threaded.revision());
             }
         }

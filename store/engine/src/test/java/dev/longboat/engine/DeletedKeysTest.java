@@ -13,6 +13,8 @@ import dev.longboat.api.Order;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.TrimSettings;
 import dev.longboat.api.View;
+import dev.longboat.engine.internal.shared.StorePorts;
+import dev.longboat.engine.internal.site.SiteStore;
 import dev.longboat.manifest.ManifestState;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;

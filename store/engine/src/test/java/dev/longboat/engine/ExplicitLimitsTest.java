@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
 import dev.longboat.disk.MemoryDisk;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimRandomness;
 import java.time.Duration;

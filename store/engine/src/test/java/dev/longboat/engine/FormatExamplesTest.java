@@ -13,6 +13,7 @@ import dev.longboat.engine.internal.lsm.Memtable;
 import dev.longboat.engine.internal.lsm.SegmentPins;
 import dev.longboat.engine.internal.lsm.TimeIndex;
 import dev.longboat.engine.internal.lsm.ValueReader;
+import dev.longboat.engine.internal.shared.Features;
 import dev.longboat.journal.ChainedSegment;
 import dev.longboat.journal.Pointer;
 import dev.longboat.journal.Position;

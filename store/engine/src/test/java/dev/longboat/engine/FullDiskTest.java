@@ -10,10 +10,10 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.ResourceExhaustedException;
-import dev.longboat.api.SpaceAlarm;
 import dev.longboat.api.SpaceStatistics;
 import dev.longboat.api.Transaction;
 import dev.longboat.disk.Ballast;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.CallKind;
 import dev.longboat.testkit.CallListener;
 import dev.longboat.testkit.CrashChoice;
@@ -58,7 +58,7 @@ final class FullDiskTest {
             assertThat(refusal)
                     .hasMessageContaining(
                             "until " + Math.ceilDiv(needed - refusal.actual(), 1024) + " KiB more are free");
-            assertThat(store.statistics().space().alarm()).isEqualTo(SpaceAlarm.DISK_FULL);
+            assertThat(store.statistics().space().alarm()).isEqualTo(SpaceStatistics.Alarm.DISK_FULL);
             assertThat(store.statistics().space().ballastBytes()).isZero();
             assertThat(disk.atRest().files()).doesNotContain(Ballast.NAME);
 
@@ -67,7 +67,7 @@ final class FullDiskTest {
             disk.capacityBytes(CAPACITY + BALLAST_BYTES);
             put(store, 0);
             SpaceStatistics space = store.statistics().space();
-            assertThat(space.alarm()).isEqualTo(SpaceAlarm.NONE);
+            assertThat(space.alarm()).isEqualTo(SpaceStatistics.Alarm.NONE);
             assertThat(space.ballastBytes()).isEqualTo(BALLAST_BYTES);
             assertThat(disk.atRest().bytes(Ballast.NAME)).hasSize(BALLAST_BYTES);
         }
@@ -216,7 +216,7 @@ final class FullDiskTest {
                 put(store, i);
             }
             SpaceStatistics space = store.statistics().space();
-            assertThat(space.alarm()).isEqualTo(SpaceAlarm.NONE);
+            assertThat(space.alarm()).isEqualTo(SpaceStatistics.Alarm.NONE);
             assertThat(space.ballastBytes()).isZero();
             assertThat(disk.atRest().files()).noneMatch(name -> name.startsWith(Ballast.NAME));
             disk.clearFaults();
@@ -331,7 +331,7 @@ final class FullDiskTest {
                 assertThat(store.delete(key(i))).isTrue();
             }
             disk.capacityBytes(8 * CAPACITY);
-            for (int tries = 0; store.statistics().space().alarm() != SpaceAlarm.NONE; tries++) {
+            for (int tries = 0; store.statistics().space().alarm() != SpaceStatistics.Alarm.NONE; tries++) {
                 assertThat(tries).isLessThan(10_000);
                 Thread.sleep(1); // The loop waits for the end of the alarm.
             }

@@ -9,6 +9,7 @@ import dev.longboat.api.Order;
 import dev.longboat.api.View;
 import dev.longboat.engine.internal.lsm.Memtable;
 import dev.longboat.engine.internal.lsm.ReadState;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.Samples;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;

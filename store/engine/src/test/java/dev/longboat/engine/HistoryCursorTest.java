@@ -3,15 +3,15 @@ package dev.longboat.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.longboat.api.EventCursor;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Operation;
-import dev.longboat.api.SearchBudget;
 import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
+import dev.longboat.api.internal.EventCursor;
+import dev.longboat.api.internal.SearchBudget;
 import dev.longboat.testkit.SimDisk;
 import java.util.ArrayList;
 import java.util.List;

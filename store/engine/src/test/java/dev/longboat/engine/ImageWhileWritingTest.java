@@ -3,11 +3,12 @@ package dev.longboat.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.api.Key;
-import dev.longboat.backup.BackupSource;
-import dev.longboat.backup.Image;
+import dev.longboat.backup.internal.BackupSource;
+import dev.longboat.backup.internal.Image;
 import dev.longboat.disk.DiskFile;
 import dev.longboat.disk.SyncKind;
 import dev.longboat.engine.internal.compaction.SegmentCollector;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.DelegatingDisk;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
@@ -57,7 +58,7 @@ final class ImageWhileWritingTest {
     /// edit is on the disk.
     private void takeImage() throws IOException {
         CompletableFuture<Image> image =
-                CompletableFuture.supplyAsync(() -> store.join().image());
+                CompletableFuture.supplyAsync(() -> store.join().core().image());
         taken.set(image);
         try {
             image.get(300, TimeUnit.MILLISECONDS);

@@ -17,6 +17,8 @@ import dev.longboat.api.Transaction;
 import dev.longboat.engine.internal.commit.CommitQueue;
 import dev.longboat.engine.internal.commit.InlineWriter;
 import dev.longboat.engine.internal.commit.Proposal;
+import dev.longboat.engine.internal.shared.Caller;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.CrashChoice;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
@@ -180,7 +182,7 @@ final class ImplicitLeaseTest {
         assertThat(leases()).isEmpty();
         assertThat(store.revision()).isEqualTo(reverted);
 
-        store.undo(commit(withTtl(B)), "", _ -> {});
+        store.core().undo(commit(withTtl(B)), "", _ -> {});
         kill();
         assertThat(leases()).isEmpty();
         assertThat(store.revision()).isEqualTo(reverted + 2);

@@ -14,6 +14,7 @@ import dev.longboat.engine.internal.base.Pace;
 import dev.longboat.engine.internal.index.LiveIndex;
 import dev.longboat.engine.internal.index.Stretch;
 import dev.longboat.engine.internal.read.IndexPreload;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.CallKind;
 import dev.longboat.testkit.Fault;
 import dev.longboat.testkit.FaultEffect;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.longboat.api.Commit;
 import dev.longboat.api.Condition;
 import dev.longboat.api.Key;
-import dev.longboat.api.Lookup;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
+import dev.longboat.api.internal.Lookup;
 import dev.longboat.engine.internal.commit.Compressor;
 import dev.longboat.engine.internal.commit.Intake;
 import dev.longboat.engine.internal.commit.LargeValues;
@@ -16,6 +16,8 @@ import dev.longboat.engine.internal.commit.LeaseDraw;
 import dev.longboat.engine.internal.commit.Prefetcher;
 import dev.longboat.engine.internal.commit.Proposal;
 import dev.longboat.engine.internal.commit.Writer;
+import dev.longboat.engine.internal.shared.Caller;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.rows.Compressions;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
@@ -96,7 +98,7 @@ final class IntakeTest {
 
         assertThat(intake.commitAsync(transaction, new Caller())).isNotDone();
         hints.forEach(Runnable::run);
-        assertThat(store.tryGet(Key.of("cold"), View.NEWEST)).isInstanceOf(Lookup.Found.class);
+        assertThat(store.core().tryGet(Key.of("cold"), View.NEWEST)).isInstanceOf(Lookup.Found.class);
     }
 
     @Test
@@ -140,6 +142,6 @@ final class IntakeTest {
 
         hints.getFirst().run();
 
-        assertThat(store.tryGet(Key.of("cold"), View.NEWEST)).isInstanceOf(Lookup.OnDisk.class);
+        assertThat(store.core().tryGet(Key.of("cold"), View.NEWEST)).isInstanceOf(Lookup.OnDisk.class);
     }
 }

@@ -4,12 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.api.CorruptionException;
-import dev.longboat.api.ScrubFinding;
-import dev.longboat.backup.FinishedBackup;
+import dev.longboat.api.internal.ScrubFinding;
+import dev.longboat.backup.internal.FinishedBackup;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.Subtree;
 import dev.longboat.engine.internal.check.DamageFile;
 import dev.longboat.engine.internal.commit.DamagedFiles;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
@@ -42,7 +43,7 @@ final class KnownDamageTest {
     }
 
     private static List<String> listed(Store store) {
-        return store.scrub().status().findings().stream()
+        return store.core().scrub().status().findings().stream()
                 .map(ScrubFinding::file)
                 .toList();
     }
@@ -55,7 +56,7 @@ final class KnownDamageTest {
     @BeforeEach
     void damageAValue() throws IOException {
         try (Store store = open()) {
-            store.scrub().repeatAfterHours(24);
+            store.core().scrub().repeatAfterHours(24);
             store.put("rotten", VALUE);
             for (int i = 0; i < 30; i++) {
                 store.put("other" + i, "y".repeat(3000));
@@ -79,22 +80,22 @@ final class KnownDamageTest {
 
         try (Store store = open()) {
             assertThat(listed(store)).containsExactly(SEGMENT);
-            assertThat(store.scrub().status().findings()).allMatch(DamagedFiles::isRemembered);
+            assertThat(store.core().scrub().status().findings()).allMatch(DamagedFiles::isRemembered);
             meet(store);
-            assertThat(store.scrub().status().findings()).noneMatch(DamagedFiles::isRemembered);
+            assertThat(store.core().scrub().status().findings()).noneMatch(DamagedFiles::isRemembered);
         }
     }
 
     @Test
     void finding_endsWhenTheGoodFileIsPutBack() {
         try (Store store = open()) {
-            store.scrub().start();
+            store.core().scrub().start();
         }
         disk.atRest().flipBit(SEGMENT, bit);
 
         try (Store store = open()) {
             assertThat(listed(store)).containsExactly(SEGMENT);
-            store.scrub().repeatAfterHours(0);
+            store.core().scrub().repeatAfterHours(0);
             assertThat(listed(store)).isEmpty();
         }
         try (Store store = open()) {
@@ -106,7 +107,7 @@ final class KnownDamageTest {
     @ValueSource(booleans = {false, true})
     void listThatIsMissingOrTorn_isMadeAgain(boolean isTorn) {
         try (Store store = open()) {
-            store.scrub().start();
+            store.core().scrub().start();
         }
         if (isTorn) {
             disk.atRest().flipBit(DamageFile.NAME, 300);
@@ -115,9 +116,10 @@ final class KnownDamageTest {
         }
 
         try (Store store = open()) {
-            store.scrub().repeatAfterHours(24);
+            store.core().scrub().repeatAfterHours(24);
             assertThat(listed(store)).containsExactly(SEGMENT);
-            assertThat(store.scrub().status().findings().getFirst().keys()).contains("rotten");
+            assertThat(store.core().scrub().status().findings().getFirst().keys())
+                    .contains("rotten");
         }
     }
 

@@ -12,6 +12,7 @@ import dev.longboat.engine.internal.commit.Lessor;
 import dev.longboat.engine.internal.commit.Replicator;
 import dev.longboat.engine.internal.commit.SoloReplicator;
 import dev.longboat.engine.internal.lsm.Leases;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.manifest.ManifestState;
 import dev.longboat.testkit.CallKind;
 import dev.longboat.testkit.CrashChoice;

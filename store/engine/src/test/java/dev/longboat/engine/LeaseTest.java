@@ -24,6 +24,8 @@ import dev.longboat.engine.internal.base.Uptime;
 import dev.longboat.engine.internal.commit.Lessor;
 import dev.longboat.engine.internal.commit.Proposal;
 import dev.longboat.engine.internal.commit.Writer;
+import dev.longboat.engine.internal.core.StoreWatch;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.CallKind;
 import dev.longboat.testkit.CrashChoice;
 import dev.longboat.testkit.Fault;
@@ -100,7 +102,7 @@ final class LeaseTest {
     }
 
     private List<Key> held(Lease lease) {
-        return store.heldKeys(lease, new byte[0], 100).keys();
+        return store.core().heldKeys(lease, new byte[0], 100).keys();
     }
 
     private static void refused(InvalidRequestException.Reason reason, ThrowingCallable call) {
@@ -442,7 +444,7 @@ final class LeaseTest {
     @Test
     void storeWithThreads_endsLeasesByItself_andTellsWatches(@TempDir Path directory) {
         try (Store running = Store.open(directory, StoreOptions.tiny())) {
-            StoreWatch watch = running.watch(WatchQuery.of(KeyRange.only(A)));
+            StoreWatch watch = running.core().watch(WatchQuery.of(KeyRange.only(A)));
             long start = System.nanoTime();
             running.commit(Transaction.of(new Operation.Put(A, NewValue.of(new byte[3]), 5, 300)));
             Optional<WatchEvent> end = Optional.empty();

@@ -12,6 +12,8 @@ import dev.longboat.api.StoreFailedException;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.WatchQuery;
 import dev.longboat.disk.Clock;
+import dev.longboat.engine.internal.core.StoreWatch;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.CallKind;
 import dev.longboat.testkit.HangTimeout;
 import dev.longboat.testkit.SimDisk;
@@ -169,7 +171,7 @@ final class LoneWriterTest {
             }
         };
         while (refusal.get() == null) {
-            try (StoreWatch watch = store.watch(WatchQuery.key("watched"), signal)) {
+            try (StoreWatch watch = store.core().watch(WatchQuery.key("watched"), signal)) {
                 assertThat(watch.poll().more()).isFalse();
                 isWatching.set(true);
                 LockSupport.parkNanos(1);

@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.api.Commit;
-import dev.longboat.api.EventCursor;
 import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyRange;
-import dev.longboat.api.Lookup;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Order;
@@ -24,7 +22,10 @@ import dev.longboat.api.Transaction;
 import dev.longboat.api.Undo;
 import dev.longboat.api.Undone;
 import dev.longboat.api.View;
+import dev.longboat.api.internal.EventCursor;
+import dev.longboat.api.internal.Lookup;
 import dev.longboat.engine.internal.commit.RevertAttempt;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.manifest.Totals;
 import dev.longboat.rows.Reach;
 import dev.longboat.testkit.CrashChoice;
@@ -168,7 +169,7 @@ final class ModelledStore implements AutoCloseable {
         String author = RandomHistory.authorOf(then);
         if (!RuleModel.refuses(range, then, model.reach(), () -> store.revert(range, then)) && samples.oneIn(3)) {
             RevertAttempt.Plan plan = RevertAttempt.Plan.of(Revert.to(range, then));
-            try (RevertAttempt attempt = store.reverts.attempt(plan, author)) {
+            try (RevertAttempt attempt = store.core().reverts().attempt(plan, author)) {
                 long before = model.revision();
                 commit(history.shortTransaction(), false);
                 if (model.isChanged(range, before + 1, model.revision())) {
@@ -190,7 +191,7 @@ final class ModelledStore implements AutoCloseable {
         long undone = model.revision() - samples.below(12);
         String author = RandomHistory.authorOf(undone);
         if (undone <= Math.max(1, model.horizon())) {
-            assertThatThrownBy(() -> store.undo(undone, author, _ -> {}))
+            assertThatThrownBy(() -> store.core().undo(undone, author, _ -> {}))
                     .isInstanceOf(undone < 2 ? InvalidRequestException.class : RevisionException.class);
             return;
         }
@@ -201,7 +202,7 @@ final class ModelledStore implements AutoCloseable {
         StoreModel.Outcome expected = model.undo(undone, author, clock.wallMillis());
         Undone done;
         try {
-            done = store.undo(undone, author, key -> assertThat(model.keys()).contains(key));
+            done = store.core().undo(undone, author, key -> assertThat(key).isIn(model.keys()));
             assertThat(needsForgottenKey).isFalse();
         } catch (RevisionException e) {
             assertThat(RuleModel.refuses(KeyRange.all(), undone - 1, model.reach(), () -> {
@@ -292,7 +293,7 @@ final class ModelledStore implements AutoCloseable {
             model.trimTo(revision);
         }
         if (model.horizon() > 1) {
-            assertThatThrownBy(() -> store.tryGet(history.key(), View.at(model.horizon() - 1)))
+            assertThatThrownBy(() -> store.core().tryGet(history.key(), View.at(model.horizon() - 1)))
                     .isInstanceOfSatisfying(
                             RevisionException.class,
                             e -> assertThat(e.reason()).isNotEqualTo(RevisionException.Reason.FUTURE));
@@ -454,7 +455,7 @@ final class ModelledStore implements AutoCloseable {
     private void checkTryGet(Key key) {
         Optional<String> expected =
                 model.find(key, model.revision(), View.NEWEST).map(Told::version);
-        switch (store.tryGet(key, View.NEWEST)) {
+        switch (store.core().tryGet(key, View.NEWEST)) {
             case Lookup.Found found -> assertThat(Told.version(found.pair())).isEqualTo(expected.orElse("nothing"));
             case Lookup.Absent _ -> assertThat(expected).isEmpty();
             case Lookup.OnDisk _, Lookup.Unconfirmed _ -> {}

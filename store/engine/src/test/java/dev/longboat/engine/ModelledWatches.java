@@ -7,6 +7,7 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.WatchQuery;
 import dev.longboat.api.internal.PinnedBatch;
+import dev.longboat.engine.internal.core.StoreWatch;
 import dev.longboat.testkit.Samples;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,13 +62,13 @@ final class ModelledWatches {
             this.request = request;
             this.oneIn = oneIn;
             this.next = request.fromRevision() == 0 ? model.revision() + 1 : request.fromRevision();
-            this.watch = store.watch(request, () -> signalled.set(true));
+            this.watch = store.core().watch(request, () -> signalled.set(true));
         }
 
         void resume(Store store) {
             watch.close();
             signalled.set(true);
-            watch = store.watch(request.from(next), () -> signalled.set(true));
+            watch = store.core().watch(request.from(next), () -> signalled.set(true));
             resumed++;
         }
 

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.longboat.api.CorruptionException;
 import dev.longboat.api.Key;
 import dev.longboat.disk.Clock;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.HangTimeout;
 import dev.longboat.testkit.Samples;
 import dev.longboat.testkit.SimDisk;

@@ -64,7 +64,8 @@ enum Mutant {
             StoreProof.PINS, Mutation.dropped("engine.internal.lsm.LiveTable", "<init>", "SegmentPins.refer")),
     UPLOADS_PIN_NOTHING(
             StoreProof.PINS, Mutation.replaced("engine.internal.lsm.UploadPins", "<init>", "SegmentPins.pin")),
-    IMAGES_PIN_NOTHING(StoreProof.PINS, Mutation.replaced("engine.StoreImage", "take", "SegmentPins.pinFiles")),
+    IMAGES_PIN_NOTHING(
+            StoreProof.PINS, Mutation.replaced("engine.internal.core.StoreImage", "take", "SegmentPins.pinFiles")),
 
     // The horizon, and what is kept
     TRIM_IS_ANSWERED_AND_NOT_WRITTEN(
@@ -135,9 +136,11 @@ enum Mutant {
     SLEEPING_WATCH_IS_NOT_WOKEN(
             StoreProof.WATCHES, Mutation.dropped("engine.internal.lsm.AppliedState", "apply", "ChangeFeed.wake")),
     BUSY_WATCH_IS_TAKEN_FOR_QUIET(
-            StoreProof.WATCHES, Mutation.replaced("engine.StoreWatch", "tell", "ChangeFeed.skipQuiet")),
-    PASS_SKIPS_A_REVISION(StoreProof.WATCHES, Mutation.replaced("engine.StoreWatch", "past", "CatchUp.through")),
-    HORIZON_PASSES_UNSAID(StoreProof.WATCHES, Mutation.dropped("engine.StoreWatch", "tell", "Reach.checkKept")),
+            StoreProof.WATCHES, Mutation.replaced("engine.internal.core.StoreWatch", "tell", "ChangeFeed.skipQuiet")),
+    PASS_SKIPS_A_REVISION(
+            StoreProof.WATCHES, Mutation.replaced("engine.internal.core.StoreWatch", "past", "CatchUp.through")),
+    HORIZON_PASSES_UNSAID(
+            StoreProof.WATCHES, Mutation.dropped("engine.internal.core.StoreWatch", "tell", "Reach.checkKept")),
 
     // Compressed values
     MOVED_PIECES_ARE_TAKEN_FOR_PLAIN(
@@ -158,13 +161,15 @@ enum Mutant {
     RESTORED_REVISION_DOES_NOT_MOVE_ON(
             StoreProof.BACKUPS, Mutation.replaced("engine.StoreRestore", "moveOn", "ManifestState.movedOn")),
     RESTORED_BYTES_ARE_NOT_SUMMED(
-            StoreProof.BACKUPS, Mutation.notLookedAt("backup.FinishedBackup", "read", "HeldFile.crc32c")),
+            StoreProof.BACKUPS, Mutation.notLookedAt("backup.internal.FinishedBackup", "read", "HeldFile.crc32c")),
     RESTORED_BYTES_ARE_NOT_SYNCED(
-            StoreProof.RESTORES, Mutation.dropped("backup.FinishedBackup", "copyTo", "DiskFile.sync")),
+            StoreProof.RESTORES, Mutation.dropped("backup.internal.FinishedBackup", "copyTo", "DiskFile.sync")),
     CHECKPOINT_IS_NAMED_BEFORE_IT_IS_SYNCED(
-            StoreProof.CHECKPOINTS, Mutation.dropped("backup.StagedDirectory", "finish", "Disk.syncDirectory")),
+            StoreProof.CHECKPOINTS,
+            Mutation.dropped("backup.internal.StagedDirectory", "finish", "Disk.syncDirectory")),
     CHECKPOINT_LINKS_A_SEGMENT_THAT_GROWS(
-            StoreProof.CHECKPOINTS, Mutation.replaced("backup.CheckpointWriter", "write", "ImageFile.isShared"));
+            StoreProof.CHECKPOINTS,
+            Mutation.replaced("backup.internal.CheckpointWriter", "write", "ImageFile.isShared"));
 
     private final StoreProof proof;
     private final Mutation mutation;

@@ -1,6 +1,6 @@
 package dev.longboat.engine;
 
-import dev.longboat.backup.ImageFile;
+import dev.longboat.backup.internal.ImageFile;
 import dev.longboat.disk.Disk;
 import dev.longboat.engine.internal.compaction.Compaction;
 import dev.longboat.engine.internal.lsm.AppliedState;

@@ -2,6 +2,7 @@ package dev.longboat.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;

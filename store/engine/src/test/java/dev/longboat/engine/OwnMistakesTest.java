@@ -13,9 +13,12 @@ import dev.longboat.api.Operation;
 import dev.longboat.api.Order;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.WatchQuery;
-import dev.longboat.backup.BackupSource;
-import dev.longboat.backup.Image;
+import dev.longboat.backup.internal.BackupSource;
+import dev.longboat.backup.internal.Image;
+import dev.longboat.engine.internal.core.StoreWatch;
 import dev.longboat.engine.internal.lsm.TableSet;
+import dev.longboat.engine.internal.shared.Caller;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.journal.Pointer;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.Stored;
@@ -51,7 +54,7 @@ final class OwnMistakesTest {
         Caller caller = Caller.accounted(new BrokenPurse());
         Transaction withLongKey = Transaction.of(Operation.put("k".repeat(300), ""));
         try (Store store = open()) {
-            assertThat(store.commitAsync(withLongKey, caller)).isCompleted();
+            assertThat(store.core().commitAsync(withLongKey, caller)).isCompleted();
         }
     }
 
@@ -103,7 +106,7 @@ final class OwnMistakesTest {
     }
 
     private static StoreWatch quiet(Store store, Runnable signal) {
-        StoreWatch watch = store.watch(WatchQuery.of(KeyRange.all()), signal);
+        StoreWatch watch = store.core().watch(WatchQuery.of(KeyRange.all()), signal);
         watch.poll().close();
         return watch;
     }
@@ -179,7 +182,7 @@ final class OwnMistakesTest {
     void imageThatIsClosedTwice_takesTheTablesFromNobody() {
         try (Store store = open()) {
             store.put(KEY, new byte[1]);
-            try (Image image = store.image();
+            try (Image image = store.core().image();
                     BackupSource source = new BackupSource(image, List.of())) {
                 assertThat(source.next()).isPresent();
             }
@@ -197,7 +200,7 @@ final class OwnMistakesTest {
                             "keys", (_, now) -> now.keys(null, Order.ASCENDING),
                             "events", (_, now) -> now.events(null, 0),
                             "prefix", (store, _) -> store.prefix(null),
-                            "heldKeys", (store, _) -> store.heldKeys(store.grant(Duration.ofDays(1)), null, 1))
+                            "heldKeys", (store, _) -> store.core().heldKeys(store.grant(Duration.ofDays(1)), null, 1))
                     .forEach((name, mistake) ->
                             softly.assertThat(keepsFiles(mistake)).as(name).isFalse());
         });

@@ -6,10 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.api.CorruptionException;
 import dev.longboat.api.Key;
-import dev.longboat.backup.Image;
-import dev.longboat.backup.ImageFile;
+import dev.longboat.backup.internal.Image;
+import dev.longboat.backup.internal.ImageFile;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.DelegatingDisk;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
@@ -59,15 +60,15 @@ final class PageCacheTest {
         String file = damage(device, folder);
         try (Store store = open();
                 Snapshot _ = store.snapshot(); // It keeps the store from dropping the file.
-                Image image = store.image()) {
+                Image image = store.core().image()) {
             assertThat(read(store)).isEqualTo(VALUE);
 
             assertThat(image.files())
                     .filteredOn(each -> image.damageIn(each, 0, each.bytes()).isPresent())
                     .extracting(ImageFile::name)
                     .containsExactly(file);
-            store.scrub().start();
-            assertThat(store.scrub().status().findings()).singleElement().satisfies(finding -> {
+            store.core().scrub().start();
+            assertThat(store.core().scrub().status().findings()).singleElement().satisfies(finding -> {
                 assertThat(finding.file()).isEqualTo(file);
                 // The store moves values out of a damaged segment, here from the page cache.
                 assertThat(finding.keys()).startsWith(folder.equals(TABLE) ? "some from" : "none");

@@ -2,8 +2,6 @@ package dev.longboat.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longboat.api.EventCursor;
-import dev.longboat.api.EventSample;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyEvent;
@@ -15,7 +13,11 @@ import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.api.internal.EventCursor;
+import dev.longboat.api.internal.EventSample;
 import dev.longboat.api.internal.PinnedBatch;
+import dev.longboat.engine.internal.core.StoreWatch;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
@@ -114,7 +116,7 @@ final class PastCostTest {
             }
             List<WatchEvent> events = new ArrayList<>();
             int steps = 0;
-            try (StoreWatch watch = store.watch(WatchQuery.of(QUEUE).from(2))) {
+            try (StoreWatch watch = store.core().watch(WatchQuery.of(QUEUE).from(2))) {
                 for (long told = 1; told < store.revision(); ) {
                     try (PinnedBatch batch = watch.poll()) {
                         assertThat(batch.revision() - told).isLessThan(400);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
-import dev.longboat.api.LargeChange;
 import dev.longboat.api.Operation;
 import dev.longboat.api.PrefixHorizon;
 import dev.longboat.api.Retention;
@@ -13,10 +12,16 @@ import dev.longboat.api.RetentionRule;
 import dev.longboat.api.Revert;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.View;
+import dev.longboat.api.internal.LargeChange;
 import dev.longboat.concurrent.Codec;
 import dev.longboat.concurrent.JobQueue;
 import dev.longboat.engine.internal.commit.RevertAttempt;
 import dev.longboat.engine.internal.commit.TrimChange;
+import dev.longboat.engine.internal.core.SiteEpochs;
+import dev.longboat.engine.internal.shared.Caller;
+import dev.longboat.engine.internal.shared.RuleWait;
+import dev.longboat.engine.internal.shared.StorePorts;
+import dev.longboat.engine.internal.site.SiteStore;
 import dev.longboat.manifest.ManifestState;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
@@ -101,7 +106,7 @@ final class PrefixRetentionTest {
         reopen(tiny());
         assertThat(store.prefixHorizons().rules()).containsExactly(RULE);
         reopen(tiny().retentionFor("tmp/", Duration.ofHours(1)));
-        store.intake.change(new TrimChange.Horizons(Map.of(RULE, store.revision()))); // It was under way.
+        store.core().intake().change(new TrimChange.Horizons(Map.of(RULE, store.revision()))); // It was under way.
         write(70);
         reopen(tiny().retentionRules(List.of()));
         assertThat(store.prefixHorizons().all())
@@ -114,7 +119,7 @@ final class PrefixRetentionTest {
     void horizon_waitsForAClientThatCompacts_butNotForEver() {
         reopen(tiny().retentionFor("tmp/", MINUTE));
         write(10);
-        store.compactAsync(8, new Caller()).join();
+        store.core().compactAsync(8, new Caller()).join();
         write(80);
         assertThat(horizon()).isEqualTo(7);
         reopen(tiny());
@@ -137,7 +142,7 @@ final class PrefixRetentionTest {
         write(10);
         assertThat(store.space().ruleWaits()).containsExactly(new RuleWait(RULE, 0, first));
 
-        store.compactAsync(8, new Caller()).join();
+        store.core().compactAsync(8, new Caller()).join();
         Instant next = Instant.ofEpochMilli(clock.wallMillis()).plus(Duration.ofDays(1));
         assertThat(store.space().ruleWaits()).as("the horizon may still move").isEmpty();
         write(80);
@@ -154,13 +159,13 @@ final class PrefixRetentionTest {
         write(80);
         long horizon = horizon();
         clock.advance(Duration.ofHours(20));
-        store.compactAsync(horizon - 5, new Caller()).join();
+        store.core().compactAsync(horizon - 5, new Caller()).join();
         horizon = horizon();
         write(5);
         reopenAfter(Duration.ofHours(13));
         assertThat(horizon()).isEqualTo(horizon);
 
-        store.compactAsync(horizon + 2, new Caller()).join();
+        store.core().compactAsync(horizon + 2, new Caller()).join();
         reopenAfter(Duration.ofHours(13));
         assertThat(horizon()).isEqualTo(horizon + 1);
         reopenAfter(Duration.ofHours(13));
@@ -270,14 +275,15 @@ final class PrefixRetentionTest {
     void drafts_areRefused_whenThePrefixHasForgottenWhatTheyRelyOn() {
         reopen(tiny().retentionFor("tmp/", MINUTE).dropsDeletedKeys(true));
         write(3);
-        try (RevertAttempt attempt = store.reverts.attempt(RevertAttempt.Plan.of(Revert.to(RULE.keys(), 2)), "")) {
+        try (RevertAttempt attempt =
+                store.core().reverts().attempt(RevertAttempt.Plan.of(Revert.to(RULE.keys(), 2)), "")) {
             store.trimTo(RULE.prefix(), 4);
             assertThat(attempt.commit()).isEmpty();
         }
         assertThatThrownBy(() -> store.revert(Revert.to(RULE.keys(), 4).ifUnchangedSince(2), ""))
                 .isInstanceOf(RevisionException.class);
-        assertThatThrownBy(() -> store.commitLarge(
-                        List.of(Operation.delete("config")), List.of(KeyRange.prefix("tmp/none")), 2, ""))
+        assertThatThrownBy(() -> store.core()
+                        .commitLarge(List.of(Operation.delete("config")), List.of(KeyRange.prefix("tmp/none")), 2, ""))
                 .isInstanceOf(RevisionException.class);
         assertThat(store.revision()).isEqualTo(4);
     }
@@ -297,7 +303,7 @@ final class PrefixRetentionTest {
 
         reopen(tiny().retention(Retention.all()).retentionFor("tmp/", MINUTE));
         assertThat(store.parts.manifest().state().features()).isEqualTo(ManifestState.TRIM_STATE | 0x40000);
-        assertThatThrownBy(() -> SiteStore.checkMayBeSite(store)).hasMessageContaining("cannot be a site");
+        assertThatThrownBy(() -> SiteEpochs.checkMayBeSite(store.core())).hasMessageContaining("cannot be a site");
         assertThatThrownBy(() -> reopen(tiny().retention(Retention.newest()))).hasMessageContaining("tmp/=60s");
         reopen(tiny().retention(Retention.newest()).retentionRules(List.of()));
         assertThat(store.settings().retention()).isEqualTo(Retention.newest());

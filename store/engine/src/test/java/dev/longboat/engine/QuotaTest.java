@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.ResourceExhaustedException;
-import dev.longboat.api.SpaceAlarm;
 import dev.longboat.api.SpaceStatistics;
 import dev.longboat.disk.Ballast;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.engine.internal.space.Quota;
 import dev.longboat.engine.internal.space.SpaceGuard;
 import dev.longboat.testkit.SimClock;
@@ -47,7 +47,7 @@ final class QuotaTest {
             assertThat(refusal)
                     .hasMessageContaining("has reached its quota of ")
                     .hasMessageContaining("until it takes " + Math.ceilDiv(used - QUOTA_BYTES, 1024) + " KiB less");
-            assertThat(space.alarm()).isEqualTo(SpaceAlarm.OVER_QUOTA);
+            assertThat(space.alarm()).isEqualTo(SpaceStatistics.Alarm.OVER_QUOTA);
 
             assertThat(store.get(Key.of("key1"))).isPresent();
             assertThat(store.delete(Key.of("key1"))).isTrue();
@@ -56,7 +56,7 @@ final class QuotaTest {
         }
         try (Store store = open(2 * used)) {
             put(store, 2);
-            assertThat(store.statistics().space().alarm()).isEqualTo(SpaceAlarm.NONE);
+            assertThat(store.statistics().space().alarm()).isEqualTo(SpaceStatistics.Alarm.NONE);
         }
     }
 
@@ -99,7 +99,8 @@ final class QuotaTest {
         assertThat(guard.refusal().isPresent())
                 .describedAs("at %d bytes", bytes)
                 .isEqualTo(refused);
-        assertThat(guard.statistics().alarm()).isEqualTo(refused ? SpaceAlarm.OVER_QUOTA : SpaceAlarm.NONE);
+        assertThat(guard.statistics().alarm())
+                .isEqualTo(refused ? SpaceStatistics.Alarm.OVER_QUOTA : SpaceStatistics.Alarm.NONE);
     }
 
     private Store open(long quotaBytes) {

@@ -11,6 +11,7 @@ import dev.longboat.api.Sweep;
 import dev.longboat.api.Tally;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;

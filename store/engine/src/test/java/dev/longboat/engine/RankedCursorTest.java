@@ -9,6 +9,7 @@ import dev.longboat.engine.internal.lsm.ReadState;
 import dev.longboat.engine.internal.read.RankedCursor;
 import dev.longboat.engine.internal.read.ScanCursor;
 import dev.longboat.engine.internal.read.SiteKeyHistory;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;

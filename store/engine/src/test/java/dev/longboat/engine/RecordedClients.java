@@ -1,6 +1,7 @@
 package dev.longboat.engine;
 
 import dev.longboat.api.StoreFailedException;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.CrashChoice;
 import dev.longboat.testkit.CrashMoment;
 import dev.longboat.testkit.History;

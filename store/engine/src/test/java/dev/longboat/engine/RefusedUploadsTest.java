@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.api.ResourceExhaustedException;
-import dev.longboat.api.SpaceAlarm;
+import dev.longboat.api.SpaceStatistics;
 import dev.longboat.engine.internal.commit.Proposal;
+import dev.longboat.engine.internal.shared.Caller;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.rows.Draft;
 import dev.longboat.rows.Sheet;
 import dev.longboat.testkit.CallKind;
@@ -59,11 +61,11 @@ final class RefusedUploadsTest {
         try (Store store = open()) {
             store.parts.writer().propose(sheet);
             assertThatThrownBy(() -> uploadTooMuch(store)).hasCauseInstanceOf(ResourceExhaustedException.class);
-            assertThat(alarmAfterAWhile(store)).isEqualTo(SpaceAlarm.OVER_QUOTA);
+            assertThat(alarmAfterAWhile(store)).isEqualTo(SpaceStatistics.Alarm.OVER_QUOTA);
 
             isOpen.set(false);
 
-            assertThat(alarmAfterAWhile(store)).isEqualTo(SpaceAlarm.NONE);
+            assertThat(alarmAfterAWhile(store)).isEqualTo(SpaceStatistics.Alarm.NONE);
         }
     }
 
@@ -84,7 +86,7 @@ final class RefusedUploadsTest {
 
             disk.clearFaults();
 
-            assertThat(alarmAfterAWhile(store)).isEqualTo(SpaceAlarm.NONE);
+            assertThat(alarmAfterAWhile(store)).isEqualTo(SpaceStatistics.Alarm.NONE);
         }
     }
 
@@ -92,7 +94,7 @@ final class RefusedUploadsTest {
         return Store.open(new StorePorts(disk, clock, new SimRandomness(7), false), options.build());
     }
 
-    private SpaceAlarm alarmAfterAWhile(Store store) {
+    private SpaceStatistics.Alarm alarmAfterAWhile(Store store) {
         clock.advance(Duration.ofMinutes(1));
         store.statistics(); // This gives the housekeeping a turn.
         return store.statistics().space().alarm();
@@ -104,7 +106,7 @@ final class RefusedUploadsTest {
                 assertThatThrownBy(() -> uploadTooMuch(store)).hasCauseInstanceOf(ResourceExhaustedException.class);
                 assertThat(alarmAfterAWhile(store))
                         .as("after attempt %d", attempt)
-                        .isEqualTo(SpaceAlarm.NONE);
+                        .isEqualTo(SpaceStatistics.Alarm.NONE);
             }
             assertThat(store.put("key", "value").revision()).isPositive();
         }

@@ -6,9 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.ResourceExhaustedException;
-import dev.longboat.api.SpaceAlarm;
+import dev.longboat.api.SpaceStatistics;
 import dev.longboat.api.TrimSettings;
-import dev.longboat.backup.Image;
+import dev.longboat.backup.internal.Image;
+import dev.longboat.engine.internal.core.StoreImages;
+import dev.longboat.engine.internal.shared.Caller;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
@@ -43,7 +46,7 @@ final class ReliefTest {
                 long revision = put(store, "key/" + i % 10);
                 compact(store);
                 assertThat(revision - store.oldestRevision()).isGreaterThanOrEqualTo(Math.min(i, 60));
-                assertThat(store.statistics().space().alarm()).isEqualTo(SpaceAlarm.NONE);
+                assertThat(store.statistics().space().alarm()).isEqualTo(SpaceStatistics.Alarm.NONE);
             }
 
             long undoable = store.revision() - store.oldestRevision();
@@ -57,7 +60,7 @@ final class ReliefTest {
     void image_thatStaysOpen_costsNeitherQuotaNorHistory_andStaysWhole() {
         try (Store store = open(true, A_DAY)) {
             IntStream.range(0, 90).forEach(i -> put(store, "key/" + i % 10));
-            try (Image image = store.image()) {
+            try (Image image = store.core().image()) {
                 for (int i = 0; i < 300; i++) {
                     long revision = put(store, "key/" + i % 10);
                     compact(store);
@@ -75,7 +78,7 @@ final class ReliefTest {
     void image_onAShortDisk_isInTheWay_beforeItCostsHistory() {
         try (Store store = open(false, A_DAY)) {
             IntStream.range(0, 90).forEach(i -> put(store, "key/" + i % 10));
-            try (Image image = store.image()) {
+            try (Image image = store.core().image()) {
                 for (int i = 0; i < 300 && !StoreImages.isInTheWay(image); i++) {
                     long revision = put(store, "key/" + i % 10);
                     compact(store);
@@ -120,7 +123,7 @@ final class ReliefTest {
         try (Store store = open(byQuota, A_DAY)) {
             fill(store, 1000);
 
-            store.deleteAll(KeyRange.prefix("key/"), "");
+            store.core().deleteAll(KeyRange.prefix("key/"), "");
             compact(store);
 
             assertThat(store.space().relieve()).isCompleted();
@@ -220,7 +223,7 @@ final class ReliefTest {
     }
 
     private static void compact(Store store) {
-        store.compactAsync(store.revision(), new Caller()).join();
+        store.core().compactAsync(store.revision(), new Caller()).join();
     }
 
     private Store open(boolean byQuota, TrimSettings settings) {

@@ -6,18 +6,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.longboat.api.BackupException;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
-import dev.longboat.api.Keyspace;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.RangeCursor;
 import dev.longboat.api.Retention;
 import dev.longboat.api.RetentionRule;
 import dev.longboat.api.Transaction;
-import dev.longboat.backup.BackupDirectory;
-import dev.longboat.backup.BackupSource;
-import dev.longboat.backup.FinishedBackup;
+import dev.longboat.api.internal.Keyspace;
+import dev.longboat.backup.internal.BackupDirectory;
+import dev.longboat.backup.internal.BackupSource;
+import dev.longboat.backup.internal.FinishedBackup;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.Subtree;
+import dev.longboat.engine.internal.shared.RestoredAsOf;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
@@ -64,7 +66,7 @@ final class RestoreAsOfTest {
     private FinishedBackup backup() throws IOException {
         SimDisk backup = new SimDisk();
         try (BackupDirectory directory = BackupDirectory.open(backup, clock);
-                BackupSource source = new BackupSource(store.image(), directory.held())) {
+                BackupSource source = new BackupSource(store.core().image(), directory.held())) {
             directory.acceptAll(source);
         }
         return FinishedBackup.on(backup);
@@ -105,7 +107,7 @@ final class RestoreAsOfTest {
         Instant time = moment();
         putMany("changed/", count, "later");
         putMany("created/", count, "later");
-        store.deleteAll(KeyRange.prefix("deleted/"), "");
+        store.core().deleteAll(KeyRange.prefix("deleted/"), "");
 
         RestoredAsOf restored = restore(time);
 

@@ -8,10 +8,11 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.Operation;
 import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.api.Retention;
-import dev.longboat.api.SpaceAlarm;
+import dev.longboat.api.SpaceStatistics;
 import dev.longboat.api.Transaction;
 import dev.longboat.disk.Ballast;
 import dev.longboat.disk.Clock;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
@@ -152,7 +153,7 @@ final class ReturnToServiceTest {
                 .build();
         try (Store store = open(options)) {
             int keys = fillWithKeys(store);
-            assertThat(store.statistics().space().alarm()).isEqualTo(SpaceAlarm.OVER_QUOTA);
+            assertThat(store.statistics().space().alarm()).isEqualTo(SpaceStatistics.Alarm.OVER_QUOTA);
             takeAway(layout, keys, i -> callUntilTaken(store, () -> store.delete(key(i))));
             assertReturns(store);
             assertRest(store, keys, i -> !layout.goes(i));
@@ -181,7 +182,7 @@ final class ReturnToServiceTest {
                 Thread.sleep(2); // the ballast on the disk is the condition
             }
             // The ballast has its name a moment before the guard knows.
-            for (int tries = 0; store.statistics().space().alarm() != SpaceAlarm.NONE; tries++) {
+            for (int tries = 0; store.statistics().space().alarm() != SpaceStatistics.Alarm.NONE; tries++) {
                 assertThat(tries).isLessThan(5_000);
                 Thread.sleep(2); // the alarm is the condition
             }
@@ -241,7 +242,7 @@ final class ReturnToServiceTest {
 
     private void assertReturns(Store store) {
         callUntilTaken(store, () -> store.put(Key.of("new"), new byte[VALUE_BYTES]));
-        assertThat(store.statistics().space().alarm()).isEqualTo(SpaceAlarm.NONE);
+        assertThat(store.statistics().space().alarm()).isEqualTo(SpaceStatistics.Alarm.NONE);
         assertThat(store.failure()).isNotDone();
     }
 

@@ -7,6 +7,7 @@ import dev.longboat.api.Key;
 import dev.longboat.api.StoreFormatException;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.Subtree;
+import dev.longboat.engine.internal.inspect.StoreVerifier;
 import dev.longboat.testkit.AtRest;
 import dev.longboat.testkit.CrashChoice;
 import dev.longboat.testkit.Seeds;

@@ -15,6 +15,7 @@ import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFullException;
 import dev.longboat.disk.Subtree;
 import dev.longboat.engine.internal.check.EndMarker;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.journal.FrameHead;
 import dev.longboat.journal.FrameType;
 import dev.longboat.journal.Journal;

@@ -6,11 +6,14 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.longboat.api.CorruptionException;
 import dev.longboat.api.Key;
-import dev.longboat.api.ScrubFinding;
-import dev.longboat.api.ScrubStatus;
+import dev.longboat.api.internal.ScrubFinding;
+import dev.longboat.api.internal.ScrubStatus;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.internal.check.ScrubFile;
 import dev.longboat.engine.internal.check.ScrubPass;
+import dev.longboat.engine.internal.core.Scrub;
+import dev.longboat.engine.internal.inspect.StoreVerifier;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.journal.JournalFiles;
 import dev.longboat.journal.Pointer;
 import dev.longboat.testkit.CallKind;
@@ -77,8 +80,8 @@ final class ScrubTest {
     void soundStore_isReadWhole_andNothingIsFound() {
         try (Store store = open(false)) {
             CopiedStore.fill(store, 3);
-            store.scrub().start();
-            ScrubStatus status = store.scrub().status();
+            store.core().scrub().start();
+            ScrubStatus status = store.core().scrub().status();
             assertThat(status.state()).isEqualTo(ScrubStatus.State.IDLE);
             assertThat(status.passes()).isEqualTo(1);
             assertThat(status.findings()).isEmpty();
@@ -109,10 +112,10 @@ final class ScrubTest {
 
     private static Duration untilNextPass(StorePorts ports, boolean thenPass) {
         try (Store store = Store.open(ports, SmallStore.OPTIONS)) {
-            store.scrub().repeatAfterHours(24);
-            long millis = store.scrub().untilNextPassMillis().orElseThrow();
+            store.core().scrub().repeatAfterHours(24);
+            long millis = store.core().scrub().untilNextPassMillis().orElseThrow();
             if (thenPass) {
-                store.scrub().start();
+                store.core().scrub().start();
             }
             return Duration.ofMillis(millis);
         }
@@ -130,8 +133,8 @@ final class ScrubTest {
                 store.put(Key.of("padding" + i), new byte[1]);
             }
             String segment = flipIn(value);
-            store.scrub().start();
-            assertThat(store.scrub().status().findings()).singleElement().satisfies(finding -> {
+            store.core().scrub().start();
+            assertThat(store.core().scrub().status().findings()).singleElement().satisfies(finding -> {
                 assertThat(finding.file()).isEqualTo(segment);
                 assertThat(finding.keys())
                         .contains("\"rotten\"")
@@ -193,8 +196,8 @@ final class ScrubTest {
             CopiedStore.fill(store, 3);
             String table = newestTable();
             disk.atRest().put(table, other.atRest().bytes(table));
-            store.scrub().start();
-            ScrubFinding found = store.scrub().status().findings().getFirst();
+            store.core().scrub().start();
+            ScrubFinding found = store.core().scrub().status().findings().getFirst();
             assertThat(found.problem()).contains("not the table that the manifest lists");
             assertThat(StoreVerifier.verify(disk, _ -> {}).findings()).anySatisfy(finding -> {
                 assertThat(finding.file()).isEqualTo(table);
@@ -209,8 +212,8 @@ final class ScrubTest {
             CopiedStore.fill(store, 3);
             String table = newestTable();
             disk.atRest().flipBit(table, 8 * 100);
-            store.scrub().start();
-            assertThat(store.scrub().status().findings()).singleElement().satisfies(finding -> {
+            store.core().scrub().start();
+            assertThat(store.core().scrub().status().findings()).singleElement().satisfies(finding -> {
                 assertThat(finding.file()).isEqualTo(table);
                 assertThat(finding.keys()).startsWith("some from ").contains(" to \"");
             });
@@ -227,9 +230,9 @@ final class ScrubTest {
                 String file = newest(name);
                 long last = disk.atRest().bytes(file).length - 1L;
                 disk.atRest().flipBit(file, 8L * (pass == 1 ? 60 : last));
-                store.scrub().start();
-                assertThat(store.scrub().status().findings()).isEmpty();
-                assertThat(store.scrub().status().healed()).isEqualTo(pass);
+                store.core().scrub().start();
+                assertThat(store.core().scrub().status().findings()).isEmpty();
+                assertThat(store.core().scrub().status().healed()).isEqualTo(pass);
             }
             store.put(Key.of("later"), new byte[1]);
             try (Store next = SmallStore.open(disk.crash(CrashChoice.keepAll()))) {
@@ -246,9 +249,9 @@ final class ScrubTest {
             CopiedStore.fill(store, 3);
             disk.plan(Fault.nth(CallKind.READ, 1, FaultEffect.inputOutput()).under(name));
 
-            store.scrub().start();
+            store.core().scrub().start();
 
-            ScrubStatus status = store.scrub().status();
+            ScrubStatus status = store.core().scrub().status();
             boolean isTable = name.equals("tables/");
             assertThat(status.passes()).isEqualTo(1);
             assertThat(status.findings())
@@ -265,14 +268,14 @@ final class ScrubTest {
             String table = newestTable();
             byte[] bytes = disk.atRest().bytes(table);
             disk.delete(table);
-            store.scrub().start();
-            assertThat(store.scrub().status().findings())
+            store.core().scrub().start();
+            assertThat(store.core().scrub().status().findings())
                     .singleElement()
                     .satisfies(finding -> assertThat(finding.problem()).contains("missing"));
             disk.atRest().put(table, bytes);
-            store.scrub().start();
-            assertThat(store.scrub().status().findings()).isEmpty();
-            assertThat(store.scrub().status().passes()).isEqualTo(2);
+            store.core().scrub().start();
+            assertThat(store.core().scrub().status().findings()).isEmpty();
+            assertThat(store.core().scrub().status().passes()).isEqualTo(2);
         }
     }
 
@@ -294,8 +297,8 @@ final class ScrubTest {
                     long bits = 8L * harmed.atRest().bytes(name).length;
                     long bit = Math.min(11 + part * bits / 25, bits - 1);
                     harmed.atRest().flipBit(name, bit);
-                    store.scrub().start();
-                    if (store.scrub().status().findings().isEmpty()) {
+                    store.core().scrub().start();
+                    if (store.core().scrub().status().findings().isEmpty()) {
                         assertThat(catchThrowable(() -> SmallStore.contents(store)))
                                 .describedAs("bit %d of %s", bit, name)
                                 .isNull();
@@ -312,7 +315,7 @@ final class ScrubTest {
     void pacedSearch_isPausedAndGoesOn_whileTheStoreIsWritten() {
         try (Store store = open(true)) {
             CopiedStore.fill(store, 3);
-            Scrub scrub = store.scrub();
+            Scrub scrub = store.core().scrub();
             scrub.bytesPerSecond(1);
             scrub.start();
             assertThat(scrub.status().state()).isEqualTo(ScrubStatus.State.RUNNING);
@@ -330,6 +333,7 @@ final class ScrubTest {
             scrub.start();
         }
         disk.requireAllClosed();
-        assertThatThrownBy(() -> open(false).scrub().bytesPerSecond(0)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> open(false).core().scrub().bytesPerSecond(0))
+                .isInstanceOf(IllegalArgumentException.class);
     }
 }

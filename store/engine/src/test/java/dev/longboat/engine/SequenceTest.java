@@ -13,6 +13,7 @@ import dev.longboat.api.Transaction;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.internal.commit.Intake;
 import dev.longboat.engine.internal.commit.LargeValues;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
 import java.util.ArrayList;

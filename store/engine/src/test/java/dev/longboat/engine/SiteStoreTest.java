@@ -4,25 +4,32 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.longboat.api.Conflict;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Order;
-import dev.longboat.api.Rank;
 import dev.longboat.api.Retention;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.Sweep;
 import dev.longboat.api.Transaction;
-import dev.longboat.api.Update;
 import dev.longboat.api.Value;
 import dev.longboat.api.View;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.api.internal.Conflict;
 import dev.longboat.api.internal.PinnedBatch;
+import dev.longboat.api.internal.Rank;
+import dev.longboat.api.internal.Update;
+import dev.longboat.engine.internal.core.StoreWatch;
 import dev.longboat.engine.internal.lsm.TransactionBudget;
+import dev.longboat.engine.internal.shared.Held;
+import dev.longboat.engine.internal.shared.StorePorts;
+import dev.longboat.engine.internal.site.Conflicts;
+import dev.longboat.engine.internal.site.SiteStore;
+import dev.longboat.engine.internal.site.UpdateFeed;
+import dev.longboat.engine.internal.site.UpdateScan;
 import dev.longboat.testkit.CrashChoice;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
@@ -181,7 +188,7 @@ final class SiteStoreTest {
 
         exchange();
 
-        try (StoreWatch watch = bergen.store().watch(query);
+        try (StoreWatch watch = bergen.store().core().watch(query);
                 PinnedBatch batch = watch.poll()) {
             assertThat(batch.events()).singleElement().isInstanceOf(WatchEvent.Deleted.class);
         }

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.Retention;
-import dev.longboat.api.SpaceAlarm;
+import dev.longboat.api.SpaceStatistics;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
@@ -57,7 +58,7 @@ final class SlowReadersTest {
             overwrite(store);
             readers.add(store.snapshot());
         } while (!readers.getFirst().isInTheWay());
-        assertThat(store.statistics().space().alarm()).isEqualTo(SpaceAlarm.NONE);
+        assertThat(store.statistics().space().alarm()).isEqualTo(SpaceStatistics.Alarm.NONE);
         assertThat(store.statistics().space().usedBytes()).isBetween(ROOM_BYTES / 3, ROOM_BYTES * 3 / 4);
 
         readers.subList(1, readers.size()).forEach(Snapshot::close);

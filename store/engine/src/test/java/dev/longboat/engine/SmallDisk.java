@@ -6,6 +6,7 @@ import dev.longboat.api.Operation;
 import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.api.Retention;
 import dev.longboat.api.Transaction;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;

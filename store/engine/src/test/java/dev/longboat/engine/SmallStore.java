@@ -13,6 +13,7 @@ import dev.longboat.api.StoreFailedException;
 import dev.longboat.api.Transaction;
 import dev.longboat.disk.DataDirectory;
 import dev.longboat.disk.Disk;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.CrashChoice;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;

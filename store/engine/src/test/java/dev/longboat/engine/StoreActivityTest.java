@@ -2,15 +2,16 @@ package dev.longboat.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longboat.api.Activity;
 import dev.longboat.api.Commit;
 import dev.longboat.api.KeyRange;
-import dev.longboat.api.LargeChange;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Retention;
 import dev.longboat.api.Revert;
 import dev.longboat.api.Reverted;
 import dev.longboat.api.Transaction;
+import dev.longboat.api.internal.Activity;
+import dev.longboat.api.internal.LargeChange;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.Samples;
 import dev.longboat.testkit.Seeds;
 import dev.longboat.testkit.SimClock;

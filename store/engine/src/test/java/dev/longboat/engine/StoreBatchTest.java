@@ -14,6 +14,7 @@ import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.api.StoreFailedException;
 import dev.longboat.api.Transaction;
 import dev.longboat.engine.internal.commit.Proposal;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.CallKind;
 import dev.longboat.testkit.Fault;
 import dev.longboat.testkit.FaultEffect;

@@ -24,6 +24,9 @@ import dev.longboat.disk.Clock;
 import dev.longboat.engine.internal.base.Threads;
 import dev.longboat.engine.internal.commit.Proposal;
 import dev.longboat.engine.internal.commit.Writer;
+import dev.longboat.engine.internal.core.StoreWatch;
+import dev.longboat.engine.internal.shared.Caller;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.journal.Pointer;
 import dev.longboat.testkit.CallKind;
 import dev.longboat.testkit.Fault;
@@ -105,7 +108,7 @@ final class StoreCallersTest {
             CompletableFuture<Void> trimmed;
             CompletableFuture<Commit> erased;
             try (HeldJournal journal = new HeldJournal(store)) {
-                trimmed = store.trimToAsync(newest, new Caller());
+                trimmed = store.core().trimToAsync(newest, new Caller());
                 erased = store.commitAsync(Transaction.of(new Operation.Erase(KEY, newest)));
                 journal.release();
             }
@@ -143,7 +146,7 @@ final class StoreCallersTest {
             Transaction large = Transaction.of(new Operation.Put(KEY, NewValue.of(new byte[1 << 20])));
             List<CompletableFuture<Commit>> commits = new ArrayList<>();
             for (int i = 0; i < 70; i++) {
-                commits.add(store.commitAsync(large, caller));
+                commits.add(store.core().commitAsync(large, caller));
             }
             CompletableFuture<KeyVersion> other = store.putAsync(Key.of("other"), new byte[1]);
             journal.release();
@@ -272,9 +275,9 @@ final class StoreCallersTest {
             CompletableFuture<Commit> behind;
             CompletableFuture<Commit> other;
             try (HeldJournal journal = new HeldJournal(store)) {
-                counted = store.commitAsync(counting, caller);
-                behind = store.commitAsync(Transaction.of(put("behind")), caller);
-                other = store.commitAsync(Transaction.of(put("other")), new Caller());
+                counted = store.core().commitAsync(counting, caller);
+                behind = store.core().commitAsync(Transaction.of(put("behind")), caller);
+                other = store.core().commitAsync(Transaction.of(put("other")), new Caller());
                 journal.release();
             }
             assertThat(other.join().revision()).isLessThan(counted.join().revision());
@@ -296,8 +299,9 @@ final class StoreCallersTest {
             Caller caller = new Caller();
             CompletableFuture<Boolean> countedBeforeTheTrim;
             try (HeldJournal journal = new HeldJournal(store)) {
-                CompletableFuture<Commit> counted = store.commitAsync(counting, caller);
-                countedBeforeTheTrim = store.trimToAsync(revision, caller).thenApply(_ -> counted.isDone());
+                CompletableFuture<Commit> counted = store.core().commitAsync(counting, caller);
+                countedBeforeTheTrim =
+                        store.core().trimToAsync(revision, caller).thenApply(_ -> counted.isDone());
                 journal.release();
             }
             assertThat(countedBeforeTheTrim.join()).isTrue();
@@ -386,7 +390,7 @@ final class StoreCallersTest {
     @Timeout(value = HangTimeout.TEST_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void waitForEvents_onTheThreadThatCommits_isRefused() {
         try (Store store = open(StoreOptions.tiny());
-                StoreWatch idle = store.watch(WatchQuery.prefix("idle/"))) {
+                StoreWatch idle = store.core().watch(WatchQuery.prefix("idle/"))) {
             assertRefusedInASignal(store, idle::next);
         }
     }
@@ -402,7 +406,7 @@ final class StoreCallersTest {
     private static void assertRefusedInASignal(Store store, Runnable blocking) {
         CompletableFuture<Void> signalled = new CompletableFuture<>();
         CompletableFuture<Void> tried = signalled.thenRun(blocking);
-        try (StoreWatch watch = store.watch(WatchQuery.of(KeyRange.only(KEY)), () -> signalled.complete(null))) {
+        try (StoreWatch watch = store.core().watch(WatchQuery.of(KeyRange.only(KEY)), () -> signalled.complete(null))) {
             watch.poll().close();
             store.put(KEY, new byte[1]);
             assertThatThrownBy(tried::join).hasCauseInstanceOf(IllegalStateException.class);
@@ -473,7 +477,7 @@ final class StoreCallersTest {
         Store store = open(StoreOptions.tiny());
         store.put(KEY, new byte[] {1});
         try (Snapshot kept = store.snapshot();
-                StoreWatch watch = store.watch(WatchQuery.of(KeyRange.all()))) {
+                StoreWatch watch = store.core().watch(WatchQuery.of(KeyRange.all()))) {
             store.close();
             assertThatThrownBy(() -> watch.poll(Duration.ofDays(1))).isInstanceOf(StoreClosedException.class);
             assertThat(kept.get(KEY)).isPresent();
@@ -488,11 +492,12 @@ final class StoreCallersTest {
             assertThat(store.revisionAt(Instant.MIN)).isEqualTo(1);
             assertThatThrownBy(() -> store.grant(ChronoUnit.FOREVER.getDuration()))
                     .isInstanceOf(InvalidRequestException.class);
-            try (StoreWatch watch = store.watch(WatchQuery.of(KeyRange.all()).from(2));
+            try (StoreWatch watch =
+                            store.core().watch(WatchQuery.of(KeyRange.all()).from(2));
                     PinnedBatch batch = watch.poll(ChronoUnit.FOREVER.getDuration())) {
                 assertThat(batch.events()).hasSize(1);
             }
-            try (StoreWatch watch = store.watch(WatchQuery.of(KeyRange.all()))) {
+            try (StoreWatch watch = store.core().watch(WatchQuery.of(KeyRange.all()))) {
                 Waiting<Integer> next = new Waiting<>(() -> {
                     try (PinnedBatch batch = watch.poll(ChronoUnit.FOREVER.getDuration())) {
                         return batch.events().size();

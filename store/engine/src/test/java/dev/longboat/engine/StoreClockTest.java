@@ -8,6 +8,7 @@ import dev.longboat.api.Retention;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.Transaction;
 import dev.longboat.disk.Clock;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.StoreFailedException;
+import dev.longboat.engine.internal.inspect.StoreDoctor;
+import dev.longboat.engine.internal.inspect.StoreVerifier;
 import dev.longboat.testkit.HangTimeout;
 import java.io.IOException;
 import java.nio.file.Files;

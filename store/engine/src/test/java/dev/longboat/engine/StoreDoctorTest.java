@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.longboat.api.Finding;
 import dev.longboat.api.Key;
 import dev.longboat.api.StoreException;
-import dev.longboat.api.StoreReport;
+import dev.longboat.api.internal.StoreReport;
 import dev.longboat.disk.ForeignFormatException;
 import dev.longboat.disk.LockedException;
+import dev.longboat.engine.internal.inspect.StoreDoctor;
+import dev.longboat.engine.internal.inspect.StoreVerifier;
 import dev.longboat.manifest.ManifestFile;
 import dev.longboat.testkit.CrashChoice;
 import dev.longboat.testkit.GoldenText;
@@ -263,10 +265,10 @@ final class StoreDoctorTest {
                 .satisfies(finding -> assertThat(finding.advice()).contains("or damage to one of the last"));
         try (Store next = SmallStore.open(killed)) {
             assertThat(next.revision()).isEqualTo(acknowledged - 1);
-            assertThat(next.leftOut().orElseThrow()).contains(segment, "are not whole frames");
+            assertThat(next.core().leftOut().orElseThrow()).contains(segment, "are not whole frames");
         }
         try (Store later = SmallStore.open(killed)) {
-            assertThat(later.leftOut()).isEmpty();
+            assertThat(later.core().leftOut()).isEmpty();
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.longboat.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longboat.engine.internal.inspect.StoreDump;
 import dev.longboat.testkit.GoldenText;
 import dev.longboat.testkit.SimDisk;
 import java.io.IOException;

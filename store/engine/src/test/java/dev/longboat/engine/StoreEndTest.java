@@ -8,6 +8,7 @@ import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.StoreFailedException;
 import dev.longboat.api.Transaction;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.CallKind;
 import dev.longboat.testkit.CrashChoice;
 import dev.longboat.testkit.CrashPoint;

@@ -21,7 +21,7 @@ enum StoreExhibit implements Exhibit {
     ETCD_15220(
             Simulation.WATCHES,
             Plaque.cause("etcd #15220", "a watch reports progress before the events", " told of "),
-            Mutation.replaced("engine.StoreWatch", "batch", "Math.min")),
+            Mutation.replaced("engine.internal.core.StoreWatch", "batch", "Math.min")),
     /// Planted: a watch does not notice that the horizon has passed it. Seen: it goes on, and is
     /// not refused.
     ETCD_17529(

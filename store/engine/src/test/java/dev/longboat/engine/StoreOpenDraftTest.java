@@ -2,8 +2,10 @@ package dev.longboat.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longboat.backup.Image;
+import dev.longboat.backup.internal.Image;
 import dev.longboat.engine.internal.commit.Proposal;
+import dev.longboat.engine.internal.shared.Caller;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.journal.JournalFiles;
 import dev.longboat.journal.Position;
 import dev.longboat.rows.Draft;
@@ -29,7 +31,7 @@ final class StoreOpenDraftTest {
     void damageFoundWhileADraftIsOpen_doesNotStopTheNextStart() {
         try (Store store = open()) {
             damageAnEntryBehindASheet(store);
-            store.scrub().start();
+            store.core().scrub().start();
             isOpen.set(false);
         }
 
@@ -43,7 +45,7 @@ final class StoreOpenDraftTest {
         try (Store store = open()) {
             damageAnEntryBehindASheet(store);
 
-            try (Image image = store.image()) {
+            try (Image image = store.core().image()) {
                 assertThat(image.revision()).isEqualTo(store.revision());
             }
 

@@ -18,13 +18,15 @@ import dev.longboat.api.View;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
 import dev.longboat.api.internal.PinnedBatch;
-import dev.longboat.backup.BackupDirectory;
-import dev.longboat.backup.BackupSource;
-import dev.longboat.backup.FinishedBackup;
+import dev.longboat.backup.internal.BackupDirectory;
+import dev.longboat.backup.internal.BackupSource;
+import dev.longboat.backup.internal.FinishedBackup;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.DataDirectory;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.Subtree;
+import dev.longboat.engine.internal.core.StoreWatch;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.manifest.Applied;
 import dev.longboat.manifest.Manifest;
 import dev.longboat.testkit.CrashChoice;
@@ -348,7 +350,8 @@ final class StorePastTest {
             long second = put(store, "TWO");
             store.commit(Transaction.of(new Operation.Erase(X, second)));
             store.configure(store.settings().withRetention(Retention.newest()));
-            try (StoreWatch watch = store.watch(WatchQuery.of(KeyRange.all()).from(first));
+            try (StoreWatch watch =
+                            store.core().watch(WatchQuery.of(KeyRange.all()).from(first));
                     PinnedBatch batch = watch.poll()) {
                 assertThat(batch.events()).extracting(WatchEvent::revision).containsExactly(first, store.revision());
             }
@@ -364,7 +367,7 @@ final class StorePastTest {
     private SimDisk backedUp(Store source) throws IOException {
         SimDisk backup = new SimDisk();
         try (BackupDirectory directory = BackupDirectory.open(backup, clock);
-                BackupSource sent = new BackupSource(source.image(), directory.held())) {
+                BackupSource sent = new BackupSource(source.core().image(), directory.held())) {
             directory.acceptAll(sent);
         }
         return backup;
@@ -510,7 +513,7 @@ final class StorePastTest {
     /// Returns the number of events that a watch reports up to a revision.
     private static int toldUpTo(Store store, WatchQuery request, long revision) {
         int events = 0;
-        try (StoreWatch watch = store.watch(request)) {
+        try (StoreWatch watch = store.core().watch(request)) {
             for (long told = 0; told < revision; ) {
                 try (PinnedBatch batch = watch.poll()) {
                     events += batch.events().size();

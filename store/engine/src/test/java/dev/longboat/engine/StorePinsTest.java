@@ -8,12 +8,14 @@ import dev.longboat.api.Operation;
 import dev.longboat.api.Retention;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
-import dev.longboat.backup.BackupDirectory;
-import dev.longboat.backup.BackupPart;
-import dev.longboat.backup.BackupSource;
-import dev.longboat.backup.FinishedBackup;
+import dev.longboat.backup.internal.BackupDirectory;
+import dev.longboat.backup.internal.BackupPart;
+import dev.longboat.backup.internal.BackupSource;
+import dev.longboat.backup.internal.FinishedBackup;
 import dev.longboat.engine.internal.base.Threads;
 import dev.longboat.engine.internal.commit.Proposal;
+import dev.longboat.engine.internal.shared.Caller;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.rows.Draft;
 import dev.longboat.rows.Sheet;
 import dev.longboat.testkit.CrashChoice;
@@ -160,7 +162,7 @@ final class StorePinsTest {
                 abandoned.append(ByteBuffer.wrap(new byte[800_000])).join();
             }
             try (BackupDirectory directory = BackupDirectory.open(backup, new SimClock());
-                    BackupSource source = new BackupSource(store.image(), directory.held())) {
+                    BackupSource source = new BackupSource(store.core().image(), directory.held())) {
                 overwrite(store);
                 overwrite(store);
                 for (Optional<BackupPart> part = source.next(); part.isPresent(); part = source.next()) {

@@ -8,6 +8,7 @@ import dev.longboat.api.Key;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.StoreFormatException;
 import dev.longboat.api.StoreLockedException;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.manifest.ManifestFile;
 import dev.longboat.testkit.SimDisk;
 import java.io.IOException;

@@ -3,12 +3,13 @@ package dev.longboat.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.longboat.backup.BackupDirectory;
-import dev.longboat.backup.BackupSource;
-import dev.longboat.backup.FinishedBackup;
 import dev.longboat.backup.Restored;
+import dev.longboat.backup.internal.BackupDirectory;
+import dev.longboat.backup.internal.BackupSource;
+import dev.longboat.backup.internal.FinishedBackup;
 import dev.longboat.disk.DiskFullException;
 import dev.longboat.disk.Subtree;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.manifest.Manifest;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
@@ -36,7 +37,7 @@ final class StoreRestoreTest {
         try (Store store = Store.open(new StorePorts(new SimDisk(), clock, new SimRandomness(1), false), OPTIONS)) {
             store.grant(Duration.ofHours(1));
             try (BackupDirectory directory = BackupDirectory.open(backup, clock);
-                    BackupSource source = new BackupSource(store.image(), directory.held())) {
+                    BackupSource source = new BackupSource(store.core().image(), directory.held())) {
                 directory.acceptAll(source);
             }
         }

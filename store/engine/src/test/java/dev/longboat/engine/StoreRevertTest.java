@@ -25,9 +25,11 @@ import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
 import dev.longboat.engine.internal.base.Threads;
 import dev.longboat.engine.internal.commit.RevertAttempt;
+import dev.longboat.engine.internal.core.StoreWatch;
 import dev.longboat.engine.internal.lsm.EntryLog;
 import dev.longboat.engine.internal.lsm.StoredValue;
 import dev.longboat.engine.internal.lsm.TransactionBudget;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.journal.JournalFiles;
 import dev.longboat.journal.Pointer;
 import dev.longboat.journal.Position;
@@ -77,7 +79,7 @@ final class StoreRevertTest {
 
     /// Works out how the folder becomes what it was.
     private static RevertAttempt attempt(Store store, long then, String author) {
-        return store.reverts.attempt(RevertAttempt.Plan.of(Revert.to(FOLDER, then)), author);
+        return store.core().reverts().attempt(RevertAttempt.Plan.of(Revert.to(FOLDER, then)), author);
     }
 
     /// Puts keys with 50 bytes each, many in one transaction.
@@ -220,7 +222,7 @@ final class StoreRevertTest {
             store.sweep(
                     KeyRange.between(key(MANY / 2).bytes(), key(MANY * 3 / 4).bytes()), new Sweep.Delete());
             fill(store, MANY, MANY * 5 / 4, "junk");
-            try (StoreWatch watch = store.watch(WatchQuery.of(FOLDER))) {
+            try (StoreWatch watch = store.core().watch(WatchQuery.of(FOLDER))) {
                 long before = store.revision();
 
                 done = store.revert(FOLDER, good);
@@ -287,7 +289,8 @@ final class StoreRevertTest {
             store.commit(Transaction.of(new Operation.Put(key(1), NewValue.of(new byte[1]), lease.id())));
             store.revoke(lease.id());
 
-            assertThat(store.undo(store.revision(), "", _ -> {}).leftKeys()).containsExactly(key(1));
+            assertThat(store.core().undo(store.revision(), "", _ -> {}).leftKeys())
+                    .containsExactly(key(1));
             assertThat(store.get(key(1))).isEmpty();
         }
     }
@@ -584,7 +587,7 @@ final class StoreRevertTest {
             List<ThrowingCallable> calls = List.of(
                     () -> store.revert(FOLDER, then),
                     () -> store.foreseeRevert(FOLDER, then),
-                    () -> store.undo(then + 1, "", _ -> {}));
+                    () -> store.core().undo(then + 1, "", _ -> {}));
             for (ThrowingCallable call : calls) {
                 Thread.currentThread().interrupt();
                 assertThatThrownBy(call).isInstanceOf(CancellationException.class);

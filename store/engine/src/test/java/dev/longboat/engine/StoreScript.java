@@ -11,6 +11,7 @@ import dev.longboat.api.StoreException;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
 import dev.longboat.engine.internal.lsm.TableSet;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.rows.VersionReader;
 import dev.longboat.table.RowCursor;
 import dev.longboat.testkit.ScriptCommand;
@@ -90,7 +91,7 @@ final class StoreScript implements ScriptInterpreter, AutoCloseable {
             case "revert" -> InWords.reverted(store.revert(TransactionDraft.keys(command.word(0)), at(command)));
             case "foresee" ->
                 InWords.reverted(store.foreseeRevert(TransactionDraft.keys(command.word(0)), at(command)));
-            case "undo" -> InWords.undone(store.undo(at(command), "", _ -> {}));
+            case "undo" -> InWords.undone(store.core().undo(at(command), "", _ -> {}));
             case "commit" -> InWords.commit(store.commit(draft.take()));
             case "put", "delete", "purge", "erase", "trim" -> {
                 Commit commit = store.commit(Transaction.of(TransactionDraft.operation(command)));

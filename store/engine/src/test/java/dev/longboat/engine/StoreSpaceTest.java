@@ -7,10 +7,11 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Retention;
-import dev.longboat.api.SpaceAlarm;
+import dev.longboat.api.SpaceStatistics;
 import dev.longboat.api.Sweep;
 import dev.longboat.api.Transaction;
 import dev.longboat.disk.Clock;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.engine.internal.space.LiveBytes;
 import dev.longboat.testkit.Effort;
 import dev.longboat.testkit.Samples;
@@ -131,7 +132,7 @@ final class StoreSpaceTest {
         try (Store store = openWithThreads(disk, options.build())) {
             store.commit(Transaction.of(new Operation.Purge(KeyRange.all())));
 
-            assertThat(store.statistics().space().alarm()).isEqualTo(SpaceAlarm.NONE);
+            assertThat(store.statistics().space().alarm()).isEqualTo(SpaceStatistics.Alarm.NONE);
             await().until(() -> store.statistics().space().usedBytes() < whole / 4);
         }
     }
@@ -149,7 +150,7 @@ final class StoreSpaceTest {
             store.commit(Transaction.of(new Operation.Purge(KeyRange.all())));
             await().until(() -> store.statistics().tables() > 0);
 
-            assertThat(store.statistics().space().alarm()).isEqualTo(SpaceAlarm.NONE);
+            assertThat(store.statistics().space().alarm()).isEqualTo(SpaceStatistics.Alarm.NONE);
             assertThat(disk.list("journal")).isEqualTo(segments);
         }
     }
@@ -192,7 +193,7 @@ final class StoreSpaceTest {
                 store.put("key", "value");
             }
 
-            assertThat(store.statistics().space().alarm()).isEqualTo(SpaceAlarm.NONE);
+            assertThat(store.statistics().space().alarm()).isEqualTo(SpaceStatistics.Alarm.NONE);
         }
     }
 
@@ -219,7 +220,7 @@ final class StoreSpaceTest {
                 }
             }
 
-            await().until(() -> store.statistics().space().alarm() == SpaceAlarm.NONE);
+            await().until(() -> store.statistics().space().alarm() == SpaceStatistics.Alarm.NONE);
             store.put("key", "value");
         }
     }

@@ -11,11 +11,14 @@ import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.Sweep;
-import dev.longboat.api.SweptBatch;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.api.internal.SweptBatch;
+import dev.longboat.engine.internal.core.StoreWatch;
+import dev.longboat.engine.internal.shared.Caller;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.Effort;
 import dev.longboat.testkit.HangTimeout;
 import dev.longboat.testkit.SimClock;
@@ -130,7 +133,7 @@ final class StoreSweepTest {
         assertThat(lengths()).isEqualTo(List.of(0, 0));
         assertThat(store.sweep(KeyRange.all(), new Sweep.Purge())).isZero();
 
-        try (StoreWatch watch = store.watch(WatchQuery.of(KeyRange.all()).from(deleted))) {
+        try (StoreWatch watch = store.core().watch(WatchQuery.of(KeyRange.all()).from(deleted))) {
             assertThat(watch.poll().events()).extracting(WatchEvent::revision).containsExactly(deleted, deleted);
         }
     }

@@ -12,6 +12,7 @@ import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.Disk;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.table.Table;
 import dev.longboat.testkit.DelegatingDisk;
 import dev.longboat.testkit.SimDisk;
@@ -143,7 +144,7 @@ final class StoreThreadsTest {
                             }
                             store.get(left(reader))
                                     .ifPresent(found -> found.value().bytes());
-                            store.tryGet(right(reader), View.NEWEST);
+                            store.core().tryGet(right(reader), View.NEWEST);
                             store.statistics();
                         })));
                 busy.await();

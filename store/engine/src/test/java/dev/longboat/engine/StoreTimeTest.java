@@ -9,6 +9,7 @@ import dev.longboat.api.RevisionException;
 import dev.longboat.api.View;
 import dev.longboat.engine.internal.lsm.TableSet;
 import dev.longboat.engine.internal.lsm.TimeIndex;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.table.RowCursor;
 import dev.longboat.testkit.Samples;
 import dev.longboat.testkit.Seeds;

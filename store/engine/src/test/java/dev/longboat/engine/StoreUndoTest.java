@@ -7,17 +7,18 @@ import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyRange;
-import dev.longboat.api.Keyspace;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Revert;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.Undone;
+import dev.longboat.api.internal.Keyspace;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
 import dev.longboat.engine.internal.base.Threads;
 import dev.longboat.engine.internal.commit.RevertAttempt;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.DelegatingDisk;
 import dev.longboat.testkit.HangTimeout;
 import dev.longboat.testkit.SimClock;
@@ -79,7 +80,7 @@ final class StoreUndoTest {
         store.commit(Transaction.of(put(A, 3)));
         List<Key> heard = new ArrayList<>();
 
-        Undone done = store.undo(undone, "ann", heard::add);
+        Undone done = store.core().undo(undone, "ann", heard::add);
 
         assertThat(done).isEqualTo(new Undone(store.revision(), 2, 0, 1, List.of(A)));
         assertThat(heard).containsExactly(A, B, C);
@@ -99,8 +100,8 @@ final class StoreUndoTest {
         store.commit(Transaction.of(put(A, 1)));
         long changed = store.commit(Transaction.of(put(A, 2), put(B, 2))).revision();
 
-        long undone = store.undo(changed, "", _ -> {}).revision();
-        assertThat(store.undo(undone, "", _ -> {}).keys()).isEqualTo(2);
+        long undone = store.core().undo(changed, "", _ -> {}).revision();
+        assertThat(store.core().undo(undone, "", _ -> {}).keys()).isEqualTo(2);
 
         assertThat(value(A)).isEqualTo(2);
         assertThat(value(B)).isEqualTo(2);
@@ -114,10 +115,11 @@ final class StoreUndoTest {
         long same = store.commit(Transaction.of(put(A, 1))).revision();
         store.commit(Transaction.of(put(B, 2)));
 
-        Undone done = store.undo(same, "", _ -> {});
+        Undone done = store.core().undo(same, "", _ -> {});
 
         assertThat(done).isEqualTo(new Undone(0, 0, 1, 0, List.of()));
-        assertThatThrownBy(() -> store.undo(done.revision(), "", _ -> {})).isInstanceOf(InvalidRequestException.class);
+        assertThatThrownBy(() -> store.core().undo(done.revision(), "", _ -> {}))
+                .isInstanceOf(InvalidRequestException.class);
         assertThat(value(B)).isEqualTo(2);
     }
 
@@ -134,7 +136,7 @@ final class StoreUndoTest {
         long reverted = store.revert(folder, 1).revision();
         assertThat(store.statistics().keys()).isZero();
 
-        Undone done = store.undo(reverted, "", _ -> {});
+        Undone done = store.core().undo(reverted, "", _ -> {});
 
         assertThat(done).isEqualTo(new Undone(reverted + 1, 2000, 0, 0, List.of()));
         assertThat(store.statistics().keys()).isEqualTo(2000);
@@ -144,7 +146,7 @@ final class StoreUndoTest {
     void whoeverIsAsked_mayRefuse_andNothingIsDone() {
         long changed = store.commit(Transaction.of(put(A, 1), put(B, 1))).revision();
 
-        assertThatThrownBy(() -> store.undo(changed, "", key -> {
+        assertThatThrownBy(() -> store.core().undo(changed, "", key -> {
                     if (key.equals(B)) {
                         throw new IllegalStateException("not this one");
                     }
@@ -160,10 +162,10 @@ final class StoreUndoTest {
     void undoThatWouldHaveToReadTooMuch_isRefused() {
         long changed = store.commit(Transaction.of(put(A, 1))).revision();
         store.commit(Transaction.of(put(B, 1)));
-        assertThatThrownBy(() -> store.undo(changed, "", _ -> {}, 1))
+        assertThatThrownBy(() -> store.core().undo(changed, "", _ -> {}, 1))
                 .isInstanceOf(InvalidRequestException.class)
                 .hasMessageContaining("revert its keys instead");
-        assertThat(store.undo(changed, "", _ -> {}, 100).keys()).isEqualTo(1);
+        assertThat(store.core().undo(changed, "", _ -> {}, 100).keys()).isEqualTo(1);
     }
 
     /// An answer of 4 MiB does not reach every client.
@@ -178,7 +180,7 @@ final class StoreUndoTest {
         keys.forEach(key -> store.commit(Transaction.of(put(key, 2))));
         long changed = store.revert(KeyRange.all(), then).revision();
         keys.forEach(key -> store.commit(Transaction.of(put(key, 3))));
-        Undone done = store.undo(changed, "", _ -> {});
+        Undone done = store.core().undo(changed, "", _ -> {});
         assertThat(done.left()).isEqualTo(40);
         assertThat(done.leftKeys()).hasSizeBetween(30, 39);
     }
@@ -190,7 +192,8 @@ final class StoreUndoTest {
         long changed = store.commit(Transaction.of(put(A, 1), put(user, 1))).revision();
         List<Key> heard = new ArrayList<>();
 
-        assertThat(store.undo(changed, "", heard::add)).isEqualTo(new Undone(changed + 1, 1, 0, 1, List.of(user)));
+        assertThat(store.core().undo(changed, "", heard::add))
+                .isEqualTo(new Undone(changed + 1, 1, 0, 1, List.of(user)));
 
         assertThat(heard).containsExactly(A, user);
         assertThat(value(user)).isEqualTo(1);
@@ -202,9 +205,9 @@ final class StoreUndoTest {
         store.commit(Transaction.of(put(B, 1)));
         store.trimTo(changed);
         for (long revision : List.of(changed, store.revision() + 1)) {
-            assertThatThrownBy(() -> store.undo(revision, "", _ -> {})).isInstanceOf(RevisionException.class);
+            assertThatThrownBy(() -> store.core().undo(revision, "", _ -> {})).isInstanceOf(RevisionException.class);
         }
-        assertThat(store.undo(changed + 1, "", _ -> {}).keys()).isEqualTo(1);
+        assertThat(store.core().undo(changed + 1, "", _ -> {}).keys()).isEqualTo(1);
     }
 
     /// What was purged cannot come back, and the keys are named.
@@ -214,7 +217,7 @@ final class StoreUndoTest {
         long purged = store.commit(Transaction.of(new Operation.Purge(KeyRange.all())))
                 .revision();
 
-        assertThat(store.undo(purged, "", _ -> {})).isEqualTo(new Undone(0, 0, 0, 2, List.of(A, B)));
+        assertThat(store.core().undo(purged, "", _ -> {})).isEqualTo(new Undone(0, 0, 0, 2, List.of(A, B)));
     }
 
     /// The keys that are undone lie on both sides of one that is changed all the time.
@@ -231,7 +234,7 @@ final class StoreUndoTest {
                 for (int i = 0; i < 50; i++) {
                     long changed =
                             busy.commit(Transaction.of(put(A, i), put(C, i))).revision();
-                    assertThat(busy.undo(changed, "", _ -> {}).keys()).isEqualTo(2);
+                    assertThat(busy.core().undo(changed, "", _ -> {}).keys()).isEqualTo(2);
                 }
             } finally {
                 isOver.set(true);
@@ -246,7 +249,7 @@ final class StoreUndoTest {
         store.commit(Transaction.of(put(A, 1)));
         store.commit(Transaction.of(new Operation.Put(A, NewValue.of(new byte[] {1}), 7, 60_000)));
 
-        Undone done = store.undo(store.revision(), "", _ -> {});
+        Undone done = store.core().undo(store.revision(), "", _ -> {});
 
         assertThat(store.lease(7)).isEmpty();
         assertThat(store.get(A).orElseThrow().version().lease()).isZero();
@@ -260,7 +263,7 @@ final class StoreUndoTest {
             roomy.put("k".repeat(60_000), "");
         }
         try (Store narrow = Store.open(ports, StoreOptions.tiny())) {
-            assertThatThrownBy(() -> narrow.undo(2, "", _ -> {})).isInstanceOf(InvalidRequestException.class);
+            assertThatThrownBy(() -> narrow.core().undo(2, "", _ -> {})).isInstanceOf(InvalidRequestException.class);
 
             assertThat(narrow.put("other", "").revision()).isEqualTo(3);
         }
@@ -274,10 +277,10 @@ final class StoreUndoTest {
         long then = store.put("a", "2".repeat(5000)).revision();
         store.put("a", "2".repeat(5000));
         RevertAttempt.Plan plan = RevertAttempt.Plan.of(Revert.to(KeyRange.all(), then));
-        store.reverts.attempt(plan, "").close();
+        store.core().reverts().attempt(plan, "").close();
         store.commit(Transaction.of(new Operation.Erase(A, then)));
 
-        try (RevertAttempt second = store.reverts.attempt(plan, "")) {
+        try (RevertAttempt second = store.core().reverts().attempt(plan, "")) {
             assertThat(second.found().puts()).isEqualTo(1);
         }
     }
@@ -293,9 +296,9 @@ final class StoreUndoTest {
             store.commit(Transaction.of(new Operation.Put(A, value), new Operation.Put(B, value)));
         }
         RevertAttempt.Plan plan = RevertAttempt.Plan.of(Revert.to(KeyRange.all(), then));
-        store.reverts.attempt(plan, "").close();
+        store.core().reverts().attempt(plan, "").close();
 
-        try (RevertAttempt second = store.reverts.attempt(plan, "")) {
+        try (RevertAttempt second = store.core().reverts().attempt(plan, "")) {
             assertThat(second.found().puts()).isEqualTo(1);
         }
     }
@@ -319,7 +322,7 @@ final class StoreUndoTest {
                 for (int i = 0; i < 5; i++) {
                     long changed = busy.commit(Transaction.of(puts)).revision();
                     busy.put("k/000", "since");
-                    Undone done = busy.undo(changed, "", _ -> {});
+                    Undone done = busy.core().undo(changed, "", _ -> {});
                     assertThat(done.keys()).isEqualTo(599);
                     assertThat(done.leftKeys()).containsExactly(Key.of("k/000"));
                 }
@@ -352,19 +355,19 @@ final class StoreUndoTest {
             long changed = slow.commit(Transaction.of(put(A, 1), put(B, 1))).revision();
             meanwhile.add(() -> slow.put(A, new byte[2]));
 
-            assertThat(slow.undo(changed, "", _ -> {})).isEqualTo(new Undone(changed + 2, 1, 0, 1, List.of(A)));
+            assertThat(slow.core().undo(changed, "", _ -> {})).isEqualTo(new Undone(changed + 2, 1, 0, 1, List.of(A)));
         }
     }
 
     @Test
     void undo_ofAFutureRevision_namesThatRevision() {
-        assertThatThrownBy(() -> store.undo(9999, "", _ -> {}))
+        assertThatThrownBy(() -> store.core().undo(9999, "", _ -> {}))
                 .hasMessageStartingWith("revision 9999 is in the future");
     }
 
     @Test
     void undo_ofTheRevisionAtWhichAStoreBegins_saysThatItIsNoChange() {
-        assertThatThrownBy(() -> store.undo(1, "", _ -> {}))
+        assertThatThrownBy(() -> store.core().undo(1, "", _ -> {}))
                 .hasMessage("revision 1 cannot be undone: the first change of a store has revision 2");
     }
 }

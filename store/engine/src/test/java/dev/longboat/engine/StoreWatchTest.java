@@ -14,6 +14,9 @@ import dev.longboat.api.Transaction;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
 import dev.longboat.api.internal.PinnedBatch;
+import dev.longboat.engine.internal.core.StoreWatch;
+import dev.longboat.engine.internal.shared.Caller;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.CrashChoice;
 import dev.longboat.testkit.Seeds;
 import dev.longboat.testkit.SimClock;
@@ -112,8 +115,8 @@ final class StoreWatchTest {
                 putMany(store, count, "v" + count);
             }
             WatchQuery query = WatchQuery.of(ALL).from(2).withPrevious();
-            try (StoreWatch whole = store.watch(query);
-                    StoreWatch parts = store.watch(query)) {
+            try (StoreWatch whole = store.core().watch(query);
+                    StoreWatch parts = store.core().watch(query)) {
                 assertThat(toldInParts(parts, store.revision(), () -> {}))
                         .hasSize(6254)
                         .isEqualTo(told(whole));
@@ -124,8 +127,8 @@ final class StoreWatchTest {
     @Test
     void revisionThatWasBegun_isToldToItsEnd_whenTheFeedAndTheHorizonPassIt() {
         try (Store store = openForLargeRevisions();
-                StoreWatch whole = store.watch(WatchQuery.of(ALL));
-                StoreWatch parts = store.watch(WatchQuery.of(ALL))) {
+                StoreWatch whole = store.core().watch(WatchQuery.of(ALL));
+                StoreWatch parts = store.core().watch(WatchQuery.of(ALL))) {
             putMany(store, 250, "old");
             List<String> expected = told(whole);
             List<String> told = toldInParts(parts, 2, () -> {
@@ -147,11 +150,11 @@ final class StoreWatchTest {
             Caller greedy = new Caller();
             List<StoreWatch> many = new ArrayList<>();
             for (int i = 0; i < 100; i++) {
-                many.add(store.watch(WatchQuery.of(ALL).from(2)));
+                many.add(store.core().watch(WatchQuery.of(ALL).from(2)));
                 many.getLast().belongsTo(greedy);
                 many.getLast().pollPart(1).close();
             }
-            try (StoreWatch other = store.watch(WatchQuery.of(ALL).from(2));
+            try (StoreWatch other = store.core().watch(WatchQuery.of(ALL).from(2));
                     PinnedBatch batch = other.poll()) {
                 assertThat(batch.events()).hasSizeGreaterThan(400);
             }
@@ -162,8 +165,8 @@ final class StoreWatchTest {
     @Test
     void watchWhoseKeysAreQuiet_isNotInThePast_howeverMuchOthersWrite() {
         try (Store store = openForLargeRevisions();
-                StoreWatch quiet = store.watch(WatchQuery.of(KeyRange.prefix("quiet")));
-                StoreWatch behind = store.watch(WatchQuery.of(ALL))) {
+                StoreWatch quiet = store.core().watch(WatchQuery.of(KeyRange.prefix("quiet")));
+                StoreWatch behind = store.core().watch(WatchQuery.of(ALL))) {
             quiet.poll().close();
             for (int i = 0; i < 3000; i++) {
                 store.put("k".repeat(200) + i, "v");
@@ -179,7 +182,8 @@ final class StoreWatchTest {
     void watch_fromNow_tellsWhatComes() {
         try (Store store = open()) {
             store.put(A, value("old"));
-            try (StoreWatch watch = store.watch(WatchQuery.of(KeyRange.only(A)).withPrevious())) {
+            try (StoreWatch watch =
+                    store.core().watch(WatchQuery.of(KeyRange.only(A)).withPrevious())) {
                 assertThat(told(watch)).isEmpty();
                 store.put(A, value("1"));
                 store.put(B, value("2"));
@@ -196,7 +200,7 @@ final class StoreWatchTest {
             store.put(A, value("2"));
             store.commit(Transaction.of(new Operation.Purge(KeyRange.only(A))));
             store.put(A, value("3"));
-            try (StoreWatch watch = store.watch(WatchQuery.of(ALL).from(2))) {
+            try (StoreWatch watch = store.core().watch(WatchQuery.of(ALL).from(2))) {
                 assertThat(told(watch)).containsExactly("4 a ended", "5 a=3");
             }
         }
@@ -205,7 +209,7 @@ final class StoreWatchTest {
     @Test
     void erasedVersion_bringsTheOneBeforeBack() {
         try (Store store = open();
-                StoreWatch watch = store.watch(WatchQuery.of(ALL))) {
+                StoreWatch watch = store.core().watch(WatchQuery.of(ALL))) {
             store.put(A, value("1"));
             store.put(A, value("2"));
             assertThat(told(watch)).containsExactly("2 a=1", "3 a=2");
@@ -217,7 +221,7 @@ final class StoreWatchTest {
     @Test
     void trimmedVersions_areNoNews() {
         try (Store store = open();
-                StoreWatch watch = store.watch(WatchQuery.of(ALL))) {
+                StoreWatch watch = store.core().watch(WatchQuery.of(ALL))) {
             store.put(A, value("1"));
             store.put(A, value("2"));
             store.commit(Transaction.of(new Operation.Trim(ALL, 1)));
@@ -228,7 +232,7 @@ final class StoreWatchTest {
     @Test
     void transaction_isToldWhole() {
         try (Store store = open();
-                StoreWatch watch = store.watch(WatchQuery.of(ALL))) {
+                StoreWatch watch = store.core().watch(WatchQuery.of(ALL))) {
             List<Operation> puts = IntStream.range(0, 250)
                     .<Operation>mapToObj(i -> new Operation.Put(Key.of("k" + i), NewValue.of(new byte[1])))
                     .toList();
@@ -247,8 +251,8 @@ final class StoreWatchTest {
     @Test
     void horizon_overtakesWhoIsSlow_andNotWhoMissedNothing() {
         try (Store store = open();
-                StoreWatch slow = store.watch(WatchQuery.of(KeyRange.only(A)));
-                StoreWatch quiet = store.watch(WatchQuery.of(KeyRange.only(B)))) {
+                StoreWatch slow = store.core().watch(WatchQuery.of(KeyRange.only(A)));
+                StoreWatch quiet = store.core().watch(WatchQuery.of(KeyRange.only(B)))) {
             assertThat(told(quiet)).isEmpty();
             for (int i = 0; i < 5; i++) {
                 store.put(A, value("" + i));
@@ -260,7 +264,7 @@ final class StoreWatchTest {
             });
             assertThat(told(quiet)).isEmpty();
             assertThatThrownBy(() -> store.watch(WatchQuery.of(ALL).from(3))).isInstanceOf(RevisionException.class);
-            try (StoreWatch anew = store.watch(WatchQuery.of(ALL).from(4))) {
+            try (StoreWatch anew = store.core().watch(WatchQuery.of(ALL).from(4))) {
                 assertThat(told(anew)).containsExactly("4 a=2", "5 a=3", "6 a=4");
             }
         }
@@ -285,8 +289,10 @@ final class StoreWatchTest {
                 store.put(Key.of("other" + i), value("x"));
                 store.flush();
             }
-            try (StoreWatch a = store.watch(WatchQuery.of(KeyRange.only(A)).from(2));
-                    StoreWatch b = store.watch(WatchQuery.of(KeyRange.only(B)).from(2))) {
+            try (StoreWatch a =
+                            store.core().watch(WatchQuery.of(KeyRange.only(A)).from(2));
+                    StoreWatch b =
+                            store.core().watch(WatchQuery.of(KeyRange.only(B)).from(2))) {
                 assertThat(told(a)).containsExactly("2 a=1", "3 a=2", "5 a=2", "8 a=4");
                 assertThat(told(b)).containsExactly("7 b ended", "9 b=2");
             }
@@ -296,8 +302,8 @@ final class StoreWatchTest {
     @Test
     void interestedOnlyInEnds_isToldOfThem() {
         try (Store store = open();
-                StoreWatch ends = store.watch(WatchQuery.of(ALL).withoutPuts());
-                StoreWatch puts = store.watch(WatchQuery.of(ALL).withoutDeletes())) {
+                StoreWatch ends = store.core().watch(WatchQuery.of(ALL).withoutPuts());
+                StoreWatch puts = store.core().watch(WatchQuery.of(ALL).withoutDeletes())) {
             store.put(A, value("1"));
             store.delete(A);
             assertThat(told(ends)).containsExactly("3 a ended");
@@ -308,7 +314,7 @@ final class StoreWatchTest {
     @Test
     void idleWatch_saysHowFarTheStoreHasCome() {
         try (Store store = open();
-                StoreWatch watch = store.watch(WatchQuery.of(KeyRange.only(A)))) {
+                StoreWatch watch = store.core().watch(WatchQuery.of(KeyRange.only(A)))) {
             store.put(B, value("1"));
             try (PinnedBatch batch = watch.poll(Duration.ofMillis(1))) {
                 assertThat(batch.events()).isEmpty();
@@ -322,7 +328,7 @@ final class StoreWatchTest {
         Store store =
                 Store.open(new StorePorts(new SimDisk(), new SimClock(1000), new SimRandomness(1), true), OPTIONS);
         AtomicReference<Throwable> met = new AtomicReference<>();
-        StoreWatch watch = store.watch(WatchQuery.of(ALL));
+        StoreWatch watch = store.core().watch(WatchQuery.of(ALL));
         Thread waiting = new Thread(() -> {
             try {
                 while (true) {
@@ -341,7 +347,7 @@ final class StoreWatchTest {
     @Test
     void slowWatch_readsThePastInBoundedPasses() {
         try (Store store = open();
-                StoreWatch watch = store.watch(WatchQuery.of(ALL))) {
+                StoreWatch watch = store.core().watch(WatchQuery.of(ALL))) {
             for (int i = 0; i < 3000; i++) {
                 store.put(Key.of("key" + i % 700), value("" + i));
             }
@@ -363,7 +369,7 @@ final class StoreWatchTest {
         try (Store store = open()) {
             AtomicInteger cuts = new AtomicInteger();
             AtomicReference<StoreWatch> watch = new AtomicReference<>();
-            watch.set(store.watch(WatchQuery.of(ALL), () -> {
+            watch.set(store.core().watch(WatchQuery.of(ALL), () -> {
                 try (PinnedBatch batch = watch.get().poll()) {
                     cuts.addAndGet(checkSurvives(batch));
                 }
@@ -385,7 +391,7 @@ final class StoreWatchTest {
                         new StorePorts(
                                 disk.crash(CrashChoice.dropAll()), new SimClock(2000), new SimRandomness(1), false),
                         OPTIONS);
-                StoreWatch again = left.watch(WatchQuery.of(ALL).from(batch.revision()))) {
+                StoreWatch again = left.core().watch(WatchQuery.of(ALL).from(batch.revision()))) {
             assertThat(left.revision()).isGreaterThanOrEqualTo(batch.revision());
             try (PinnedBatch same = again.poll()) {
                 assertThat(same.events().stream().map(Told::event).toList())

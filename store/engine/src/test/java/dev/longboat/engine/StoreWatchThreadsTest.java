@@ -10,6 +10,7 @@ import dev.longboat.api.Transaction;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
 import dev.longboat.api.internal.PinnedBatch;
+import dev.longboat.engine.internal.core.StoreWatch;
 import dev.longboat.testkit.Samples;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,7 +59,8 @@ final class StoreWatchThreadsTest {
             long last = 1 + (long) WRITERS * commits;
             List<Future<List<List<String>>>> watches = new ArrayList<>();
             for (int i = 0; i < WATCHES; i++) {
-                StoreWatch watch = store.watch(WatchQuery.of(KeyRange.all()).from(1 + i));
+                StoreWatch watch =
+                        store.core().watch(WatchQuery.of(KeyRange.all()).from(1 + i));
                 int slowness = i % 3;
                 watches.add(threads.submit(() -> follow(watch, last, slowness)));
             }

@@ -14,6 +14,7 @@ import dev.longboat.api.StoreSettings;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.TrimSettings;
 import dev.longboat.disk.Disk;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.CrashChoice;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;

@@ -20,6 +20,7 @@ import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
 import dev.longboat.disk.Disk;
 import dev.longboat.engine.internal.base.Threads;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.ProcessDisk;
 import dev.longboat.testkit.Samples;
 import dev.longboat.testkit.SimClock;

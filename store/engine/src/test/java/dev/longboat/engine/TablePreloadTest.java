@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.api.Key;
-import dev.longboat.api.Lookup;
 import dev.longboat.api.View;
+import dev.longboat.api.internal.Lookup;
 import dev.longboat.engine.internal.lsm.TablePreload;
 import dev.longboat.engine.internal.lsm.TableSet;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.table.BlockCache;
 import dev.longboat.table.NotCachedException;
 import dev.longboat.testkit.CallKind;
@@ -139,7 +140,7 @@ final class TablePreloadTest {
 
     private long keysOnDisk() {
         return IntStream.range(0, 10)
-                .filter(i -> store.tryGet(Key.of("k%02d".formatted(i)), View.NEWEST) instanceof Lookup.OnDisk)
+                .filter(i -> store.core().tryGet(Key.of("k%02d".formatted(i)), View.NEWEST) instanceof Lookup.OnDisk)
                 .count();
     }
 

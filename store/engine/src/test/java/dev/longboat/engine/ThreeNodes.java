@@ -9,6 +9,7 @@ import dev.longboat.api.RevisionException;
 import dev.longboat.api.View;
 import dev.longboat.engine.internal.commit.Replicator;
 import dev.longboat.engine.internal.lsm.EntryLog;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.manifest.ManifestState;
 import dev.longboat.rows.EntryCodec;
 import dev.longboat.testkit.CrashChoice;

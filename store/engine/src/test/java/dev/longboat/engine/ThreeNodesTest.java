@@ -11,6 +11,7 @@ import dev.longboat.api.StoreSettings;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
 import dev.longboat.engine.internal.commit.Proposal;
+import dev.longboat.engine.internal.shared.Caller;
 import dev.longboat.testkit.Samples;
 import dev.longboat.testkit.Seeds;
 import dev.longboat.testkit.SimClock;
@@ -87,7 +88,8 @@ final class ThreeNodesTest {
 
     private static void trim(ThreeNodes nodes, StoreModel model, Samples samples) {
         long revision = model.horizon() + 1 + samples.below((int) (model.revision() - model.horizon()) + 1);
-        if (revision <= model.revision() && isCommitted(nodes, nodes.leading().trimToAsync(revision, new Caller()))) {
+        if (revision <= model.revision()
+                && isCommitted(nodes, nodes.leading().core().trimToAsync(revision, new Caller()))) {
             model.trimTo(revision);
         }
     }

@@ -167,7 +167,8 @@ final class Told {
         return store.leases(0, Integer.MAX_VALUE).stream()
                 .map(status -> lease(
                         status.lease(),
-                        store.heldKeys(status.lease(), new byte[0], Integer.MAX_VALUE)
+                        store.core()
+                                .heldKeys(status.lease(), new byte[0], Integer.MAX_VALUE)
                                 .keys()))
                 .toList();
     }

@@ -11,6 +11,7 @@ import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
 import dev.longboat.api.Transaction;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;

@@ -10,6 +10,7 @@ import dev.longboat.api.Operation;
 import dev.longboat.api.RangeCursor;
 import dev.longboat.api.StoreStatistics;
 import dev.longboat.api.Transaction;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.manifest.ManifestState;
 import dev.longboat.table.Table;
 import dev.longboat.testkit.CrashChoice;

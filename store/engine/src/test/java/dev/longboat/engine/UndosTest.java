@@ -13,6 +13,7 @@ import dev.longboat.api.Revisions;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.Undo;
 import dev.longboat.api.Undone;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;

@@ -12,6 +12,7 @@ import dev.longboat.api.Operation;
 import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.Value;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;

@@ -10,8 +10,9 @@ import dev.longboat.api.Sweep;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.VacuumStatus;
 import dev.longboat.api.View;
-import dev.longboat.backup.Image;
-import dev.longboat.backup.ImageFile;
+import dev.longboat.backup.internal.Image;
+import dev.longboat.backup.internal.ImageFile;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.CrashChoice;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
@@ -118,7 +119,7 @@ final class VacuumTest {
         try (Store store = open(OPTIONS)) {
             leak(store);
             purge(store);
-            Image image = store.image();
+            Image image = store.core().image();
             assertThat(finish(store).detail()).contains("backups");
 
             for (int round = 0; round < 5; round++) {
@@ -126,7 +127,7 @@ final class VacuumTest {
                         .filteredOn(file -> file.kind() != ImageFile.Kind.MADE)
                         .map(ImageFile::name)
                         .isSubsetOf(disk.atRest().files());
-                Image next = store.image();
+                Image next = store.core().image();
                 image.close();
                 image = next;
                 finish(store);

@@ -10,12 +10,14 @@ import dev.longboat.api.Transaction;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
 import dev.longboat.api.internal.PinnedBatch;
+import dev.longboat.engine.internal.core.StoreWatch;
 import dev.longboat.engine.internal.lsm.ChangedKeys;
 import dev.longboat.engine.internal.lsm.CountedRows;
 import dev.longboat.engine.internal.lsm.ReadState;
 import dev.longboat.engine.internal.lsm.Watcher;
 import dev.longboat.engine.internal.read.Backlog;
 import dev.longboat.engine.internal.read.CatchUp;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.rows.RowSource;
 import dev.longboat.testkit.CallKind;
 import dev.longboat.testkit.Effort;
@@ -82,7 +84,7 @@ final class WatchCatchUpTest {
         /// Reads a watch to its end, which must report exactly the changes.
         void follow(Function<StoreWatch, PinnedBatch> poll) {
             List<String> reported = new ArrayList<>();
-            try (StoreWatch watch = store.watch(EVERYTHING)) {
+            try (StoreWatch watch = store.core().watch(EVERYTHING)) {
                 for (boolean more = true; more; ) {
                     try (PinnedBatch batch = poll.apply(watch)) {
                         for (WatchEvent event : batch.events()) {
@@ -180,7 +182,7 @@ final class WatchCatchUpTest {
         try (History history = new History(MEMORY_BYTES).write(CHANGES, CHANGES, KEYS_EACH)) {
             Key purged = Key.of(history.changes.get(CHANGES / 2).split(" ", -1)[1]);
             List<WatchEvent> events = new ArrayList<>();
-            try (StoreWatch watch = history.store.watch(EVERYTHING)) {
+            try (StoreWatch watch = history.store.core().watch(EVERYTHING)) {
                 boolean more = true;
                 for (int polls = 0; more; polls++) {
                     if (polls == pollsBefore) {
@@ -229,7 +231,7 @@ final class WatchCatchUpTest {
     @Test
     void watchThatIsClosedHalfway_givesBackItsFile() {
         try (History history = new History(MEMORY_BYTES).write(CHANGES, CHANGES, KEYS_EACH)) {
-            try (StoreWatch watch = history.store.watch(EVERYTHING)) {
+            try (StoreWatch watch = history.store.core().watch(EVERYTHING)) {
                 IntStream.range(0, 5).forEach(_ -> watch.poll().close());
                 assertThat(history.hasScratchFile()).isTrue();
             }

@@ -6,7 +6,7 @@ import dev.longboat.api.Key;
 import dev.longboat.api.ValueCompression;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.engine.StorePorts;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.CompressionContract;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;

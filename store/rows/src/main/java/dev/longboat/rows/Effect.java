@@ -1,7 +1,7 @@
 package dev.longboat.rows;
 
 import dev.longboat.api.Key;
-import dev.longboat.api.Keyspace;
+import dev.longboat.api.internal.Keyspace;
 
 /// What a transaction does to one key, worked out so far that a node can apply it without looking
 /// at anything else (E2). Immutable.

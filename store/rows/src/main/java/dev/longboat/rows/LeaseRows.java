@@ -1,10 +1,10 @@
 package dev.longboat.rows;
 
-import dev.longboat.api.HeldKeys;
 import dev.longboat.api.Key;
-import dev.longboat.api.Keyspace;
 import dev.longboat.api.Lease;
 import dev.longboat.api.Operation;
+import dev.longboat.api.internal.HeldKeys;
+import dev.longboat.api.internal.Keyspace;
 import dev.longboat.table.Interest;
 import dev.longboat.table.RowCursor;
 import java.io.IOException;

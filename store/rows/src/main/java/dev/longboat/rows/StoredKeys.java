@@ -1,6 +1,6 @@
 package dev.longboat.rows;
 
-import dev.longboat.api.Keyspace;
+import dev.longboat.api.internal.Keyspace;
 import java.util.Locale;
 
 /// Tells apart the keys in rows. Each begins with the byte of its keyspace, so a scan of one

@@ -1,8 +1,8 @@
 package dev.longboat.rows;
 
 import dev.longboat.api.Key;
-import dev.longboat.api.Rank;
-import dev.longboat.api.Update;
+import dev.longboat.api.internal.Rank;
+import dev.longboat.api.internal.Update;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

@@ -1,6 +1,6 @@
 package dev.longboat.upgrade;
 
-import dev.longboat.api.StoreReport;
+import dev.longboat.api.internal.StoreReport;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.Disk;

@@ -20,8 +20,6 @@ import picocli.CommandLine.Option;
 /// others. Confined to the main thread.
 @Command(
         name = "all",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = "The experiments, plots and the report. What --out holds already is not measured again.")
 final class AllExperiments implements Callable<Integer> {
     @Option(

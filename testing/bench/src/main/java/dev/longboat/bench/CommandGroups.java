@@ -11,13 +11,12 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 /// Lists the commands in the help of `lbbench` by task. Immutable.
 final class CommandGroups {
     private static final List<Group> GROUPS = List.of(
-            new Group("See it work", "demo demo-cluster demo-sites demo-classic demo-counter check fill"),
+            new Group("See it work", "demo demo-cluster demo-sites demo-classic demo-counter check"),
             new Group("Make the report", "all latency restart scale correctness report"),
-            new Group("Measure a server", "regression quiet burst prefix memory backup-cost backup-loss"),
-            new Group("Measure the embedded store and the disk", "engine overwrite growth jobs sync"),
-            new Group("Measure the etcd API", "etcd-api aged first-calls kubernetes"),
-            new Group(
-                    "Measure clusters and sites", "three-nodes failover node-restart rejoin fronts catch-up site-cost"),
+            new Group("Measure a server", "regression quiet burst prefix memory"),
+            new Group("Measure the embedded store and the disk", "engine overwrite growth"),
+            new Group("Measure the etcd API", "etcd-api aged kubernetes"),
+            new Group("Measure a cluster", "three-nodes failover"),
             new Group(
                     "Test under faults",
                     "crash power-cut bad-disk tiny-disk low-memory interrupt hostile secure-line cluster damage sites"));

@@ -1,6 +1,7 @@
 package dev.longboat.bench;
 
 import dev.longboat.bench.results.Grid;
+import dev.longboat.bench.results.ResultOptions;
 import dev.longboat.bench.results.Results;
 import dev.longboat.bench.results.Row;
 import dev.longboat.bench.results.Rows;
@@ -15,21 +16,20 @@ import dev.longboat.labs.run.LongboatSubject;
 import dev.longboat.labs.run.Plan;
 import dev.longboat.labs.volumes.PlainVolume;
 import dev.longboat.labs.volumes.Volume;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// Runs the crash test and the two concurrency tests, and keeps what they have counted for the
 /// report. Confined to the main thread.
 @Command(
         name = CorrectnessCommand.NAME,
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
-        description = "Runs crash, demo and check, and keeps their counts for the report.")
+        description =
+                "Runs crash, demo and check, and keeps their counts for the report. With --resume, a failed one stays failed.")
 final class CorrectnessCommand implements Callable<Integer> {
     static final String NAME = "correctness";
 
@@ -44,21 +44,15 @@ final class CorrectnessCommand implements Callable<Integer> {
             description = "Of each client of demo; those of check make a tenth at each API (default ${DEFAULT-VALUE}).")
     private int operations = 10_000;
 
-    @Option(names = "--out", paramLabel = "DIR", description = "Where the results go (default ${DEFAULT-VALUE}).")
-    private Path out = Path.of("target", "bench");
-
-    @Option(names = "--resume", description = "Skip the tests whose counts are there. One that failed stays failed.")
-    private boolean resume;
+    @Mixin
+    private ResultOptions output = new ResultOptions();
 
     @Override
     public Integer call() throws Exception {
         if (rounds < 1 || operations < 1) {
             throw new IllegalArgumentException("--rounds and --operations must be above 0");
         }
-        Results results = new Results(out);
-        if (!resume) {
-            results.forget(NAME);
-        }
+        Results results = output.open(NAME);
         run(results, "crash", this::crash);
         run(results, "demo", this::demo);
         run(results, "check", this::check);

@@ -1,11 +1,6 @@
 package dev.longboat.bench;
 
-import dev.longboat.bench.backup.BackupCostExperiment;
-import dev.longboat.bench.backup.BackupLossExperiment;
 import dev.longboat.bench.cluster.FailoverExperiment;
-import dev.longboat.bench.cluster.FrontsExperiment;
-import dev.longboat.bench.cluster.NodeRestartExperiment;
-import dev.longboat.bench.cluster.RejoinExperiment;
 import dev.longboat.bench.compare.ClusterExperiment;
 import dev.longboat.bench.compare.EngineExperiment;
 import dev.longboat.bench.compare.LatencyExperiment;
@@ -14,25 +9,20 @@ import dev.longboat.bench.compare.PrefixExperiment;
 import dev.longboat.bench.compare.RegressionExperiment;
 import dev.longboat.bench.compare.RestartExperiment;
 import dev.longboat.bench.compare.ScaleExperiment;
-import dev.longboat.bench.compare.SyncExperiment;
 import dev.longboat.bench.etcd.AgedExperiment;
 import dev.longboat.bench.etcd.BurstExperiment;
 import dev.longboat.bench.etcd.EtcdApiExperiment;
-import dev.longboat.bench.etcd.FirstCallsExperiment;
 import dev.longboat.bench.etcd.QuietExperiment;
 import dev.longboat.bench.growth.GrowthExperiment;
-import dev.longboat.bench.growth.JobsExperiment;
 import dev.longboat.bench.growth.MemoryExperiment;
 import dev.longboat.bench.kubernetes.KubernetesExperiment;
-import dev.longboat.bench.load.Fill;
-import dev.longboat.bench.sites.CatchUpExperiment;
-import dev.longboat.bench.sites.SiteCostExperiment;
 import dev.longboat.bench.systems.EchoServer;
 import dev.longboat.labs.Labs;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
 /// The program `lbbench`, which shows and measures what Longboat claims. Confined to the main
@@ -40,6 +30,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "lbbench",
         mixinStandardHelpOptions = true,
+        sortOptions = false,
+        scope = ScopeType.INHERIT,
         description = "Shows and measures what Longboat claims. Figures go to stdout, progress to stderr.",
         subcommands = {
             LatencyExperiment.class,
@@ -50,28 +42,17 @@ import picocli.CommandLine.Spec;
             EngineExperiment.class,
             ClusterExperiment.class,
             GrowthExperiment.class,
-            JobsExperiment.class,
-            SyncExperiment.class,
             MemoryExperiment.class,
             BurstExperiment.class,
-            RejoinExperiment.class,
             FailoverExperiment.class,
-            NodeRestartExperiment.class,
-            FrontsExperiment.class,
-            CatchUpExperiment.class,
-            SiteCostExperiment.class,
-            BackupCostExperiment.class,
-            BackupLossExperiment.class,
             EtcdApiExperiment.class,
             AgedExperiment.class,
-            FirstCallsExperiment.class,
             QuietExperiment.class,
             KubernetesExperiment.class,
             RegressionExperiment.class,
             CorrectnessCommand.class,
             AllExperiments.class,
             ReportCommand.class,
-            Fill.class,
             EchoServer.class
         })
 public final class LbBench implements Runnable {

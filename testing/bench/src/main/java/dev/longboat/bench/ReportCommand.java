@@ -33,8 +33,6 @@ import picocli.CommandLine.Option;
 /// Makes charts, pages and tables from figures that were kept. Confined to the main thread.
 @Command(
         name = "report",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = "Makes plots (PNG), report.html and report.json from the figures in a directory.")
 final class ReportCommand implements Callable<Integer> {
     /// A part of a page that is replaced by the table or chart that its first line names.

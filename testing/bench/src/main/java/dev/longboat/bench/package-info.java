@@ -4,8 +4,7 @@
 /// lists experiments that run together, and the [ReportCommand] shows the figures that they kept.
 ///
 /// The experiments stand on the packages `load`, `systems` and `results`. They lie in `compare`,
-/// `batches`, `etcd`, `kubernetes`, `cluster`, `sites`, `backup` and `growth`; `micro` has those
-/// for JMH.
+/// `batches`, `etcd`, `kubernetes`, `cluster` and `growth`; `micro` has those for JMH.
 ///
 /// **Files.** Scratch data, removed at the end. Figures go below `target/bench` or to the directory
 /// that `--out` names; those worth keeping go to `testing/bench/results`.

@@ -8,12 +8,13 @@ import dev.longboat.api.StoreSettings;
 import dev.longboat.certs.Authority;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.LinuxDisk;
-import dev.longboat.engine.Errand;
-import dev.longboat.engine.Replica;
-import dev.longboat.engine.ReplicaEntry;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.engine.StorePorts;
+import dev.longboat.engine.internal.core.Errand;
+import dev.longboat.engine.internal.core.ReplicaEntry;
+import dev.longboat.engine.internal.core.ReplicaHost;
+import dev.longboat.engine.internal.node.Replica;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.rig.Child;
 import dev.longboat.rig.Ports;
 import dev.longboat.server.config.Setting;
@@ -224,7 +225,7 @@ final class ClusterTroubles {
     }
 
     /// The host of a replica that the test steps by hand.
-    private static final class Lone implements Replica.Host {
+    private static final class Lone implements ReplicaHost {
         @Override
         public void wake() {}
 

@@ -14,7 +14,7 @@ import dev.longboat.disk.Clock;
 import dev.longboat.disk.LinuxDisk;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.engine.StorePorts;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.grpc.method.GrpcSetup;
 import dev.longboat.grpc.server.AccessService;
 import dev.longboat.grpc.server.AdminService;

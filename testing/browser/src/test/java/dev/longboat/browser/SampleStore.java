@@ -1,14 +1,13 @@
 package dev.longboat.browser;
 
 import dev.longboat.api.KeyRange;
-import dev.longboat.api.LargeChange;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
+import dev.longboat.api.internal.LargeChange;
 import dev.longboat.client.AccessCalls;
 import dev.longboat.client.ClientOptions;
 import dev.longboat.client.Grant;
 import dev.longboat.client.LongboatClient;
-import dev.longboat.client.Right;
 import dev.longboat.client.Role;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -112,9 +111,9 @@ record SampleStore(long revision, String token) {
         }
         try (LongboatClient eva = connect(endpoint, token)) {
             AccessCalls access = eva.access();
-            access.putRole(role("prices", Right.WRITE, "prices/", "catalogue/"));
-            access.putRole(role("settings", Right.WRITE, "config/"));
-            access.putRole(role("orders", Right.WRITE, "orders/", "baskets/"));
+            access.putRole(role("prices", Grant.Right.WRITE, "prices/", "catalogue/"));
+            access.putRole(role("settings", Grant.Right.WRITE, "config/"));
+            access.putRole(role("orders", Grant.Right.WRITE, "orders/", "baskets/"));
             access.putUser("ada", Optional.of(PASSWORD), Optional.of(List.of("prices", "settings")));
             access.putUser("ci", Optional.empty(), Optional.of(List.of("settings")));
             access.putUser("shop", Optional.empty(), Optional.of(List.of("orders")));
@@ -125,7 +124,7 @@ record SampleStore(long revision, String token) {
         return token;
     }
 
-    private static Role role(String name, Right right, String... prefixes) {
+    private static Role role(String name, Grant.Right right, String... prefixes) {
         return new Role(
                 name,
                 List.of(prefixes).stream()

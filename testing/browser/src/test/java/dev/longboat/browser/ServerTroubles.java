@@ -10,14 +10,13 @@ import dev.longboat.certs.Certificates;
 import dev.longboat.certs.KeyedCertificate;
 import dev.longboat.client.Grant;
 import dev.longboat.client.LongboatClient;
-import dev.longboat.client.Right;
 import dev.longboat.client.Role;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.LinuxDisk;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.engine.StorePorts;
 import dev.longboat.engine.StoreRecovery;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.rig.Mosquitto;
 import dev.longboat.rig.Ports;
 import dev.longboat.server.config.Setting;
@@ -174,7 +173,7 @@ final class ServerTroubles {
         }
         spoil(at.path("data"), "rotten");
         RunningServer server = withBackups(at);
-        server.store().scrub().start();
+        server.store().core().scrub().start();
         return Trouble.endedBy(server, "damage", () -> {
             at.run(server, "set key anew");
             at.run(server, "trim key");
@@ -207,7 +206,8 @@ final class ServerTroubles {
         try (RunningServer first = at.server("data", Map.of());
                 LongboatClient client =
                         LongboatClient.connect("127.0.0.1:" + first.listening().port())) {
-            client.access().addRole(new Role("long", List.of(new Grant(Right.READ, KeyRange.prefix("z".repeat(900))))));
+            client.access()
+                    .addRole(new Role("long", List.of(new Grant(Grant.Right.READ, KeyRange.prefix("z".repeat(900))))));
             client.access().addUser("root", Optional.of("the old password"), List.of("root"));
         }
         salvageWithout(at, "data", "7a".repeat(900));

@@ -69,8 +69,6 @@ public final class Labs {
 
     @Command(
             name = "crash",
-            mixinStandardHelpOptions = true,
-            sortOptions = false,
             description = "Kills a server under load, again and again, and looks for every acknowledged write.")
     static int crash(@Mixin Plan plan) throws Exception {
         return new Trial("SIGKILL under load", plan).run(Optional.empty(), subject -> {
@@ -82,8 +80,6 @@ public final class Labs {
 
     @Command(
             name = "power-cut",
-            mixinStandardHelpOptions = true,
-            sortOptions = false,
             description = "Shuts down the file system under a loaded server, and looks for every acknowledged write.")
     static int powerCut(
             @Option(
@@ -109,8 +105,6 @@ public final class Labs {
 
     @Command(
             name = "bad-disk",
-            mixinStandardHelpOptions = true,
-            sortOptions = false,
             description = "Makes the disk of a loaded server fail, and looks for every acknowledged write.")
     static int badDisk(@Mixin Plan plan) throws Exception {
         return new Trial("EIO under load", plan).runAlone(BadDisk.missing(), subject -> {
@@ -127,8 +121,6 @@ public final class Labs {
 
     @Command(
             name = "tiny-disk",
-            mixinStandardHelpOptions = true,
-            sortOptions = false,
             description = "Fills a server's small disk, takes everything away and waits for writes to be taken again.")
     static int tinyDisk(
             @Option(
@@ -154,8 +146,6 @@ public final class Labs {
 
     @Command(
             name = "secure-line",
-            mixinStandardHelpOptions = true,
-            sortOptions = false,
             description = "Lets another machine log in, keeps a third one out, and listens to the network.")
     static int secureLine(@Mixin Plan plan) throws Exception {
         return new Trial("A secure server and other machines", plan).runAlone(SecureServerLab.missing(), _ -> {
@@ -167,8 +157,6 @@ public final class Labs {
 
     @Command(
             name = "interrupt",
-            mixinStandardHelpOptions = true,
-            sortOptions = false,
             description = "Interrupts threads that use an embedded store, a thousand times a round.")
     static int interrupt(@Mixin Plan plan) throws Exception {
         return new Trial("Interrupts of threads at an embedded store", plan).runAlone(Optional.empty(), subject -> {
@@ -180,8 +168,6 @@ public final class Labs {
 
     @Command(
             name = "low-memory",
-            mixinStandardHelpOptions = true,
-            sortOptions = false,
             description =
                     "Loads a server that has little memory with large values and ranges: it serves, refuses or ends.")
     static int lowMemory(

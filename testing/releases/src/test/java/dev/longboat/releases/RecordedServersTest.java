@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.longboat.certs.Authority;
 import dev.longboat.certs.Certificates;
 import dev.longboat.certs.KeyedCertificate;
-import dev.longboat.engine.StoreVerifier;
+import dev.longboat.engine.internal.inspect.StoreVerifier;
 import dev.longboat.rig.Ports;
 import java.io.IOException;
 import java.net.InetAddress;

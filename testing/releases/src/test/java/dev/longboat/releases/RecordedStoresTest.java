@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.api.Key;
-import dev.longboat.api.StoreReport;
-import dev.longboat.backup.FinishedBackup;
+import dev.longboat.api.internal.StoreReport;
+import dev.longboat.backup.internal.FinishedBackup;
 import dev.longboat.disk.LinuxDisk;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.engine.StorePorts;
 import dev.longboat.engine.StoreRestore;
-import dev.longboat.engine.StoreVerifier;
+import dev.longboat.engine.internal.inspect.StoreVerifier;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;

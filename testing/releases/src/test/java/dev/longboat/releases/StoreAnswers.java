@@ -99,7 +99,10 @@ record StoreAnswers(Store store) {
         Lease lease = store.lease(id).orElseThrow().lease();
         ObjectNode document = lease(lease);
         ArrayNode keys = document.putArray("keys");
-        store.heldKeys(lease, new byte[0], 1000).keys().forEach(key -> keys.add(with(document(), "key", key.bytes())));
+        store.core()
+                .heldKeys(lease, new byte[0], 1000)
+                .keys()
+                .forEach(key -> keys.add(with(document(), "key", key.bytes())));
         return document;
     }
 

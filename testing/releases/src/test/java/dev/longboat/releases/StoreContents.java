@@ -38,7 +38,7 @@ final class StoreContents {
                 "revision " + store.revision() + "  keys " + store.statistics().keys() + "  store " + store.id());
         for (LeaseStatus status : store.leases(0, 1000)) {
             Lease lease = status.lease();
-            List<String> keys = store.heldKeys(lease, new byte[0], 1000).keys().stream()
+            List<String> keys = store.core().heldKeys(lease, new byte[0], 1000).keys().stream()
                     .map(StoreContents::hex)
                     .toList();
             lines.add("Lease[id=%d, ttlMillis=%d, revision=%d] holds %s"

@@ -31,7 +31,7 @@ public final class Cluster implements Target {
                         name(i) + "=" + seats.get(i).host() + ":" + seats.get(i).peerPort())
                 .collect(Collectors.joining(","));
         this.nodes = IntStream.range(0, seats.size())
-                .mapToObj(i -> new Node(name(i), seats.get(i), List.of("--cluster=" + members)))
+                .mapToObj(i -> new Node(name(i), seats.get(i), members))
                 .toList();
         this.directory = directory;
     }

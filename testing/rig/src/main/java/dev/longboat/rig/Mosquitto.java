@@ -96,14 +96,6 @@ public final class Mosquitto implements Closeable {
         return sockets(child, port, ESTABLISHED);
     }
 
-    /// Returns how many bytes the broker has read since its last start, nearly all from its
-    /// clients.
-    public long bytesRead() throws IOException {
-        String first =
-                Files.readAllLines(Path.of("/proc/" + child.pid() + "/io")).getFirst();
-        return Long.parseLong(first.substring("rchar:".length()).strip());
-    }
-
     /// Kills the broker with SIGKILL, and starts it again after a pause.
     public void crash(Duration pause) throws IOException, InterruptedException {
         child.kill();

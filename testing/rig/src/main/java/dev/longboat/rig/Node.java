@@ -28,7 +28,7 @@ public final class Node implements Closeable {
     /// Where a node runs. Immutable.
     ///
     /// @param port     the port for clients
-    /// @param peerPort the port for the other nodes; 0 for a front server, which chooses one
+    /// @param peerPort the port for the other nodes; a site has none, and ignores it
     /// @param machine  turns a command into one that runs on the node's machine
     public record Seat(
             String host, int port, int peerPort, ServerSettings settings, UnaryOperator<List<String>> machine) {}
@@ -41,24 +41,17 @@ public final class Node implements Closeable {
 
     /// Prepares a node, and does not start it.
     ///
-    /// @param belonging the options that say to which cluster it belongs, and as what
-    Node(String name, Seat seat, List<String> belonging) {
+    /// @param members all nodes of its cluster, as `--cluster` takes them
+    Node(String name, Seat seat, String members) {
         this.name = name;
         this.seat = seat;
         List<String> words = new ArrayList<>(seat.settings().command(seat.port()));
         words.addAll(List.of("--node=" + name, "--listen=" + seat.host(), "--http-port=off"));
-        words.addAll(belonging);
+        words.add("--cluster=" + members);
         this.command = seat.machine().apply(words);
         this.channel = NettyChannelBuilder.forAddress(seat.host(), seat.port())
                 .usePlaintext()
                 .build();
-    }
-
-    /// Prepares a front server that joins by this node, on a free port of the loopback interface,
-    /// and does not start it. The caller must close it.
-    public Node front(String frontName, ServerSettings settings) throws IOException {
-        Seat free = new Seat("127.0.0.1", Ports.free(), 0, settings, UnaryOperator.identity());
-        return new Node(frontName, free, List.of("--front", "--join=" + seat.host() + ":" + seat.peerPort()));
     }
 
     /// Waits until the node is ready, for as long as a server may take to start.

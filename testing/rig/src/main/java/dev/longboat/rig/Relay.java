@@ -10,16 +10,14 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.LongAdder;
 
-/// A line to a port of the loopback interface, which counts its bytes and can be cut. Unlike a
-/// [Network] it needs no root, but both ends notice a cut at once. Safe for concurrent use.
+/// A line to a port of the loopback interface, which can be recorded and cut. Unlike a [Network] it
+/// needs no root, but both ends notice a cut at once. Safe for concurrent use.
 public final class Relay implements Closeable {
     private static final int BUFFER_BYTES = 64 << 10;
 
     private final ServerSocket entrance = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
-    private final LongAdder bytes = new LongAdder();
     private final int target;
     private volatile boolean isCut;
     private volatile OutputStream capture = OutputStream.nullOutputStream();
@@ -37,11 +35,6 @@ public final class Relay implements Closeable {
 
     public int port() {
         return entrance.getLocalPort();
-    }
-
-    /// Returns how many bytes it has carried in both directions, without the headers of TCP.
-    public long bytes() {
-        return bytes.sum();
     }
 
     /// Returns a stream that gets all bytes of both directions from now on.
@@ -94,7 +87,6 @@ public final class Relay implements Closeable {
             to.setTcpNoDelay(true);
             int count;
             while ((count = from.getInputStream().read(buffer)) >= 0) {
-                bytes.add(count);
                 capture.write(buffer, 0, count);
                 to.getOutputStream().write(buffer, 0, count);
             }

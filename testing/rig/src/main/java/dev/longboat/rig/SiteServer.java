@@ -61,11 +61,6 @@ public final class SiteServer implements Closeable {
         return channel;
     }
 
-    /// Returns the process of the last start.
-    public Child process() {
-        return child;
-    }
-
     /// Kills the site with SIGKILL, starts it again, and waits until it answers.
     public void crash() throws IOException {
         if (!child.isAlive()) {

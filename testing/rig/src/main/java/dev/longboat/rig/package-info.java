@@ -8,9 +8,7 @@
 /// [StoreConnection] for a store without a server. A [Child] is any process that we start, and a
 /// [Tool] is a program that we wait for. A [Network] has machines of its own, which a program in
 /// [Isolation] can join. A [Cluster] of three [Node]s is a target too, and so is an [EtcdCluster].
-/// A [Fleet] is a [Mosquitto] with [SiteServer]s around it. A [Relay] is a line that counts its
-/// bytes and can be cut, and a [RedisReplica] copies over one. A [ProcessorQuota] makes a process
-/// slow.
+/// A [Fleet] is a [Mosquitto] with [SiteServer]s around it. A [Relay] is a line that can be cut.
 ///
 /// **Files.** Everything that is measured or tried lies in a [Scratch] directory. It is created
 /// below the directory that `-Dlongboat.bench.directory` names, or else below the system's

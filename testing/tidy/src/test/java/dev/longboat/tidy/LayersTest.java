@@ -9,16 +9,18 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Checks the order of the engine's layers, what they may import of its API, and that no other
-/// module imports them. Each of these rules is seen to find a violation (H5).
+/// Checks the order of the engine's layers, what they may import of its API, and which of them
+/// other modules import. Each of these rules is seen to find a violation (H5).
 final class LayersTest {
     private static final String API = "dev.longboat.engine";
     private static final String INTERNAL = API + ".internal.";
 
     /// The layers, lowest first. Each may import those before it.
     private static final List<String> LAYERS = List.of(
+            "shared",
             "base",
             "index",
             "lsm",
@@ -30,11 +32,19 @@ final class LayersTest {
             "check",
             "repair",
             "salvage",
-            "wire");
+            "wire",
+            "inspect",
+            "core");
+
+    /// The packages that stand on the API. They may import it, and neither it nor a layer may
+    /// import them.
+    private static final List<String> ABOVE = List.of("node", "site");
+
+    /// The packages that every module may import.
+    private static final List<String> EXPORTED = List.of("shared", "inspect", "core", "node", "site");
 
     /// The types of the API that layers may import. They are values, and hold no part of a store.
-    private static final Set<String> VALUES =
-            Set.of("Caller", "Cancellation", "Features", "Held", "SalvageLoss", "Slip", "StoreOptions");
+    private static final Set<String> VALUES = Set.of("SalvageLoss", "StoreOptions");
 
     private static final Repository REPOSITORY = Repository.here();
     private static final JavaClasses ENGINE = new ClassFileImporter()
@@ -47,8 +57,9 @@ final class LayersTest {
                         .map(JavaClass::getPackageName)
                         .filter(name -> !name.equals(API))
                         .distinct())
-                .containsExactlyInAnyOrderElementsOf(
-                        LAYERS.stream().map(INTERNAL::concat).toList());
+                .containsExactlyInAnyOrderElementsOf(Stream.concat(LAYERS.stream(), ABOVE.stream())
+                        .map(INTERNAL::concat)
+                        .toList());
     }
 
     @Test
@@ -69,11 +80,21 @@ final class LayersTest {
 
     @Test
     void apiRule_thatAllowsNothing_seesTheValues() {
-        assertThat(usesOfTheApi(Set.of())).anyMatch(use -> use.contains(API + ".Caller"));
+        assertThat(usesOfTheApi(Set.of())).anyMatch(use -> use.contains(API + ".StoreOptions"));
     }
 
     @Test
-    void otherModules_importNoLayer() {
+    void packagesAboveTheApi_areImportedByNoOther() {
+        assertThat(usesFromOutside(ABOVE)).isEmpty();
+    }
+
+    @Test
+    void ruleForPackagesAbove_appliedToTheCore_seesTheStore() {
+        assertThat(usesFromOutside(List.of("core"))).anyMatch(use -> use.contains(API + ".Store."));
+    }
+
+    @Test
+    void otherModules_importOnlyExportedLayers() {
         assertThat(importsOfLayers(Set.of("engine", "races"))).isEmpty();
     }
 
@@ -90,10 +111,17 @@ final class LayersTest {
         return usesByLayers((_, to) -> to.getPackageName().equals(API) && !allowed.contains(outermostName(to)));
     }
 
-    /// Returns the references from the classes of all layers that a rule refuses.
+    private static List<String> usesFromOutside(List<String> packages) {
+        return uses((from, to) -> packages.contains(layer(to)) && !layer(from).equals(layer(to)));
+    }
+
     private static List<String> usesByLayers(BiPredicate<JavaClass, JavaClass> isRefused) {
+        return uses((from, to) -> LAYERS.contains(layer(from)) && isRefused.test(from, to));
+    }
+
+    /// Returns the references from the classes of the engine that a rule refuses.
+    private static List<String> uses(BiPredicate<JavaClass, JavaClass> isRefused) {
         return ENGINE.stream()
-                .filter(type -> !layer(type).isEmpty())
                 .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
                 .filter(use -> isRefused.test(
                         use.getOriginClass(), use.getTargetClass().getBaseComponentType()))
@@ -110,11 +138,10 @@ final class LayersTest {
                 .toList();
     }
 
-    /// Returns a file's text without the one layer that the engine exports, if its module gets it.
+    /// Returns a file's text without the packages that the engine exports to its module.
     private static String withoutExports(Source source) {
-        return Set.of("raft", "s3").contains(source.module())
-                ? source.text().replace(INTERNAL + "repair.", "")
-                : source.text();
+        String text = source.text().replaceAll(INTERNAL + "(" + String.join("|", EXPORTED) + ")\\.", "");
+        return Set.of("raft", "s3").contains(source.module()) ? text.replace(INTERNAL + "repair.", "") : text;
     }
 
     /// Returns the layer of a class, or an empty string if it is in none.

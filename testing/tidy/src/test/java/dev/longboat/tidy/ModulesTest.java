@@ -59,8 +59,11 @@ final class ModulesTest {
             "testing", Set.of("clients", "service", "store"));
 
     /// The classes that let their holder do everything to every key.
-    private static final Set<String> WHOLE_STORE =
-            Set.of("dev.longboat.engine.Store", "dev.longboat.engine.Snapshot", "dev.longboat.engine.Sequence");
+    private static final Set<String> WHOLE_STORE = Set.of(
+            "dev.longboat.engine.Store",
+            "dev.longboat.engine.Snapshot",
+            "dev.longboat.engine.Sequence",
+            "dev.longboat.engine.internal.core.StoreCore");
 
     @Test
     void everyModuleWithSources_isCompiledAndSeen() {

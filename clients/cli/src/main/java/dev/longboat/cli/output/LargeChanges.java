@@ -1,7 +1,7 @@
 package dev.longboat.cli.output;
 
-import dev.longboat.api.LargeChange;
 import dev.longboat.api.Value;
+import dev.longboat.api.internal.LargeChange;
 import java.time.Instant;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package dev.longboat.cli.source;
 
 import dev.longboat.api.BackupException;
-import dev.longboat.backup.FinishedBackup;
+import dev.longboat.backup.internal.FinishedBackup;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.DataDirectory;
 import dev.longboat.disk.Disk;
@@ -12,9 +12,9 @@ import dev.longboat.disk.NodeLayout;
 import dev.longboat.disk.Randomness;
 import dev.longboat.disk.Subtree;
 import dev.longboat.disk.WriteMode;
-import dev.longboat.engine.StorePorts;
 import dev.longboat.engine.StoreRecovery;
-import dev.longboat.engine.StoreVerifier;
+import dev.longboat.engine.internal.inspect.StoreVerifier;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.upgrade.Upgrade;
 import java.io.Closeable;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import dev.longboat.access.Authenticator;
 import dev.longboat.access.Authorization;
 import dev.longboat.access.CertifiedUser;
 import dev.longboat.access.GuardedStore;
-import dev.longboat.api.SpaceAlarm;
+import dev.longboat.api.SpaceStatistics;
 import dev.longboat.api.StoreStatistics;
 import dev.longboat.calls.ConnectionBudget;
 import dev.longboat.calls.Failures;
@@ -125,7 +125,7 @@ public record Pages(
 
     private Page health(Asked asked) {
         String reason = "";
-        boolean isFull = statistics.get().space().alarm() != SpaceAlarm.NONE || isRaised(AlarmType.NOSPACE);
+        boolean isFull = statistics.get().space().alarm() != SpaceStatistics.Alarm.NONE || isRaised(AlarmType.NOSPACE);
         if (isRaised(AlarmType.CORRUPT) && !asked.has("exclude", "CORRUPT")) {
             reason = "ALARM CORRUPT";
         } else if (isFull && !asked.has("exclude", "NOSPACE")) {

@@ -3,7 +3,7 @@ package dev.longboat.grpc.server;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import dev.longboat.access.GuardedStore;
-import dev.longboat.api.ScrubStatus;
+import dev.longboat.api.internal.ScrubStatus;
 import dev.longboat.calls.CallResources;
 import dev.longboat.calls.Failure;
 import dev.longboat.calls.Limits;
@@ -12,8 +12,8 @@ import dev.longboat.calls.RefusedException;
 import dev.longboat.calls.Reply;
 import dev.longboat.calls.Responder;
 import dev.longboat.calls.Writing;
-import dev.longboat.engine.Scrub;
 import dev.longboat.engine.Store;
+import dev.longboat.engine.internal.core.Scrub;
 import dev.longboat.grpc.method.ReceivedMarshaller;
 import dev.longboat.grpc.method.ServiceAssembly;
 import dev.longboat.grpc.method.StreamedMethod;
@@ -153,7 +153,7 @@ public final class AdminService implements BindableService {
         return message.build();
     }
 
-    static ScrubFinding finding(dev.longboat.api.ScrubFinding finding) {
+    static ScrubFinding finding(dev.longboat.api.internal.ScrubFinding finding) {
         return ScrubFinding.newBuilder()
                 .setFile(finding.file())
                 .setOffset(finding.offset())

@@ -6,7 +6,7 @@ import dev.longboat.calls.CallResources;
 import dev.longboat.calls.Reading;
 import dev.longboat.calls.Reply;
 import dev.longboat.calls.Responder;
-import dev.longboat.engine.RuleWait;
+import dev.longboat.engine.internal.shared.RuleWait;
 import dev.longboat.grpc.method.ServiceAssembly;
 import dev.longboat.grpc.method.UnaryMethod;
 import dev.longboat.proto.internal.AdviceGrpc;

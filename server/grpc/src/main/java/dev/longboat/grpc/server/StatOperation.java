@@ -2,9 +2,9 @@ package dev.longboat.grpc.server;
 
 import dev.longboat.access.GuardedStore;
 import dev.longboat.api.Retention;
-import dev.longboat.api.ScrubStatus;
 import dev.longboat.api.StoreSettings;
 import dev.longboat.api.StoreStatistics;
+import dev.longboat.api.internal.ScrubStatus;
 import dev.longboat.calls.CallResources;
 import dev.longboat.calls.CallStatistics;
 import dev.longboat.calls.Reply;
@@ -85,7 +85,7 @@ final class StatOperation {
         };
     }
 
-    private static SpaceAlarm alarm(dev.longboat.api.SpaceAlarm alarm) {
+    private static SpaceAlarm alarm(dev.longboat.api.SpaceStatistics.Alarm alarm) {
         return switch (alarm) {
             case NONE -> SpaceAlarm.SPACE_ALARM_NONE;
             case DISK_FULL -> SpaceAlarm.SPACE_ALARM_DISK_FULL;

@@ -3,9 +3,9 @@ package dev.longboat.grpc.server;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import dev.longboat.access.GuardedStore;
-import dev.longboat.api.Activity;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.internal.Activity;
 import dev.longboat.calls.CallResources;
 import dev.longboat.calls.Keys;
 import dev.longboat.calls.Numbers;
@@ -83,11 +83,11 @@ final class SurveyOperations {
                         .build());
     }
 
-    private static List<LargeChange> messages(List<dev.longboat.api.LargeChange> changes) {
+    private static List<LargeChange> messages(List<dev.longboat.api.internal.LargeChange> changes) {
         return changes.stream().map(SurveyOperations::message).toList();
     }
 
-    private static LargeChange message(dev.longboat.api.LargeChange change) {
+    private static LargeChange message(dev.longboat.api.internal.LargeChange change) {
         return LargeChange.newBuilder()
                 .setRevision(change.revision())
                 .setStampMs(change.stampMs())

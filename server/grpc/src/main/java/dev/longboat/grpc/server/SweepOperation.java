@@ -3,7 +3,7 @@ package dev.longboat.grpc.server;
 import com.google.protobuf.ByteString;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Sweep;
-import dev.longboat.api.SweptBatch;
+import dev.longboat.api.internal.SweptBatch;
 import dev.longboat.calls.CallResources;
 import dev.longboat.calls.Keys;
 import dev.longboat.calls.Numbers;

@@ -17,7 +17,7 @@ import dev.longboat.calls.Numbers;
 import dev.longboat.calls.ProgressReports;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.calls.Reply;
-import dev.longboat.engine.StoreWatch;
+import dev.longboat.engine.internal.core.StoreWatch;
 import dev.longboat.grpc.method.ReplySource;
 import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.proto.v1.KeyVersion;

@@ -9,7 +9,7 @@ import dev.longboat.calls.Numbers;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.calls.Responder;
 import dev.longboat.calls.Writing;
-import dev.longboat.engine.Caller;
+import dev.longboat.engine.internal.shared.Caller;
 import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.proto.v1.WriteId;
 import java.util.concurrent.CompletableFuture;
@@ -58,7 +58,7 @@ enum WriteMode {
         }
     }
 
-    private static dev.longboat.engine.WriteId decode(WriteId id) {
+    private static dev.longboat.engine.internal.core.WriteId decode(WriteId id) {
         if (id.getTerm() < 1) {
             throw new RefusedException(Failure.of(
                     ErrorReason.NUMBER_OUT_OF_RANGE,
@@ -68,7 +68,7 @@ enum WriteMode {
                     "value",
                     id.getTerm()));
         }
-        return new dev.longboat.engine.WriteId(
+        return new dev.longboat.engine.internal.core.WriteId(
                 id.getClient(),
                 id.getNumber(),
                 id.getTerm(),

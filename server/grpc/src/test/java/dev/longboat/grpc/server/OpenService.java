@@ -22,7 +22,7 @@ import dev.longboat.calls.StreamControl;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.engine.StorePorts;
+import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.grpc.method.GrpcSetup;
 import dev.longboat.proto.v1.GetRequest;
 import dev.longboat.proto.v1.GetResponse;

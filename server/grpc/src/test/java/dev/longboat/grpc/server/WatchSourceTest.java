@@ -6,7 +6,7 @@ import dev.longboat.api.Key;
 import dev.longboat.api.WatchQuery;
 import dev.longboat.api.internal.PinnedBatch;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.engine.StoreWatch;
+import dev.longboat.engine.internal.core.StoreWatch;
 import dev.longboat.proto.v1.WatchRequest;
 import java.util.List;
 import java.util.Optional;
@@ -115,7 +115,8 @@ final class WatchSourceTest {
                 assertThat(watch.next()).isPresent();
             }
 
-            try (StoreWatch other = service.store.watch(WatchQuery.prefix("k").from(2));
+            try (StoreWatch other =
+                            service.store.core().watch(WatchQuery.prefix("k").from(2));
                     PinnedBatch batch = other.poll()) {
                 assertThat(batch.events()).as("keys in half of 128 KiB").hasSizeGreaterThan(25);
             } finally {

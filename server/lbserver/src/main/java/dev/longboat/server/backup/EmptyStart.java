@@ -1,7 +1,7 @@
 package dev.longboat.server.backup;
 
 import dev.longboat.api.StoreException;
-import dev.longboat.backup.FinishedBackup;
+import dev.longboat.backup.internal.FinishedBackup;
 import dev.longboat.disk.DataDirectory;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.FileErrors;

@@ -3,7 +3,7 @@ package dev.longboat.server.backup;
 import dev.longboat.api.StoreException;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.Store;
-import dev.longboat.engine.StoreImages;
+import dev.longboat.engine.internal.core.StoreImages;
 import dev.longboat.s3.schedule.BackupLog;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -19,7 +19,7 @@ final class StartRecorder implements AutoCloseable {
     private boolean isDone;
 
     StartRecorder(Store store) {
-        this.images = new StoreImages(store);
+        this.images = new StoreImages(store.core());
         if (!step()) {
             Thread.ofPlatform().daemon().name("lb-backup-0").start(() -> {
                 while (!step()) {

@@ -62,7 +62,7 @@ public final class StartRepair {
             if (met.isEmpty()) {
                 break;
             }
-            store.leftOut().ifPresent(sentence -> BackupLog.LOGGER.log(Level.WARNING, sentence));
+            store.core().leftOut().ifPresent(sentence -> BackupLog.LOGGER.log(Level.WARNING, sentence));
             store.close();
             mayHelp = repair(met, stop.copy().completeOnTimeout(null, PATIENCE_SECONDS, TimeUnit.SECONDS));
             store = Store.open(config.data(), options);

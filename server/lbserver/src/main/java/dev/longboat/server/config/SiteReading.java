@@ -1,6 +1,6 @@
 package dev.longboat.server.config;
 
-import dev.longboat.api.Rank;
+import dev.longboat.api.internal.Rank;
 import dev.longboat.mesh.BrokerOptions;
 import dev.longboat.mesh.Share;
 import dev.longboat.mesh.SiteOptions;

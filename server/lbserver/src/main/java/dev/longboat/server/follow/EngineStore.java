@@ -19,11 +19,11 @@ import dev.longboat.api.View;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
 import dev.longboat.api.internal.PinnedBatch;
-import dev.longboat.engine.Caller;
 import dev.longboat.engine.Sequence;
 import dev.longboat.engine.Snapshot;
 import dev.longboat.engine.Store;
-import dev.longboat.engine.StoreWatch;
+import dev.longboat.engine.internal.core.StoreWatch;
+import dev.longboat.engine.internal.shared.Caller;
 import dev.longboat.etcdproto.internal.copy.CopyStatus;
 import dev.longboat.etcdproto.internal.copy.CopyStore;
 import dev.longboat.etcdproto.internal.copy.Sides;
@@ -160,9 +160,10 @@ record EngineStore(Store store) implements CopyStore {
 
     @Override
     public Feed watch(ByteString prefix, long fromRevision) {
-        StoreWatch watch = store.watch(WatchQuery.of(KeyRange.prefix(prefix.toByteArray()))
-                .from(fromRevision)
-                .withPrevious());
+        StoreWatch watch = store.core()
+                .watch(WatchQuery.of(KeyRange.prefix(prefix.toByteArray()))
+                        .from(fromRevision)
+                        .withPrevious());
         return new Feed(() -> next(watch), watch::close);
     }
 
@@ -197,7 +198,7 @@ record EngineStore(Store store) implements CopyStore {
     @Override
     public void compact(long revision) {
         try {
-            Sides.await(store.compactAsync(revision, new Caller()));
+            Sides.await(store.core().compactAsync(revision, new Caller()));
         } catch (RevisionException e) {
             if (e.reason() != RevisionException.Reason.TRIMMED) {
                 throw e;

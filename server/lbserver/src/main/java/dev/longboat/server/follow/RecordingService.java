@@ -14,7 +14,7 @@ import dev.longboat.calls.ReaderPool;
 import dev.longboat.calls.Reply;
 import dev.longboat.console.LiveCopies;
 import dev.longboat.engine.Store;
-import dev.longboat.engine.StoreWatch;
+import dev.longboat.engine.internal.core.StoreWatch;
 import dev.longboat.etcdproto.internal.copy.Checkpoint;
 import dev.longboat.etcdproto.internal.copy.CopiedKeys;
 import dev.longboat.etcdproto.internal.copy.CopyStatus;
@@ -106,7 +106,7 @@ public final class RecordingService implements BindableService {
     private boolean hasForeignChange(CopiedKeys keys, long checked) {
         long newest = store.revision();
         for (KeyRange range : LiveCopies.ranges(keys, KeyRange.all())) {
-            try (StoreWatch watch = store.watch(WatchQuery.of(range).from(checked + 1))) {
+            try (StoreWatch watch = store.core().watch(WatchQuery.of(range).from(checked + 1))) {
                 for (long reached = checked; reached < newest; ) {
                     try (PinnedBatch batch = watch.poll()) {
                         if (batch.events().stream().anyMatch(it -> !putsCheckpoint(keys, it.revision()))) {

@@ -51,7 +51,7 @@ public record EtcdServer(Listening listening, String url, GrpcServer grpc, Gatew
             backing.member().ifPresent(member -> member.servesEtcd(url));
             LocalMember local = new LocalMember(() -> url, store::statistics);
             EtcdServices api = new EtcdServices(resources, store::id, local, etcd.options());
-            store.timeSyncs(api.context().metrics().syncs()::record);
+            store.core().timeSyncs(api.context().metrics().syncs()::record);
             List<ServerServiceDefinition> services = api.definitions().stream()
                     .map(service -> ServerInterceptors.intercept(service, around))
                     .toList();

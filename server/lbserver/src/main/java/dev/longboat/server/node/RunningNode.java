@@ -237,12 +237,12 @@ public final class RunningNode implements Running {
 
     private void reopen() throws ConfigException, IOException {
         LOGGER.log(System.Logger.Level.INFO, "the snapshot has replaced the store; clients are served again");
-        long scrubRate = server().store().scrub().status().bytesPerSecond(); // An operator may have changed it.
+        long scrubRate = server().store().core().scrub().status().bytesPerSecond(); // An operator may have changed it.
         services.server().closeExchanged();
         for (int attempt = 1; ; attempt++) {
             try {
                 services = services.reopen(version, member, startup);
-                server().store().scrub().bytesPerSecond(scrubRate);
+                server().store().core().scrub().bytesPerSecond(scrubRate);
                 reportOptions();
                 return;
             } catch (IOException e) {

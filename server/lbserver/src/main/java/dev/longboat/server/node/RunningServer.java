@@ -11,7 +11,7 @@ import dev.longboat.calls.StallTimeout;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.engine.StoreVerifier;
+import dev.longboat.engine.internal.inspect.StoreVerifier;
 import dev.longboat.grpc.method.DamageFailover;
 import dev.longboat.grpc.server.AdviceService;
 import dev.longboat.server.backup.EmptyStart;
@@ -200,11 +200,11 @@ public final class RunningServer implements Running {
             Optional<Protection> former)
             throws ConfigException, IOException {
         Store store = backing.store();
-        store.leftOut().ifPresent(sentence -> LOGGER.log(System.Logger.Level.WARNING, sentence));
+        store.core().leftOut().ifPresent(sentence -> LOGGER.log(System.Logger.Level.WARNING, sentence));
         WatchWarning.of(store, config.etcd().isPresent())
                 .ifPresent(sentence -> LOGGER.log(System.Logger.Level.WARNING, sentence));
-        store.scrub().bytesPerSecond(config.scrubBytesPerSecond());
-        store.scrub().repeatAfterHours(config.scrubHours());
+        store.core().scrub().bytesPerSecond(config.scrubBytesPerSecond());
+        store.core().scrub().repeatAfterHours(config.scrubHours());
         Protection protection = protect(config, listening, backing, startup.rootUser(), former);
         Optional<RunningCopy> copy = prepareCopy(config, backing, protection);
         Optional<RunningSite> site = startSite(config, backing, protection);
@@ -225,7 +225,7 @@ public final class RunningServer implements Running {
                                 listening.names().getFirst(),
                                 version,
                                 store::revision,
-                                () -> store.scrub().status().findings()),
+                                () -> store.core().scrub().status().findings()),
                 site.isPresent() ? site.get() : RunningSite.withoutSite(store));
         watchPatience(config, resources);
         Listeners listeners = new Listeners();

@@ -10,9 +10,9 @@ import dev.longboat.calls.NoSite;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.calls.Sites;
 import dev.longboat.disk.Clock;
-import dev.longboat.engine.Conflicts;
-import dev.longboat.engine.SiteStore;
 import dev.longboat.engine.Store;
+import dev.longboat.engine.internal.site.Conflicts;
+import dev.longboat.engine.internal.site.SiteStore;
 import dev.longboat.grpc.server.AccessMessages;
 import dev.longboat.mesh.BrokerOptions;
 import dev.longboat.mesh.Introduction;
@@ -150,7 +150,7 @@ public final class RunningSite implements Sites, AutoCloseable {
     ///
     /// @return the thread that goes on trying if the store refuses, as when its disk is full
     public static Optional<Thread> endEpoch(Store store) {
-        Optional<StoreException> refusal = store.isReplica() ? Optional.empty() : tryToEndEpoch(store);
+        Optional<StoreException> refusal = store.core().isReplica() ? Optional.empty() : tryToEndEpoch(store);
         refusal.ifPresent(e ->
                 LOGGER.log(System.Logger.Level.WARNING, "the site cannot begin a new epoch yet: {0}", e.getMessage()));
         return refusal.map(_ -> Thread.ofPlatform().daemon().name("lb-epoch").start(() -> endEpochLater(store)));

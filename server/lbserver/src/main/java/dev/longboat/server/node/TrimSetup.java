@@ -6,9 +6,10 @@ import dev.longboat.api.RetentionRule;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.TrimSettings;
 import dev.longboat.api.View;
-import dev.longboat.engine.SiteStore;
 import dev.longboat.engine.Snapshot;
 import dev.longboat.engine.Store;
+import dev.longboat.engine.internal.core.SiteEpochs;
+import dev.longboat.engine.internal.site.SiteStore;
 import dev.longboat.server.config.ConfigException;
 import dev.longboat.server.config.RetentionText;
 import dev.longboat.server.config.ServerConfig;
@@ -69,7 +70,7 @@ public final class TrimSetup {
         checkRules(store, retention);
         if (config.site().isPresent()) {
             try {
-                SiteStore.checkMayBeSite(store);
+                SiteEpochs.checkMayBeSite(store.core());
             } catch (IllegalArgumentException e) {
                 throw fault("site: " + e.getMessage());
             }

@@ -2,7 +2,6 @@ package dev.longboat.server.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longboat.api.SpaceAlarm;
 import dev.longboat.api.SpaceStatistics;
 import dev.longboat.calls.ConditionType;
 import dev.longboat.calls.SingleServer;
@@ -92,7 +91,8 @@ final class HealthChecksTest {
     })
     void space_isLowAtThreeQuarters(long used, long free, long disk, long quota, boolean isLow) {
         try (Store store = Store.open(folder, StoreOptions.defaults())) {
-            SpaceStatistics space = new SpaceStatistics(SpaceAlarm.NONE, used << 20, quota << 20, 0, free << 20);
+            SpaceStatistics space =
+                    new SpaceStatistics(SpaceStatistics.Alarm.NONE, used << 20, quota << 20, 0, free << 20);
 
             assertThat(new SpaceCheck(store, () -> disk << 20, false, clock).check(space))
                     .hasSize(isLow ? 1 : 0);
@@ -174,7 +174,7 @@ final class HealthChecksTest {
     @Test
     void space_namesTheRemedyForDeletedKeys() {
         try (Store store = Store.open(folder, StoreOptions.defaults())) {
-            SpaceStatistics space = new SpaceStatistics(SpaceAlarm.OVER_QUOTA, 100, 100, 0, -1);
+            SpaceStatistics space = new SpaceStatistics(SpaceStatistics.Alarm.OVER_QUOTA, 100, 100, 0, -1);
 
             assertThat(new SpaceCheck(store, () -> 0, false, clock)
                             .check(space)

@@ -6,7 +6,7 @@ import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// The calls of a warm-up. `lbbench node-restart` measures what they gain.
+/// The calls of a warm-up.
 final class WarmUpTest {
     @Test
     @Tag("ci")

@@ -1,7 +1,7 @@
 package dev.longboat.s3.schedule;
 
 import dev.longboat.api.BackupException;
-import dev.longboat.backup.ObjectStore;
+import dev.longboat.backup.internal.ObjectStore;
 import dev.longboat.disk.Clock;
 import java.io.IOException;
 import java.lang.System.Logger.Level;

@@ -61,7 +61,7 @@ public final class BackupDriver implements AutoCloseable {
         this.store = origin.store();
         this.place = place;
         this.schedule = new BackupSchedule(origin, () -> place.openToWrite(s3), policy, Clock.system(), listener);
-        this.repair = store.isReplica()
+        this.repair = store.core().isReplica()
                 ? Optional.empty()
                 : Optional.of(BackupRepair.of(store, data.toString(), () -> place.openMounted(s3), Clock.system()));
         // A hung mount must not hold up the start.

@@ -1,8 +1,8 @@
 package dev.longboat.s3.schedule;
 
-import dev.longboat.backup.ObjectStore;
 import dev.longboat.backup.internal.BackupStatus;
 import dev.longboat.backup.internal.IndexHeader;
+import dev.longboat.backup.internal.ObjectStore;
 import dev.longboat.backup.internal.ShutdownLogger;
 import dev.longboat.disk.Clock;
 import java.lang.System.Logger.Level;

@@ -4,7 +4,7 @@ import dev.longboat.disk.DataDirectory;
 import dev.longboat.disk.LinuxDisk;
 import dev.longboat.disk.internal.Platform;
 import dev.longboat.engine.Store;
-import dev.longboat.engine.StoreImages;
+import dev.longboat.engine.internal.core.StoreImages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,7 +72,7 @@ public interface BackupOrigin {
                 long inode = Platform.here()
                         .numbersOf(data.resolve(DataDirectory.IDENTITY))
                         .inode();
-                boolean isCopy = new StoreImages(store).firstInode(inode) != inode;
+                boolean isCopy = new StoreImages(store.core()).firstInode(inode) != inode;
                 series = "server-" + HexFormat.of().toHexDigits(node) + (isCopy ? "-" + Long.toHexString(inode) : "");
             }
             return series;

@@ -1,11 +1,11 @@
 package dev.longboat.s3.schedule;
 
-import dev.longboat.api.ScrubFinding;
+import dev.longboat.api.internal.ScrubFinding;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.FileErrors;
 import dev.longboat.engine.Store;
-import dev.longboat.engine.StoreImages;
+import dev.longboat.engine.internal.core.StoreImages;
 import dev.longboat.engine.internal.repair.FileRepair;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -70,7 +70,7 @@ public final class BackupRepair implements AutoCloseable {
     ///
     /// @param data what messages call the store's directory
     public static BackupRepair of(Store store, String data, BackupConnection.Opener opener, Clock clock) {
-        return new BackupRepair(new StoreImages(store).unwrap(FileRepair.class), opener, clock, data);
+        return new BackupRepair(new StoreImages(store.core()).unwrap(FileRepair.class), opener, clock, data);
     }
 
     /// Locks a stopped store for a repair.
@@ -83,7 +83,7 @@ public final class BackupRepair implements AutoCloseable {
 
     /// Returns the damaged files that a store has met since it was opened.
     public static List<String> metBy(Store store) {
-        return store.scrub().status().findings().stream()
+        return store.core().scrub().status().findings().stream()
                 .filter(finding -> !FileRepair.isRemembered(finding))
                 .map(ScrubFinding::file)
                 .toList();

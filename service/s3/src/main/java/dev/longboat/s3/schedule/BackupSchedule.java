@@ -1,12 +1,12 @@
 package dev.longboat.s3.schedule;
 
 import dev.longboat.api.NotLeadingException;
-import dev.longboat.api.ScrubStatus;
 import dev.longboat.api.StoreClosedException;
-import dev.longboat.backup.Image;
+import dev.longboat.api.internal.ScrubStatus;
 import dev.longboat.backup.internal.BackupIndex;
 import dev.longboat.backup.internal.BackupListing;
 import dev.longboat.backup.internal.BackupStatus;
+import dev.longboat.backup.internal.Image;
 import dev.longboat.backup.internal.ImageUpload;
 import dev.longboat.backup.internal.IndexCodec;
 import dev.longboat.backup.internal.IndexHeader;
@@ -15,7 +15,7 @@ import dev.longboat.backup.internal.Piece;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.FileErrors;
-import dev.longboat.engine.StoreImages;
+import dev.longboat.engine.internal.core.StoreImages;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.util.HashMap;
@@ -121,7 +121,7 @@ public final class BackupSchedule {
         this.clock = clock;
         this.log = new BackupLog(clock, listener);
         this.place = new BackupConnection(opener, clock);
-        this.images = new StoreImages(origin.store());
+        this.images = new StoreImages(origin.store().core());
         this.source = new RevocableImage(images);
         this.lineage = new Lineage(origin, images, place, log, clock);
         this.choice = new SenderChoice(origin, place, clock);
@@ -170,7 +170,7 @@ public final class BackupSchedule {
             return Math.min(pauseMillis, LOOK_MILLIS);
         } catch (OvertakenException e) {
             place.close();
-            return origin.store().isReplica() ? 0 : failed(Level.WARNING, FileErrors.describe(e));
+            return origin.store().core().isReplica() ? 0 : failed(Level.WARNING, FileErrors.describe(e));
         } catch (IOException | RuntimeException e) {
             Throwable cause = e instanceof CompletionException && e.getCause() != null ? e.getCause() : e;
             if (cause instanceof NotLeadingException || cause instanceof StoreClosedException) {
@@ -258,12 +258,12 @@ public final class BackupSchedule {
     /// A single server also sends files that have no new change, so that it can repair them.
     private boolean hasOtherFiles(BackupIndex last) {
         return images.hasDroppedFileOf(last.catalogue())
-                || (!origin.store().isReplica() && images.hasFileBeyond(last.catalogue()));
+                || (!origin.store().core().isReplica() && images.hasFileBeyond(last.catalogue()));
     }
 
     /// Whether a backup has damage that the store may have lost since.
     private boolean isHealedSince(IndexHeader last) {
-        ScrubStatus damage = origin.store().scrub().status();
+        ScrubStatus damage = origin.store().core().scrub().status();
         return !last.isSound() && damage.findings().isEmpty() && damage.healed() != healedAtBackup;
     }
 
@@ -317,7 +317,7 @@ public final class BackupSchedule {
         Map<String, Long> present = isSteady ? Map.of() : place.list(Piece.FOLDER);
         Predicate<Piece> isLost = piece -> upkeep.isLost(piece) || !(isSteady || piece.isIn(present));
         long takenMillis = clock.wallMillis();
-        long healed = origin.store().scrub().status().healed();
+        long healed = origin.store().core().scrub().status().healed();
         BackupIndex index;
         try (Image image = source.take(isSteady && !isSpoilt(before))) {
             index = new ImageUpload(
@@ -447,7 +447,7 @@ public final class BackupSchedule {
                 if (failure.isEmpty()) {
                     checkNewest();
                     var _ = look(clock.wallMillis());
-                    if (isStoreClosing && !origin.store().isReplica()) {
+                    if (isStoreClosing && !origin.store().core().isReplica()) {
                         images.settleForClose();
                         var _ = look(clock.wallMillis());
                     }

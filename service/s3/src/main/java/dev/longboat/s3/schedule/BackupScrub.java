@@ -1,16 +1,16 @@
 package dev.longboat.s3.schedule;
 
-import dev.longboat.backup.Image;
-import dev.longboat.backup.ObjectStore;
 import dev.longboat.backup.internal.BackupIndex;
+import dev.longboat.backup.internal.Image;
 import dev.longboat.backup.internal.ImageUpload;
 import dev.longboat.backup.internal.IndexCodec;
+import dev.longboat.backup.internal.ObjectStore;
 import dev.longboat.backup.internal.Piece;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.FileErrors;
 import dev.longboat.engine.Store;
-import dev.longboat.engine.StoreImages;
+import dev.longboat.engine.internal.core.StoreImages;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.NoSuchFileException;
@@ -52,7 +52,7 @@ final class BackupScrub {
 
     /// @param period within this time each piece is read once
     BackupScrub(Store store, ObjectStore place, Duration period, Clock clock, BackupLog log) {
-        this.source = new RevocableImage(new StoreImages(store));
+        this.source = new RevocableImage(new StoreImages(store.core()));
         this.place = place;
         this.clock = clock;
         this.reads = new ReadSchedule<>(period, clock);

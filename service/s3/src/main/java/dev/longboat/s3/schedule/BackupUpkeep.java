@@ -1,6 +1,6 @@
 package dev.longboat.s3.schedule;
 
-import dev.longboat.api.ScrubFinding;
+import dev.longboat.api.internal.ScrubFinding;
 import dev.longboat.backup.internal.BackupIndex;
 import dev.longboat.backup.internal.IndexHeader;
 import dev.longboat.backup.internal.KeepPolicy;
@@ -127,7 +127,7 @@ public final class BackupUpkeep {
     /// Returns the time up to which sound backups stay because of known damage. The last of them is
     /// not enough, since it may have the damage unnoticed, or lose a piece that nothing can mend.
     private long heldUntilMillis(IndexHeader newest) {
-        long foundMillis = store.scrub().status().findings().stream()
+        long foundMillis = store.core().scrub().status().findings().stream()
                 .filter(finding -> !finding.file().isEmpty())
                 .mapToLong(ScrubFinding::foundMillis)
                 .min()

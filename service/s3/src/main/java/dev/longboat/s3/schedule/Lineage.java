@@ -1,12 +1,12 @@
 package dev.longboat.s3.schedule;
 
-import dev.longboat.backup.ObjectStore;
 import dev.longboat.backup.internal.BackupMark;
 import dev.longboat.backup.internal.IndexHeader;
 import dev.longboat.backup.internal.LastWrite;
 import dev.longboat.backup.internal.Lines;
+import dev.longboat.backup.internal.ObjectStore;
 import dev.longboat.disk.Clock;
-import dev.longboat.engine.StoreImages;
+import dev.longboat.engine.internal.core.StoreImages;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -217,7 +217,8 @@ final class Lineage {
     /// Returns the note for a backup; empty if it would say nothing.
     Optional<IndexHeader.Note> note(long revision, long follows, boolean isStopping) {
         return Optional.of(new IndexHeader.Note(lastWrite.upTo(revision), saysStopped(follows, isStopping)))
-                .filter(note -> !origin.store().isReplica() && (note.lastWrite() < revision || note.isStopped()));
+                .filter(note ->
+                        !origin.store().core().isReplica() && (note.lastWrite() < revision || note.isStopped()));
     }
 
     /// Whether a backup is needed to tell an original that this store has stopped, or runs again.
@@ -227,7 +228,7 @@ final class Lineage {
 
     /// Only a line that has replaced another can have an original that waits for its stop.
     private boolean saysStopped(long follows, boolean isStopping) {
-        return isStopping && follows > 0 && !origin.store().isReplica();
+        return isStopping && follows > 0 && !origin.store().core().isReplica();
     }
 
     /// Returns the number up to which the line replaces others with its next backup.

@@ -1,10 +1,10 @@
 package dev.longboat.s3.schedule;
 
 import dev.longboat.api.BackupException;
-import dev.longboat.api.ScrubFinding;
-import dev.longboat.backup.Image;
-import dev.longboat.backup.ImageFile;
-import dev.longboat.engine.StoreImages;
+import dev.longboat.api.internal.ScrubFinding;
+import dev.longboat.backup.internal.Image;
+import dev.longboat.backup.internal.ImageFile;
+import dev.longboat.engine.internal.core.StoreImages;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.longboat.s3.schedule;
 
-import dev.longboat.backup.ObjectStore;
 import dev.longboat.backup.internal.BackupIndex;
 import dev.longboat.backup.internal.IndexHeader;
+import dev.longboat.backup.internal.ObjectStore;
 import dev.longboat.backup.internal.Piece;
 import dev.longboat.disk.Clock;
 import java.io.IOException;
@@ -52,7 +52,7 @@ final class SenderChoice {
         if (!origin.isLeading()) {
             return false;
         }
-        if (last.isEmpty() && (!origin.store().isReplica() || piecesOf(number) == 0)) {
+        if (last.isEmpty() && (!origin.store().core().isReplica() || piecesOf(number) == 0)) {
             claimed = number;
         } else if (hasStalled(last, number)) {
             BackupLog.LOGGER.log(

@@ -1,4 +1,5 @@
-/// The inside of the API's types: what they share with their implementations in the engine.
+/// The inside of the API's types: what they share with the engine and the client, and the words
+/// that only servers, sites and tools use, such as a [Keyspace], [LeaseRights] and an [Update].
 @NullMarked
 package dev.longboat.api.internal;
 

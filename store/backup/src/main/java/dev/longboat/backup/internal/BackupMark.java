@@ -1,6 +1,5 @@
 package dev.longboat.backup.internal;
 
-import dev.longboat.backup.BackupDirectory;
 import dev.longboat.backup.HeldFile;
 import java.util.HexFormat;
 import java.util.List;

@@ -1,7 +1,6 @@
 package dev.longboat.backup.internal;
 
 import dev.longboat.api.StoreException;
-import dev.longboat.backup.ObjectStore;
 import dev.longboat.disk.FileErrors;
 import java.io.IOException;
 import java.util.List;

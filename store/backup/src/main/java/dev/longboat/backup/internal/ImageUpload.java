@@ -1,11 +1,7 @@
 package dev.longboat.backup.internal;
 
 import dev.longboat.backup.BackupCatalogue;
-import dev.longboat.backup.BackupSource;
 import dev.longboat.backup.HeldFile;
-import dev.longboat.backup.Image;
-import dev.longboat.backup.ImageFile;
-import dev.longboat.backup.ObjectStore;
 import dev.longboat.disk.Disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -3,7 +3,6 @@ package dev.longboat.backup.internal;
 import dev.longboat.api.BackupException;
 import dev.longboat.backup.BackupCatalogue;
 import dev.longboat.backup.HeldFile;
-import dev.longboat.backup.ObjectStore;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.ForeignFormatException;
 import dev.longboat.disk.SealedText;

@@ -2,10 +2,8 @@ package dev.longboat.backup.internal;
 
 import dev.longboat.api.BackupException;
 import dev.longboat.api.RevisionException;
-import dev.longboat.api.ScrubFinding;
+import dev.longboat.api.internal.ScrubFinding;
 import dev.longboat.backup.HeldFile;
-import dev.longboat.backup.Image;
-import dev.longboat.backup.ImageFile;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

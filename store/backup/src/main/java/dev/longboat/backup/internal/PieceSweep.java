@@ -1,6 +1,5 @@
 package dev.longboat.backup.internal;
 
-import dev.longboat.backup.ObjectStore;
 import dev.longboat.disk.DamagedFileException;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;

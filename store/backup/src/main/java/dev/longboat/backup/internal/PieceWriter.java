@@ -1,6 +1,5 @@
 package dev.longboat.backup.internal;
 
-import dev.longboat.backup.BackupSource;
 import dev.longboat.backup.HeldFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,6 +1,5 @@
 package dev.longboat.backup.internal;
 
-import dev.longboat.backup.ObjectStore;
 import dev.longboat.disk.Clock;
 import java.io.IOException;
 import java.time.Duration;

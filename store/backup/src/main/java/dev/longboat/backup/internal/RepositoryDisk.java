@@ -2,7 +2,6 @@ package dev.longboat.backup.internal;
 
 import dev.longboat.backup.BackupCatalogue;
 import dev.longboat.backup.HeldFile;
-import dev.longboat.backup.ObjectStore;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
 import dev.longboat.disk.SyncKind;

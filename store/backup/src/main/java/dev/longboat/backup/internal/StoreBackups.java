@@ -1,6 +1,5 @@
 package dev.longboat.backup.internal;
 
-import dev.longboat.backup.ObjectStore;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.Disk;
 import java.io.IOException;

@@ -26,4 +26,11 @@ public final class UrlPaths {
     public static void warnOf(Path path) {
         fault(path).ifPresent(fault -> System.getLogger("dev.longboat.engine").log(System.Logger.Level.WARNING, fault));
     }
+
+    /// @throws IllegalArgumentException if the path was meant as a URL, such as that of a bucket
+    public static void refuse(Path path) {
+        fault(path).ifPresent(fault -> {
+            throw new IllegalArgumentException(fault);
+        });
+    }
 }

@@ -1,6 +1,7 @@
 package dev.longboat.bench.cluster;
 
 import dev.longboat.bench.results.Grid;
+import dev.longboat.labs.Labs;
 import dev.longboat.labs.volumes.LoopDisk;
 import dev.longboat.rig.Cluster;
 import dev.longboat.rig.EtcdCluster;
@@ -28,12 +29,9 @@ import picocli.CommandLine.Option;
 /// has a file system of its own, which can be frozen. Confined to the main thread.
 @Command(
         name = "failover",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description =
                 "The time that clients lose to a stop, a kill, a hung disk and a slow disk of the leader, beside etcd. Needs root.")
 public final class FailoverExperiment implements Callable<Integer> {
-    private static final int EXIT_MISSING = 77;
     private static final long DISK_BYTES = 2L << 30;
     private static final Duration WARM_UP = Duration.ofSeconds(2);
     private static final Duration STALL = Duration.ofMillis(400);
@@ -87,7 +85,7 @@ public final class FailoverExperiment implements Callable<Integer> {
         Optional<String> missing = LoopDisk.missing(LoopDisk.FileSystem.EXT4).or(() -> Tool.missing("fsfreeze"));
         if (missing.isPresent()) {
             System.out.println("not run: " + missing.get());
-            return EXIT_MISSING;
+            return Labs.NOT_RUN;
         }
         try (Scratch scratch = new Scratch();
                 LoopDisk first = newDisk();

@@ -1,7 +1,6 @@
-/// The cluster: what clients notice when nodes come and go.
+/// The cluster: what clients notice when the leader fails.
 ///
-/// The [FailoverExperiment] takes the leader away, the [RejoinExperiment] wipes a follower, and the
-/// [FrontsExperiment] adds front servers.
+/// The [FailoverExperiment] takes the leader of a [FailoverCluster] away, beside a [WriteProbe].
 @NullMarked
 package dev.longboat.bench.cluster;
 

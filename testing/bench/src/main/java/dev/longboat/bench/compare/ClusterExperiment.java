@@ -13,8 +13,6 @@ import picocli.CommandLine.Option;
 /// and reads when the JIT has settled. Confined to the main thread.
 @Command(
         name = ExperimentNames.CLUSTER,
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = "Three nodes beside three of etcd: fresh, after a fixed time of traffic, and then warm.")
 public final class ClusterExperiment implements Callable<Integer> {
     @Mixin

@@ -19,8 +19,6 @@ import picocli.CommandLine.Option;
 /// main thread.
 @Command(
         name = ExperimentNames.ENGINE,
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = "The embedded engine beside RocksDB, LMDB, MVStore and the bare disk.")
 public final class EngineExperiment implements Callable<Integer> {
     @Mixin

@@ -14,8 +14,6 @@ import picocli.CommandLine.Option;
 /// only and for half writes. Confined to the main thread.
 @Command(
         name = ExperimentNames.LATENCY,
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = "Experiment 1: latency against the length of values, by one client.")
 public final class LatencyExperiment implements Callable<Integer> {
     @Mixin

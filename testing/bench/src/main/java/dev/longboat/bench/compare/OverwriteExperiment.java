@@ -24,8 +24,6 @@ import picocli.CommandLine.Option;
 /// library, which is a part of its costs, would fall into the slices of the next.
 @Command(
         name = ExperimentNames.OVERWRITE,
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = "Known pairs overwritten in rounds, embedded beside RocksDB: stalls, and space on disk.")
 public final class OverwriteExperiment implements Callable<Integer> {
     private static final Duration ROUND_MAX = Duration.ofHours(1);

@@ -30,8 +30,6 @@ import picocli.CommandLine.Option;
 /// its first long answer.
 @Command(
         name = ExperimentNames.PREFIX,
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = "All pairs of one prefix read at once, in rounds: speed, and memory of the server.")
 public final class PrefixExperiment implements Callable<Integer> {
     @Mixin

@@ -31,8 +31,6 @@ import picocli.CommandLine.Option;
 /// happen to compile, which slices of one process do not show. The builds go first in turn.
 @Command(
         name = "regression",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = {
             "This build beside another: quiet, busy and just restarted, in about 16 minutes.",
             "The exit code is 1 if a figure is worse by more than the noise."

@@ -38,8 +38,6 @@ import picocli.CommandLine.Option;
 /// Confined to the main thread.
 @Command(
         name = ExperimentNames.RESTART,
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = "Experiment 2: loads many pairs, stops and kills the server, times its starts and first gets.")
 public final class RestartExperiment implements Callable<Integer> {
     private static final Path DROP_CACHES = Path.of("/proc/sys/vm/drop_caches");

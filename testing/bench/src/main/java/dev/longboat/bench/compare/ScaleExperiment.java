@@ -12,11 +12,7 @@ import picocli.CommandLine.Option;
 
 /// Experiment 3 adds more and more clients, for reads only and for half writes, until the
 /// throughput of no system grows any more. Confined to the main thread.
-@Command(
-        name = ExperimentNames.SCALE,
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
-        description = "Experiment 3: latency and throughput with more and more clients.")
+@Command(name = ExperimentNames.SCALE, description = "Experiment 3: latency and throughput with more and more clients.")
 public final class ScaleExperiment implements Callable<Integer> {
     /// The least factor between two throughputs that counts as growth.
     private static final double GROWTH = 1.05;

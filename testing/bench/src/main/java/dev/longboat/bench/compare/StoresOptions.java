@@ -4,13 +4,14 @@ import dev.longboat.bench.batches.SortedPairs;
 import dev.longboat.bench.load.Bytes;
 import dev.longboat.bench.load.Distribution;
 import dev.longboat.bench.load.Workload;
+import dev.longboat.bench.results.ResultOptions;
 import dev.longboat.bench.results.Results;
 import dev.longboat.bench.systems.Contestant;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// The options that all experiments share: which systems take part, with which pairs, and where the
@@ -52,11 +53,8 @@ public final class StoresOptions {
     @Option(names = "--seed", paramLabel = "N", description = "What chance is drawn from (default ${DEFAULT-VALUE}).")
     private long seed = 1;
 
-    @Option(names = "--out", paramLabel = "DIR", description = "Where the results go (default ${DEFAULT-VALUE}).")
-    private Path out = Path.of("target", "bench");
-
-    @Option(names = "--resume", description = "Keep what was measured there before, and measure the rest.")
-    private boolean resume;
+    @Mixin
+    private ResultOptions output = new ResultOptions();
 
     List<Contestant> contestants(String... fallback) {
         return (systems.isEmpty() ? List.of(fallback) : systems)
@@ -100,10 +98,6 @@ public final class StoresOptions {
     /// Returns the place for the results of an experiment. Earlier results are removed unless
     /// `--resume` was given.
     Results results(String experiment) throws IOException {
-        Results results = new Results(out);
-        if (!resume) {
-            results.forget(experiment);
-        }
-        return results;
+        return output.open(experiment);
     }
 }

@@ -4,6 +4,7 @@ import dev.longboat.bench.results.Facts;
 import dev.longboat.bench.results.Results;
 import dev.longboat.bench.results.Rows;
 import dev.longboat.bench.results.Sheet;
+import dev.longboat.labs.Labs;
 import dev.longboat.rig.EtcdApi;
 import dev.longboat.rig.Peer;
 import dev.longboat.rig.ServerSettings;
@@ -29,8 +30,6 @@ import picocli.CommandLine.Option;
 /// beside a store with a tenth of that history. Confined to the main thread.
 @Command(
         name = AgedExperiment.NAME,
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = {
             "Lists, counts, locks and queues after a busy day, beside etcd and beside a tenth of the history.",
             "Exits with 1 if a call is refused or an aim is missed. scripts/etcd-tool etcd installs etcd."
@@ -38,7 +37,6 @@ import picocli.CommandLine.Option;
 public final class AgedExperiment implements Callable<Integer> {
     public static final String NAME = "aged";
 
-    private static final int CANNOT_RUN = 77;
     private static final int WARM_UP_OBJECTS = 1000;
     private static final double WARM_UP_DAYS = 0.002;
     private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -125,7 +123,7 @@ public final class AgedExperiment implements Callable<Integer> {
             Optional<String> missing = Peer.ETCD.missing();
             if (missing.isPresent()) {
                 System.err.println(missing.get() + ". Run scripts/etcd-tool etcd, or add --without etcd.");
-                return CANNOT_RUN;
+                return Labs.NOT_RUN;
             }
             System.out.println(Peer.ETCD.settings());
         }

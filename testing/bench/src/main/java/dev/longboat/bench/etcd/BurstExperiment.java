@@ -3,6 +3,7 @@ package dev.longboat.bench.etcd;
 import dev.longboat.api.Key;
 import dev.longboat.bench.load.Bytes;
 import dev.longboat.bench.load.ResidentMemory;
+import dev.longboat.labs.Labs;
 import dev.longboat.rig.EtcdApi;
 import dev.longboat.rig.MemoryLimit;
 import dev.longboat.rig.Scratch;
@@ -29,11 +30,8 @@ import picocli.CommandLine.Option;
 /// one more writes and lists 200 MB of history in Txns. A refused call ends the experiment.
 @Command(
         name = "burst",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = "Resident memory of a small store before, during and after a burst, also under a limit.")
 public final class BurstExperiment implements Callable<Integer> {
-    private static final int CANNOT_RUN = 77;
     private static final Duration QUIET_PAUSE = Duration.ofMillis(100);
     private static final int BEFORE_SECONDS = 10;
     private static final int OBJECTS = 5000;
@@ -67,7 +65,7 @@ public final class BurstExperiment implements Callable<Integer> {
         Optional<String> missing = limit.flatMap(_ -> MemoryLimit.missing());
         if (missing.isPresent()) {
             System.err.println(missing.get());
-            return CANNOT_RUN;
+            return Labs.NOT_RUN;
         }
         try (Scratch scratch = new Scratch()) {
             if (limit.isEmpty()) {

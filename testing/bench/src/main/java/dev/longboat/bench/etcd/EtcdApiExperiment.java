@@ -28,8 +28,6 @@ import picocli.CommandLine.Option;
 /// the main thread.
 @Command(
         name = "etcd-api",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = "The etcd API beside etcd, by etcd's own benchmark; make bench-etcd installs both programs.")
 public final class EtcdApiExperiment implements Callable<Integer> {
     private static final List<Integer> CLIENTS = List.of(1, 32);

@@ -2,10 +2,12 @@ package dev.longboat.bench.etcd;
 
 import dev.longboat.bench.load.LiveLine;
 import dev.longboat.bench.results.Facts;
+import dev.longboat.bench.results.ResultOptions;
 import dev.longboat.bench.results.Results;
 import dev.longboat.bench.results.Row;
 import dev.longboat.bench.results.Rows;
 import dev.longboat.bench.results.Sheet;
+import dev.longboat.labs.Labs;
 import dev.longboat.rig.Peer;
 import dev.longboat.rig.Scratch;
 import dev.longboat.rig.ServerSettings;
@@ -26,6 +28,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// Measures servers that get only a few calls a second, from their first minute, beside etcd.
@@ -37,8 +40,6 @@ import picocli.CommandLine.Option;
 /// 1.
 @Command(
         name = QuietExperiment.NAME,
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = {
             "Latency and memory at a few calls a second, with no warm-up, beside etcd.",
             "Each job runs ten times a second. scripts/etcd-tool etcd installs etcd."
@@ -46,7 +47,6 @@ import picocli.CommandLine.Option;
 public final class QuietExperiment implements Callable<Integer> {
     public static final String NAME = "quiet";
 
-    private static final int CANNOT_RUN = 77;
     private static final int ROUNDS_PER_SECOND = 10;
 
     /// What is measured.
@@ -104,11 +104,8 @@ public final class QuietExperiment implements Callable<Integer> {
             description = "Also measures the lbserver of other builds.")
     private Map<String, Path> others = new LinkedHashMap<>();
 
-    @Option(names = "--out", paramLabel = "DIR", description = "Where the results go (default ${DEFAULT-VALUE}).")
-    private Path out = Path.of("target", "bench");
-
-    @Option(names = "--resume", description = "Skip the layouts whose results are there.")
-    private boolean resume;
+    @Mixin
+    private ResultOptions output = new ResultOptions();
 
     @Override
     public Integer call() throws IOException {
@@ -116,13 +113,10 @@ public final class QuietExperiment implements Callable<Integer> {
         Optional<String> missing = Peer.ETCD.missing();
         if (missing.isPresent()) {
             System.err.println(missing.get() + ". Run scripts/etcd-tool etcd.");
-            return CANNOT_RUN;
+            return Labs.NOT_RUN;
         }
         System.out.println(Peer.ETCD.settings());
-        Results results = new Results(Files.createDirectories(out));
-        if (!resume) {
-            results.forget(NAME);
-        }
+        Results results = output.open(NAME);
         Rows earlier = results.rows(Sheet.QUIET);
         List<Layout> due = layouts.stream()
                 .filter(layout -> earlier.where("layout", layout).isEmpty())

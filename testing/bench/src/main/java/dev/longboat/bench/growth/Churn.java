@@ -15,7 +15,7 @@ import dev.longboat.disk.MemoryDisk;
 import dev.longboat.disk.Randomness;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.engine.StorePorts;
+import dev.longboat.engine.internal.shared.StorePorts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +37,7 @@ final class Churn {
     private static final String JOB = "j".repeat(182);
     private static final int SESSION_BYTES = 106;
     private static final int PARTS = 10;
+    private static final int JOBS_MIN = 10_000;
 
     private final FakedClock clock = new FakedClock(System.currentTimeMillis(), new AtomicLong());
 
@@ -57,6 +58,9 @@ final class Churn {
 
     /// @throws IllegalStateException when a session, or a version of the setting, is lost
     void run(int jobs) {
+        if (jobs < JOBS_MIN) {
+            throw new IllegalArgumentException("--churn must be at least " + JOBS_MIN);
+        }
         int seconds = jobs / PER_SECOND;
         StoreOptions options = StoreOptions.builder()
                 .retention(new Retention.Age(YEAR))
@@ -143,8 +147,7 @@ final class Churn {
 
     /// Only now, after the measurement, everything but the time index and the setting is removed.
     private void measureTimeIndex(Store store, int seconds) {
-
-        store.deleteAll(KeyRange.prefix("session/"), "");
+        store.core().deleteAll(KeyRange.prefix("session/"), "");
         long last = store.put(SETTING.text(), "last").revision();
         store.prefixHorizons().rules().forEach(rule -> store.trimTo(rule.prefix(), last));
         require(store.space().vacuum().join().state() == VacuumStatus.State.DONE, "the vacuum has failed");

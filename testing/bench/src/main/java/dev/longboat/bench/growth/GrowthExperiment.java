@@ -2,6 +2,7 @@ package dev.longboat.bench.growth;
 
 import dev.longboat.bench.results.Facts;
 import dev.longboat.bench.results.Grid;
+import dev.longboat.bench.results.ResultOptions;
 import dev.longboat.bench.results.Results;
 import dev.longboat.bench.results.Row;
 import dev.longboat.bench.results.Rows;
@@ -10,21 +11,19 @@ import dev.longboat.bench.results.Spread;
 import dev.longboat.bench.results.Tables;
 import dev.longboat.rig.Scratch;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// Runs the [GrowthJobs] in stores of several sizes. A job stays the same, so its cost should too.
-/// Confined to the main thread.
+/// With `--churn`, a [Churn] runs instead. Confined to the main thread.
 @Command(
         name = GrowthExperiment.NAME,
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description =
                 "The same jobs in an embedded store and in one ten times as large: watches, lists, a lone writer.")
 public final class GrowthExperiment implements Callable<Integer> {
@@ -49,24 +48,28 @@ public final class GrowthExperiment implements Callable<Integer> {
             description = "Pause between a trim and the reopening before a list (default ${DEFAULT-VALUE}).")
     private double waitSeconds = 15;
 
-    @Option(names = "--out", paramLabel = "DIR", description = "Where the results go (default ${DEFAULT-VALUE}).")
-    private Path out = Path.of("target", "bench");
+    @Option(
+            names = "--churn",
+            paramLabel = "N",
+            description = "Measure only the space of N jobs and N sessions, from 10000, under a short rule.")
+    private int churn;
 
-    @Option(names = "--resume", description = "Keep what was measured there before, and measure the rest.")
-    private boolean resume;
+    @Mixin
+    private ResultOptions output = new ResultOptions();
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        if (churn != 0) {
+            new Churn().run(churn);
+            return 0;
+        }
         if (sizes.stream().anyMatch(size -> size < GrowthJobs.KEYS_LISTED || size % GrowthJobs.KEYS_LISTED != 0)) {
             throw new IllegalArgumentException("--changes must be multiples of " + GrowthJobs.KEYS_LISTED);
         }
         if (puts < 1 || !(waitSeconds >= 0)) {
             throw new IllegalArgumentException("--puts must be above 0, and --wait not below 0");
         }
-        Results results = new Results(out);
-        if (!resume) {
-            results.forget(NAME);
-        }
+        Results results = output.open(NAME);
         Rows known = results.rows(Sheet.GROWTH);
         List<Long> open = sizes.stream()
                 .distinct()

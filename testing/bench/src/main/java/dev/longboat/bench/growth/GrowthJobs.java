@@ -17,7 +17,7 @@ import dev.longboat.bench.results.Row;
 import dev.longboat.bench.results.Tables;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.engine.StoreWatch;
+import dev.longboat.engine.internal.core.StoreWatch;
 import dev.longboat.rig.Scratch;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -200,7 +200,8 @@ final class GrowthJobs {
     /// `first` on, all of them and in order.
     private void follow(Store store, long from, long through, long first, Consumer<PinnedBatch> afterBatch) {
         long next = first;
-        try (StoreWatch watch = store.watch(WatchQuery.prefix(pairs.prefix()).from(from))) {
+        try (StoreWatch watch =
+                store.core().watch(WatchQuery.prefix(pairs.prefix()).from(from))) {
             for (long reached = 0; reached < through; ) {
                 try (PinnedBatch batch = watch.poll()) {
                     for (WatchEvent event : batch.events()) {

@@ -3,20 +3,25 @@ package dev.longboat.bench.growth;
 import dev.longboat.api.Key;
 import dev.longboat.api.View;
 import dev.longboat.bench.load.Dataset;
-import dev.longboat.bench.load.Fill;
 import dev.longboat.bench.load.ResidentMemory;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.Progress;
+import dev.longboat.rig.Answer;
 import dev.longboat.rig.Connection;
+import dev.longboat.rig.Door;
 import dev.longboat.rig.RandomStream;
 import dev.longboat.rig.Scratch;
 import dev.longboat.rig.ServerProcess;
 import dev.longboat.rig.ServerSettings;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
@@ -28,12 +33,11 @@ import picocli.CommandLine.Option;
 /// range, pass through it. Confined to the main thread.
 @Command(
         name = "memory",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = "Streams large values and a long range through a small server and looks at its memory.")
 public final class MemoryExperiment implements Callable<Integer> {
     private static final int MIB = 1 << 20;
     private static final int PAIR_BYTES = 4096;
+    private static final int WINDOW = 4096;
 
     @Option(names = "--heap", paramLabel = "SIZE", description = "The server's heap (default ${DEFAULT-VALUE}).")
     private String heap = "128m";
@@ -95,11 +99,7 @@ public final class MemoryExperiment implements Callable<Integer> {
 
     private void longRange(ServerProcess server) throws Exception {
         Dataset pairs = new Dataset("range/", (long) rangeMib * MIB / PAIR_BYTES, 32, PAIR_BYTES);
-        observe(
-                "load " + rangeMib + " MiB of 4 KiB values",
-                server,
-                rangeMib,
-                () -> Fill.store(pairs, server.endpoint()));
+        observe("load " + rangeMib + " MiB of 4 KiB values", server, rangeMib, () -> store(pairs, server.endpoint()));
         AtomicLong read = new AtomicLong();
         try (Connection connection = server.connect("", 1)) {
             observe(
@@ -110,6 +110,24 @@ public final class MemoryExperiment implements Callable<Integer> {
         }
         if (read.get() != pairs.pairs()) {
             throw new IllegalStateException("the range gave " + read + " of " + pairs.pairs() + " pairs");
+        }
+    }
+
+    /// Stores all pairs durably, through one session.
+    private static void store(Dataset pairs, String endpoint) throws IOException {
+        Deque<CompletableFuture<Answer>> underWay = new ArrayDeque<>();
+        try (Connection connection = Door.SESSION.open(endpoint, WINDOW)) {
+            for (long i = 0; i < pairs.pairs() || !underWay.isEmpty(); i++) {
+                if (i < pairs.pairs()) {
+                    underWay.add(connection.write(List.of(pairs.pair(i).change())));
+                }
+                if (i >= pairs.pairs() || underWay.size() == WINDOW) {
+                    Answer answer = underWay.remove().join();
+                    if (!(answer instanceof Answer.Done)) {
+                        throw new IOException("a write is answered with " + answer);
+                    }
+                }
+            }
         }
     }
 

@@ -6,14 +6,15 @@ import dev.longboat.bench.etcd.SystemOptions;
 import dev.longboat.bench.load.Usage;
 import dev.longboat.bench.results.Facts;
 import dev.longboat.bench.results.Grid;
+import dev.longboat.bench.results.ResultOptions;
 import dev.longboat.bench.results.Results;
 import dev.longboat.bench.results.Row;
 import dev.longboat.bench.results.Rows;
 import dev.longboat.bench.results.Sheet;
+import dev.longboat.labs.Labs;
 import dev.longboat.rig.Scratch;
 import dev.longboat.rig.ServerProcess;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,8 +30,6 @@ import picocli.CommandLine.Option;
 /// Confined to the main thread.
 @Command(
         name = KubernetesExperiment.NAME,
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = {
             "Writes at a fixed rate with a watch, beside a list of all Pods and after a kill, beside etcd.",
             "Times count from when a write was due. A failed call, a missed event or a missed key ends the run."
@@ -38,7 +37,6 @@ import picocli.CommandLine.Option;
 public final class KubernetesExperiment implements Callable<Integer> {
     public static final String NAME = "kubernetes";
 
-    private static final int CANNOT_RUN = 77;
     private static final int NODES_MAX = 100_000;
     private static final double MIB = 1 << 20;
 
@@ -107,11 +105,8 @@ public final class KubernetesExperiment implements Callable<Integer> {
             description = "Keeps each system's data and log in DIR/NAME, and fills only those that are not there.")
     private Optional<Path> keep = Optional.empty();
 
-    @Option(names = "--out", paramLabel = "DIR", description = "Where the results go (default ${DEFAULT-VALUE}).")
-    private Path out = Path.of("target", "bench");
-
-    @Option(names = "--resume", description = "Skip the systems whose results are there.")
-    private boolean resume;
+    @Mixin
+    private ResultOptions output = new ResultOptions();
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -119,12 +114,9 @@ public final class KubernetesExperiment implements Callable<Integer> {
         Optional<String> missing = systems.missing();
         if (missing.isPresent()) {
             System.err.println(missing.get());
-            return CANNOT_RUN;
+            return Labs.NOT_RUN;
         }
-        Results results = new Results(Files.createDirectories(out));
-        if (!resume) {
-            results.forget(NAME);
-        }
+        Results results = output.open(NAME);
         for (EtcdSystem system : systems.chosen()) {
             if (results.rows(Sheet.KUBERNETES).where("system", system.name()).isEmpty()) {
                 warmUpClient();

@@ -57,20 +57,6 @@ public record Workload(
                 pairs, keyBytes, valueBytes, readPercent, other, clients, inFlight, perSecond, operations, seed);
     }
 
-    public Workload withSeed(long other) {
-        return new Workload(
-                pairs,
-                keyBytes,
-                valueBytes,
-                readPercent,
-                distribution,
-                clients,
-                inFlight,
-                perSecond,
-                operations,
-                other);
-    }
-
     public Workload withClients(int count) {
         return new Workload(
                 pairs, keyBytes, valueBytes, readPercent, distribution, count, inFlight, perSecond, operations, seed);

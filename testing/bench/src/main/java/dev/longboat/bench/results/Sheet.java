@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 /// A table of results, kept as a file of comma-separated values. Immutable.
 ///
 /// The columns of all sheets:
-/// - `experiment`: `latency`, `scale`, `engine`, `overwrite`, `prefix`, `sync`, `restart`,
+/// - `experiment`: `latency`, `scale`, `engine`, `overwrite`, `prefix`, `restart`,
 ///   `growth`, `aged`, `quiet`, `kubernetes`, `three-nodes`, `three-nodes-fresh`, `correctness`,
 ///   `engine-batches`, or the name after `--as`
 /// - `system`: the system, by its name in `docs/bench.md`

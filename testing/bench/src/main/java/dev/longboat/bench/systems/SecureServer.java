@@ -7,7 +7,6 @@ import dev.longboat.client.AccessCalls;
 import dev.longboat.client.ClientOptions;
 import dev.longboat.client.Grant;
 import dev.longboat.client.LongboatClient;
-import dev.longboat.client.Right;
 import dev.longboat.client.Role;
 import dev.longboat.rig.Child;
 import dev.longboat.rig.LongboatConnection;
@@ -68,7 +67,8 @@ final class SecureServer {
         try (LongboatClient client = LongboatClient.connect(endpoint, ClientOptions.DEFAULTS.withToken(root))) {
             AccessCalls access = client.access();
             List<Grant> grants = IntStream.range(0, RANGES)
-                    .mapToObj(i -> new Grant(Right.WRITE, KeyRange.between(limit(prefix, i), limit(prefix, i + 1))))
+                    .mapToObj(i ->
+                            new Grant(Grant.Right.WRITE, KeyRange.between(limit(prefix, i), limit(prefix, i + 1))))
                     .toList();
             access.putRole(new Role(ROLES.getFirst(), grants));
             access.putUser("clients", Optional.empty(), Optional.of(ROLES));

@@ -33,8 +33,6 @@ import picocli.CommandLine.Option;
 /// proxies. A kill, a stop or a hand-over must cause no error for the clients that know all nodes.
 @Command(
         name = "cluster",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description =
                 "Kills, pauses and cuts off the nodes of a loaded cluster, and checks every reply to its clients.")
 public final class ClusterLab implements Callable<Integer> {

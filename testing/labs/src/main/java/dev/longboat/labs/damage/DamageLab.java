@@ -27,8 +27,6 @@ import picocli.CommandLine.Option;
 /// every acknowledged version at every node. Confined to the main thread.
 @Command(
         name = "damage",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = "Damages files of a loaded cluster, replaces every node, and reads every version at each.")
 public final class DamageLab implements Callable<Integer> {
     /// A disk that needs many more repairs counts as failing, and gets none.

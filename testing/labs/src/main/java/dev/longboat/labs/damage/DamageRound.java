@@ -4,7 +4,7 @@ import dev.longboat.client.ClientOptions;
 import dev.longboat.client.ClusterCalls.ClusterStatus;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.ScrubReport;
+import dev.longboat.client.internal.ScrubReport;
 import dev.longboat.labs.checking.Durations;
 import dev.longboat.labs.run.Findings;
 import dev.longboat.proto.v1.NodeState;

@@ -28,8 +28,6 @@ import picocli.CommandLine.Option;
 /// expectations. Confined to the main thread.
 @Command(
         name = "check",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = {
             "Lets clients work at once on one API and checks every reply, and in the end all pairs, against what they"
                     + " expect. Status 0 is SUCCESS, 1 FAILURE."

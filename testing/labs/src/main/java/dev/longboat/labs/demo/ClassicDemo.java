@@ -35,8 +35,6 @@ import picocli.CommandLine.Option;
 /// work. They repeat nothing, so every answer must be right at once. Confined to the main thread.
 @Command(
         name = "demo-classic",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = "Starts three replicas and two front servers by scripts/classic, and kills the leader under"
                 + " clients of the timestamp interface. They must notice nothing.")
 public final class ClassicDemo implements Callable<Integer> {

@@ -23,8 +23,6 @@ import picocli.CommandLine.Option;
 /// on writing, starts the leader again, and compares all three. Confined to the main thread.
 @Command(
         name = "demo-cluster",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = "Starts three nodes, writes, kills the leader, goes on, and compares what each node holds.")
 public final class ClusterDemo implements Callable<Integer> {
     private static final int ATTEMPTS_MAX = 5;

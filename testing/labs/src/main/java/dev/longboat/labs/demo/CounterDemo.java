@@ -23,7 +23,6 @@ import picocli.CommandLine.Command;
 /// story. Confined to the main thread.
 @Command(
         name = "demo-counter",
-        mixinStandardHelpOptions = true,
         description = "Starts a broker and three servers by scripts/classic, makes every call of the counter interface"
                 + " at one of them, and checks that all show it within 2 s.")
 public final class CounterDemo implements Callable<Integer> {

@@ -26,8 +26,6 @@ import picocli.CommandLine.Option;
 /// Confined to the main thread, but for what its clients use.
 @Command(
         name = "demo",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = "Starts a server with a temporary store, drives it with clients, verifies every answer.")
 public final class Demo implements Callable<Integer> {
     private static final DateTimeFormatter SECONDS =

@@ -33,7 +33,6 @@ import picocli.CommandLine.Command;
 /// main thread.
 @Command(
         name = "demo-sites",
-        mixinStandardHelpOptions = true,
         description = "Starts a broker and three sites, cuts one off, writes on both sides, heals the link, and shows"
                 + " the conflict.")
 public final class SitesDemo implements Callable<Integer> {

@@ -36,8 +36,6 @@ import picocli.CommandLine.Option;
 /// unless you pass `--busy`.
 @Command(
         name = "hostile",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = "Lets honest clients share a server with hostile ones: they are answered right, and in time.")
 public final class HostileLab implements Callable<Integer> {
     /// The logger of gRPC. It is turned off, because it would report every hostile client that is

@@ -35,8 +35,6 @@ import picocli.CommandLine.Option;
 /// conflicts, with every acknowledged put and delete.
 @Command(
         name = "sites",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = "Kills the broker and the sites of a loaded fleet and cuts their lines. After each healing all"
                 + " must be equal within 10 s, and have every acknowledged write.")
 public final class SitesLab implements Callable<Integer> {

@@ -63,7 +63,7 @@ final class EmbeddedProgram {
             switch (words[0]) {
                 case "put" -> store.put(words[1], words[2]);
                 case "trim" -> store.trimTo(store.revision());
-                case "scrub" -> store.scrub().start();
+                case "scrub" -> store.core().scrub().start();
                 case "revision" -> {}
                 case "get" -> {
                     View view = words.length > 2 ? View.at(Long.parseLong(words[2])) : View.NEWEST;

@@ -3,7 +3,7 @@ package dev.longboat.releases.life;
 import static dev.longboat.releases.life.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longboat.client.ScrubReport;
+import dev.longboat.client.internal.ScrubReport;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -5,7 +5,6 @@ import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.client.Grant;
-import dev.longboat.client.Right;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -24,9 +23,9 @@ public final class GrantedKeys {
     /// Returns the grants that the options `--read`, `--write` and `--admin` name.
     public static List<Grant> grants(Call call, List<String> read, List<String> write, List<String> admin) {
         List<Grant> grants = new ArrayList<>();
-        read.forEach(keys -> grants.add(new Grant(Right.READ, of(call, "--read", keys))));
-        write.forEach(keys -> grants.add(new Grant(Right.WRITE, of(call, "--write", keys))));
-        admin.forEach(keys -> grants.add(new Grant(Right.ADMIN, of(call, "--admin", keys))));
+        read.forEach(keys -> grants.add(new Grant(Grant.Right.READ, of(call, "--read", keys))));
+        write.forEach(keys -> grants.add(new Grant(Grant.Right.WRITE, of(call, "--write", keys))));
+        admin.forEach(keys -> grants.add(new Grant(Grant.Right.ADMIN, of(call, "--admin", keys))));
         return grants;
     }
 

@@ -10,7 +10,6 @@ import dev.longboat.cli.run.Verb;
 import dev.longboat.client.AccessCalls;
 import dev.longboat.client.AccessCalls.User;
 import dev.longboat.client.Grant;
-import dev.longboat.client.Right;
 import dev.longboat.client.Role;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -42,7 +41,7 @@ import picocli.CommandLine.Parameters;
         })
 public final class RoleVerb implements Verb {
     /// The role that every server has, and does not list.
-    private static final Role ROOT = new Role("root", List.of(new Grant(Right.ADMIN, KeyRange.all())));
+    private static final Role ROOT = new Role("root", List.of(new Grant(Grant.Right.ADMIN, KeyRange.all())));
 
     /// The name of etcd's permission to write without reading.
     private static final String WRITE_ONLY = "write-only";

@@ -1,13 +1,13 @@
 package dev.longboat.cli.verbs.admin;
 
-import dev.longboat.api.ScrubFinding;
-import dev.longboat.backup.BackupPart;
+import dev.longboat.api.internal.ScrubFinding;
 import dev.longboat.backup.HeldFile;
+import dev.longboat.backup.internal.BackupPart;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.run.Call;
-import dev.longboat.client.BackupSink;
 import dev.longboat.client.Progress;
-import dev.longboat.client.ScrubReport;
+import dev.longboat.client.internal.BackupSink;
+import dev.longboat.client.internal.ScrubReport;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -2,14 +2,14 @@ package dev.longboat.cli.verbs.admin;
 
 import dev.longboat.api.BackupException;
 import dev.longboat.backup.BackupCatalogue;
-import dev.longboat.backup.BackupDirectory;
-import dev.longboat.backup.BackupRepository;
 import dev.longboat.backup.HeldFile;
-import dev.longboat.backup.ObjectStore;
-import dev.longboat.backup.RepositoryUpload;
+import dev.longboat.backup.internal.BackupDirectory;
 import dev.longboat.backup.internal.BackupListing;
 import dev.longboat.backup.internal.BackupMark;
+import dev.longboat.backup.internal.BackupRepository;
 import dev.longboat.backup.internal.IndexHeader;
+import dev.longboat.backup.internal.ObjectStore;
+import dev.longboat.backup.internal.RepositoryUpload;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;

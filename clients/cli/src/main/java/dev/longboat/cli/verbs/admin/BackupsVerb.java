@@ -1,11 +1,11 @@
 package dev.longboat.cli.verbs.admin;
 
 import dev.longboat.api.BackupException;
-import dev.longboat.backup.FinishedBackup;
-import dev.longboat.backup.ObjectStore;
 import dev.longboat.backup.internal.BackupIndex;
 import dev.longboat.backup.internal.BackupListing;
+import dev.longboat.backup.internal.FinishedBackup;
 import dev.longboat.backup.internal.IndexHeader;
+import dev.longboat.backup.internal.ObjectStore;
 import dev.longboat.backup.internal.PieceSweep;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.Facts;

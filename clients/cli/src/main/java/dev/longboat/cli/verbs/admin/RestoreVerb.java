@@ -1,8 +1,8 @@
 package dev.longboat.cli.verbs.admin;
 
 import dev.longboat.api.Key;
-import dev.longboat.backup.FinishedBackup;
 import dev.longboat.backup.Restored;
+import dev.longboat.backup.internal.FinishedBackup;
 import dev.longboat.backup.internal.IndexHeader;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.Facts;
@@ -14,8 +14,8 @@ import dev.longboat.cli.run.LocalVerb;
 import dev.longboat.cli.verbs.options.BucketOptions;
 import dev.longboat.cli.verbs.options.PastTime;
 import dev.longboat.cli.verbs.options.SkipOption;
-import dev.longboat.engine.RestoredAsOf;
 import dev.longboat.engine.StoreRestore;
+import dev.longboat.engine.internal.shared.RestoredAsOf;
 import dev.longboat.s3.BackupLocation;
 import dev.longboat.s3.BackupMoment;
 import dev.longboat.s3.BackupReader;

@@ -6,7 +6,7 @@ import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
-import dev.longboat.client.ScrubReport;
+import dev.longboat.client.internal.ScrubReport;
 import java.io.IOException;
 import java.util.Locale;
 import picocli.CommandLine.Command;

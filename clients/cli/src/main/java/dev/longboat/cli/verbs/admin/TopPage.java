@@ -1,6 +1,6 @@
 package dev.longboat.cli.verbs.admin;
 
-import dev.longboat.api.LargeChange;
+import dev.longboat.api.internal.LargeChange;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.language.Words;
 import dev.longboat.cli.output.Bars;

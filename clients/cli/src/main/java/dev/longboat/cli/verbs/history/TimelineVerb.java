@@ -1,8 +1,8 @@
 package dev.longboat.cli.verbs.history;
 
-import dev.longboat.api.Activity;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.PrefixHorizon;
+import dev.longboat.api.internal.Activity;
 import dev.longboat.cli.output.Bars;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.LargeChanges;

@@ -2,8 +2,8 @@ package dev.longboat.cli.verbs.history;
 
 import dev.longboat.api.Revisions;
 import dev.longboat.api.Undo;
-import dev.longboat.api.UndoBatch;
 import dev.longboat.api.Undone;
+import dev.longboat.api.internal.UndoBatch;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.Records;
 import dev.longboat.cli.output.ShownText;

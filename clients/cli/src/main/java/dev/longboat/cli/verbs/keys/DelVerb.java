@@ -12,7 +12,7 @@ import dev.longboat.cli.run.SweepStoppedException;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.options.SweepKeys;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.SweepQuery;
+import dev.longboat.client.internal.SweepQuery;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

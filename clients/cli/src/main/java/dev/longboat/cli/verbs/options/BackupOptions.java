@@ -5,7 +5,7 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.View;
-import dev.longboat.backup.FinishedBackup;
+import dev.longboat.backup.internal.FinishedBackup;
 import dev.longboat.backup.internal.MomentLostException;
 import dev.longboat.cli.contexts.Target;
 import dev.longboat.cli.language.Phrase;

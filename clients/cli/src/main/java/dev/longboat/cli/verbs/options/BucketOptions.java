@@ -1,13 +1,13 @@
 package dev.longboat.cli.verbs.options;
 
 import dev.longboat.api.BackupException;
-import dev.longboat.backup.FinishedBackup;
-import dev.longboat.backup.ObjectStore;
 import dev.longboat.backup.internal.BackupIndex;
 import dev.longboat.backup.internal.BackupListing;
 import dev.longboat.backup.internal.BackupOffers;
+import dev.longboat.backup.internal.FinishedBackup;
 import dev.longboat.backup.internal.IndexCodec;
 import dev.longboat.backup.internal.IndexHeader;
+import dev.longboat.backup.internal.ObjectStore;
 import dev.longboat.backup.internal.RepositoryDisk;
 import dev.longboat.cli.process.Host;
 import dev.longboat.cli.process.PathConverter;

@@ -1,11 +1,11 @@
 package dev.longboat.cli.verbs.options;
 
 import dev.longboat.api.StoreException;
-import dev.longboat.backup.ObjectStore;
 import dev.longboat.backup.internal.BackupIndex;
 import dev.longboat.backup.internal.BackupListing;
 import dev.longboat.backup.internal.IndexHeader;
 import dev.longboat.backup.internal.Lines;
+import dev.longboat.backup.internal.ObjectStore;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.source.Backup;
 import dev.longboat.disk.FileErrors;

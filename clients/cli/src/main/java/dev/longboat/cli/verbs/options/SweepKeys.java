@@ -11,7 +11,7 @@ import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Confirmation;
 import dev.longboat.cli.run.SweepStoppedException;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.SweepQuery;
+import dev.longboat.client.internal.SweepQuery;
 import java.io.IOException;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;

@@ -1,7 +1,7 @@
 package dev.longboat.engine.internal.check;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.longboat.api.ScrubFinding;
+import dev.longboat.api.internal.ScrubFinding;
 import dev.longboat.backup.internal.ShutdownLogger;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;

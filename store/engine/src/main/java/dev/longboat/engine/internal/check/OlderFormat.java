@@ -1,7 +1,7 @@
 package dev.longboat.engine.internal.check;
 
 import dev.longboat.api.Finding;
-import dev.longboat.api.StoreReport;
+import dev.longboat.api.internal.StoreReport;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.ForeignFormatException;

@@ -2,8 +2,8 @@ package dev.longboat.engine.internal.commit;
 
 import dev.longboat.api.StoreException;
 import dev.longboat.disk.Clock;
-import dev.longboat.engine.Caller;
 import dev.longboat.engine.internal.lsm.TransactionBudget;
+import dev.longboat.engine.internal.shared.Caller;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

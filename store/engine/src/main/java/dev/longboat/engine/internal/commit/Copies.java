@@ -1,6 +1,6 @@
 package dev.longboat.engine.internal.commit;
 
-import dev.longboat.engine.Caller;
+import dev.longboat.engine.internal.shared.Caller;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 

@@ -1,7 +1,7 @@
 package dev.longboat.engine.internal.commit;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.longboat.api.ScrubFinding;
+import dev.longboat.api.internal.ScrubFinding;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.DataDirectory;

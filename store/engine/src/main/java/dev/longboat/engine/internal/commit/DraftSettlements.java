@@ -1,9 +1,8 @@
 package dev.longboat.engine.internal.commit;
 
 import dev.longboat.api.Key;
-import dev.longboat.api.Rank;
 import dev.longboat.api.View;
-import dev.longboat.engine.Held;
+import dev.longboat.api.internal.Rank;
 import dev.longboat.engine.internal.base.UnreadableException;
 import dev.longboat.engine.internal.lsm.ReadState;
 import dev.longboat.engine.internal.lsm.ValueReader;
@@ -12,6 +11,7 @@ import dev.longboat.engine.internal.read.LastWrites;
 import dev.longboat.engine.internal.read.SiteKeyHistory;
 import dev.longboat.engine.internal.read.SiteKeys;
 import dev.longboat.engine.internal.read.UnsharedKeys;
+import dev.longboat.engine.internal.shared.Held;
 import dev.longboat.engine.internal.txn.Reversal;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.Moment;

@@ -2,8 +2,8 @@ package dev.longboat.engine.internal.commit;
 
 import dev.longboat.api.Commit;
 import dev.longboat.api.Transaction;
-import dev.longboat.engine.Caller;
 import dev.longboat.engine.internal.base.WriteBudget;
+import dev.longboat.engine.internal.shared.Caller;
 import dev.longboat.engine.internal.space.JobStep;
 import dev.longboat.journal.Pointer;
 import java.nio.ByteBuffer;

@@ -1,8 +1,8 @@
 package dev.longboat.engine.internal.commit;
 
 import dev.longboat.api.StoreException;
-import dev.longboat.engine.Caller;
 import dev.longboat.engine.internal.lsm.TransactionBudget;
+import dev.longboat.engine.internal.shared.Caller;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,8 +1,8 @@
 package dev.longboat.engine.internal.commit;
 
-import dev.longboat.engine.Features;
 import dev.longboat.engine.internal.lsm.EntryLog;
 import dev.longboat.engine.internal.read.ReadBarrier;
+import dev.longboat.engine.internal.shared.Features;
 import java.io.IOException;
 import java.util.List;
 import java.util.OptionalLong;

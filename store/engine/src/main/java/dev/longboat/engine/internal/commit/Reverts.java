@@ -1,15 +1,15 @@
 package dev.longboat.engine.internal.commit;
 
-import dev.longboat.api.Deleted;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.api.Revert;
 import dev.longboat.api.Reverted;
 import dev.longboat.api.View;
-import dev.longboat.engine.Cancellation;
+import dev.longboat.api.internal.Deleted;
 import dev.longboat.engine.internal.base.Failures;
 import dev.longboat.engine.internal.lsm.ReadState;
+import dev.longboat.engine.internal.shared.Cancellation;
 import dev.longboat.engine.internal.txn.KnownValues;
 import dev.longboat.engine.internal.txn.Reversal;
 import dev.longboat.rows.Author;
@@ -47,14 +47,14 @@ public final class Reverts {
         return carryOut(RevertAttempt.Plan.of(revert), author, Reversal::reverted);
     }
 
-    /// Does what `Store.deleteAll` says.
+    /// Does what `StoreCore.deleteAll` says.
     public Deleted deleteAll(KeyRange keys, String author) {
         parts.writer().checkMayWait();
         RevertAttempt.Plan plan = new RevertAttempt.Plan(List.of(keys), _ -> true, 0, all -> all.deleteAll(keys));
         return carryOut(plan, author, Reversal::deleted);
     }
 
-    /// Does what `Store.commitLarge` says.
+    /// Does what `StoreCore.commitLarge` says.
     public long commit(LargeCommit commit, String author) {
         parts.writer().checkMayWait();
         return carryOut(commit.plan(), author, (_, revision) -> revision);

@@ -3,13 +3,13 @@ package dev.longboat.engine.internal.commit;
 import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
-import dev.longboat.api.Keyspace;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.Revisions;
 import dev.longboat.api.Undo;
-import dev.longboat.api.UndoBatch;
 import dev.longboat.api.Undone;
 import dev.longboat.api.View;
+import dev.longboat.api.internal.Keyspace;
+import dev.longboat.api.internal.UndoBatch;
 import dev.longboat.engine.internal.base.Failures;
 import dev.longboat.engine.internal.lsm.ReadState;
 import dev.longboat.engine.internal.read.WrittenKeys;
@@ -78,7 +78,7 @@ public final class Undoer {
         }
     }
 
-    /// Does what `Store.undoBatch` says.
+    /// Does what `StoreCore.undoBatch` says.
     public UndoBatch batch(Undo undo, String author) {
         parts.writer().checkMayWait();
         List<Written> keys;

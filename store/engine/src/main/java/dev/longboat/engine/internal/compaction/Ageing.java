@@ -2,13 +2,13 @@ package dev.longboat.engine.internal.compaction;
 
 import dev.longboat.api.Retention;
 import dev.longboat.api.RetentionRule;
-import dev.longboat.engine.Caller;
 import dev.longboat.engine.internal.base.CommitClock;
 import dev.longboat.engine.internal.commit.Proposal;
 import dev.longboat.engine.internal.commit.TrimChange;
 import dev.longboat.engine.internal.commit.Writer;
 import dev.longboat.engine.internal.lsm.AppliedState;
 import dev.longboat.engine.internal.lsm.TableSet;
+import dev.longboat.engine.internal.shared.Caller;
 import dev.longboat.rows.TrimState;
 import java.io.IOException;
 import java.time.Duration;

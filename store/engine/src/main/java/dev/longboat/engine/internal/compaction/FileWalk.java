@@ -1,7 +1,6 @@
 package dev.longboat.engine.internal.compaction;
 
 import dev.longboat.api.FileUse;
-import dev.longboat.engine.Cancellation;
 import dev.longboat.engine.internal.base.Failures;
 import dev.longboat.engine.internal.base.UnreadableException;
 import dev.longboat.engine.internal.lsm.LiveTable;
@@ -12,6 +11,7 @@ import dev.longboat.engine.internal.lsm.TableSet;
 import dev.longboat.engine.internal.lsm.ValueReader;
 import dev.longboat.engine.internal.read.ReadPath;
 import dev.longboat.engine.internal.read.SiteKeys;
+import dev.longboat.engine.internal.shared.Cancellation;
 import dev.longboat.journal.ChainedSegment;
 import dev.longboat.journal.Journal;
 import dev.longboat.journal.JournalFiles;

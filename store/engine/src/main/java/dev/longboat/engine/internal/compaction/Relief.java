@@ -2,13 +2,13 @@ package dev.longboat.engine.internal.compaction;
 
 import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.RevisionException;
-import dev.longboat.engine.Caller;
 import dev.longboat.engine.internal.base.UnreadableException;
 import dev.longboat.engine.internal.commit.Proposal;
 import dev.longboat.engine.internal.lsm.AppliedState;
 import dev.longboat.engine.internal.lsm.Memtable;
 import dev.longboat.engine.internal.lsm.TableSet;
 import dev.longboat.engine.internal.lsm.TimeIndex;
+import dev.longboat.engine.internal.shared.Caller;
 import dev.longboat.engine.internal.space.Shortage;
 import java.io.IOException;
 import java.util.ArrayList;

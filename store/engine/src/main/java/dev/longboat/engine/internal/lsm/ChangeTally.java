@@ -1,6 +1,6 @@
 package dev.longboat.engine.internal.lsm;
 
-import dev.longboat.api.LargeChange;
+import dev.longboat.api.internal.LargeChange;
 import dev.longboat.manifest.Totals;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.Effect;

@@ -1,12 +1,12 @@
 package dev.longboat.engine.internal.lsm;
 
 import dev.longboat.api.Key;
-import dev.longboat.api.Keyspace;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
-import dev.longboat.engine.Features;
+import dev.longboat.api.internal.Keyspace;
 import dev.longboat.engine.internal.base.UnreadableException;
+import dev.longboat.engine.internal.shared.Features;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.EntryCodec;
 import dev.longboat.rows.Moment;

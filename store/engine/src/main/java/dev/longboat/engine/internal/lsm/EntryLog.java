@@ -1,7 +1,7 @@
 package dev.longboat.engine.internal.lsm;
 
 import dev.longboat.api.StoreSettings;
-import dev.longboat.engine.Features;
+import dev.longboat.engine.internal.shared.Features;
 import dev.longboat.journal.FrameHead;
 import dev.longboat.journal.FrameType;
 import dev.longboat.journal.Journal;

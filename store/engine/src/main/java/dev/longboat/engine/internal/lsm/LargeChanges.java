@@ -1,7 +1,7 @@
 package dev.longboat.engine.internal.lsm;
 
 import dev.longboat.api.KeyRange;
-import dev.longboat.api.LargeChange;
+import dev.longboat.api.internal.LargeChange;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.Moment;
 import dev.longboat.rows.Reach;

@@ -1,8 +1,8 @@
 package dev.longboat.engine.internal.lsm;
 
 import dev.longboat.api.Lease;
-import dev.longboat.engine.Features;
 import dev.longboat.engine.internal.base.UnreadableException;
+import dev.longboat.engine.internal.shared.Features;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.DeadlineRows;
 import dev.longboat.rows.LeaseRows;

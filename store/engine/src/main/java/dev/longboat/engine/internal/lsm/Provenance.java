@@ -1,6 +1,6 @@
 package dev.longboat.engine.internal.lsm;
 
-import dev.longboat.api.Update;
+import dev.longboat.api.internal.Update;
 import dev.longboat.rows.UpdateTags;
 import java.util.Optional;
 import java.util.regex.Matcher;

@@ -1,7 +1,7 @@
 package dev.longboat.engine.internal.read;
 
-import dev.longboat.api.Activity;
-import dev.longboat.api.LargeChange;
+import dev.longboat.api.internal.Activity;
+import dev.longboat.api.internal.LargeChange;
 import dev.longboat.engine.internal.lsm.LargeChanges;
 import dev.longboat.engine.internal.lsm.ReadState;
 import dev.longboat.engine.internal.lsm.TimeIndex;

@@ -1,11 +1,11 @@
 package dev.longboat.engine.internal.read;
 
-import dev.longboat.api.EventCursor;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyRange;
-import dev.longboat.api.SearchBudget;
 import dev.longboat.api.StoreException;
+import dev.longboat.api.internal.EventCursor;
+import dev.longboat.api.internal.SearchBudget;
 import dev.longboat.engine.internal.base.Failures;
 import dev.longboat.engine.internal.lsm.ValueReader;
 import dev.longboat.rows.Change;

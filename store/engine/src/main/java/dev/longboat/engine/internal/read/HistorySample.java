@@ -1,11 +1,11 @@
 package dev.longboat.engine.internal.read;
 
-import dev.longboat.api.EventSample;
 import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyRange;
-import dev.longboat.engine.Cancellation;
+import dev.longboat.api.internal.EventSample;
 import dev.longboat.engine.internal.lsm.TableSet;
 import dev.longboat.engine.internal.lsm.ValueReader;
+import dev.longboat.engine.internal.shared.Cancellation;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.VersionReader;
 import dev.longboat.table.Interest;

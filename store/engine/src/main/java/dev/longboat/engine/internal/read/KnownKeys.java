@@ -1,9 +1,9 @@
 package dev.longboat.engine.internal.read;
 
-import dev.longboat.api.EventCursor;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyEvent;
-import dev.longboat.api.SearchBudget;
+import dev.longboat.api.internal.EventCursor;
+import dev.longboat.api.internal.SearchBudget;
 import java.util.Optional;
 
 /// The keys that a read sees, each with the put that it has then. Confined to one thread at a time.

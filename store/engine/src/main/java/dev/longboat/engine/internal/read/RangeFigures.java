@@ -2,9 +2,9 @@ package dev.longboat.engine.internal.read;
 
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Tally;
-import dev.longboat.engine.Cancellation;
 import dev.longboat.engine.internal.lsm.LiveTable;
 import dev.longboat.engine.internal.lsm.TableSet;
+import dev.longboat.engine.internal.shared.Cancellation;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.VersionReader;
 import dev.longboat.table.Interest;

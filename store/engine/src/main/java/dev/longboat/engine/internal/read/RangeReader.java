@@ -2,7 +2,7 @@ package dev.longboat.engine.internal.read;
 
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Order;
-import dev.longboat.api.PartialCount;
+import dev.longboat.api.internal.PartialCount;
 import dev.longboat.engine.internal.index.LiveIndex;
 import dev.longboat.engine.internal.index.Stretch;
 import dev.longboat.engine.internal.lsm.CountedRows;

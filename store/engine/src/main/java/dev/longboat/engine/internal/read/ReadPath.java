@@ -1,15 +1,15 @@
 package dev.longboat.engine.internal.read;
 
 import dev.longboat.api.Freshness;
-import dev.longboat.api.HeldKeys;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyValue;
-import dev.longboat.api.Keyspace;
 import dev.longboat.api.Lease;
-import dev.longboat.api.Lookup;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.Value;
 import dev.longboat.api.View;
+import dev.longboat.api.internal.HeldKeys;
+import dev.longboat.api.internal.Keyspace;
+import dev.longboat.api.internal.Lookup;
 import dev.longboat.engine.internal.base.Failures;
 import dev.longboat.engine.internal.lsm.AppliedState;
 import dev.longboat.engine.internal.lsm.ReadState;
@@ -86,7 +86,7 @@ public record ReadPath(
         }
     }
 
-    /// Does what `Store.canAnswer` says.
+    /// Does what `StoreCore.canAnswer` says.
     public boolean canAnswer(View view, Freshness wanted) {
         return barrier.isCurrent() || (barrier.isFresh(wanted) && state.revision() >= view.revision());
     }

@@ -1,11 +1,11 @@
 package dev.longboat.engine.internal.read;
 
 import dev.longboat.api.Key;
-import dev.longboat.api.Rank;
-import dev.longboat.api.Update;
 import dev.longboat.api.Value;
 import dev.longboat.api.View;
-import dev.longboat.engine.Held;
+import dev.longboat.api.internal.Rank;
+import dev.longboat.api.internal.Update;
+import dev.longboat.engine.internal.shared.Held;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -2,11 +2,11 @@ package dev.longboat.engine.internal.read;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
-import dev.longboat.api.Keyspace;
 import dev.longboat.api.Operation;
-import dev.longboat.api.Rank;
-import dev.longboat.api.Update;
 import dev.longboat.api.Value;
+import dev.longboat.api.internal.Keyspace;
+import dev.longboat.api.internal.Rank;
+import dev.longboat.api.internal.Update;
 import dev.longboat.engine.internal.base.UnreadableException;
 import dev.longboat.engine.internal.lsm.AppliedState;
 import dev.longboat.engine.internal.lsm.TableSet;

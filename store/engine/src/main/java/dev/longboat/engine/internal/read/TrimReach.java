@@ -2,10 +2,10 @@ package dev.longboat.engine.internal.read;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyValue;
-import dev.longboat.api.Keyspace;
-import dev.longboat.api.Rank;
 import dev.longboat.api.View;
-import dev.longboat.engine.Held;
+import dev.longboat.api.internal.Keyspace;
+import dev.longboat.api.internal.Rank;
+import dev.longboat.engine.internal.shared.Held;
 import dev.longboat.rows.VersionReader;
 import java.io.IOException;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.longboat.engine.internal.read;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
-import dev.longboat.engine.Held;
+import dev.longboat.engine.internal.shared.Held;
 import dev.longboat.rows.RangeSet;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;

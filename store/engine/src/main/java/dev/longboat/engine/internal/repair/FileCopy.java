@@ -1,8 +1,8 @@
 package dev.longboat.engine.internal.repair;
 
-import dev.longboat.backup.BackupSource;
-import dev.longboat.backup.ObjectStore;
 import dev.longboat.backup.internal.BackupIndex;
+import dev.longboat.backup.internal.BackupSource;
+import dev.longboat.backup.internal.ObjectStore;
 import dev.longboat.backup.internal.Piece;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.Disk;

@@ -1,11 +1,11 @@
 package dev.longboat.engine.internal.repair;
 
-import dev.longboat.api.ScrubFinding;
-import dev.longboat.backup.ObjectStore;
+import dev.longboat.api.internal.ScrubFinding;
 import dev.longboat.backup.internal.BackupIndex;
 import dev.longboat.backup.internal.BackupListing;
 import dev.longboat.backup.internal.IndexCodec;
 import dev.longboat.backup.internal.IndexHeader;
+import dev.longboat.backup.internal.ObjectStore;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.DataDirectory;
 import dev.longboat.disk.Disk;

@@ -1,7 +1,7 @@
 package dev.longboat.engine.internal.repair;
 
 import dev.longboat.api.StoreClosedException;
-import dev.longboat.backup.Image;
+import dev.longboat.backup.internal.Image;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 

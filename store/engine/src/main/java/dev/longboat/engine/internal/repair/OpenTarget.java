@@ -1,6 +1,6 @@
 package dev.longboat.engine.internal.repair;
 
-import dev.longboat.api.ScrubFinding;
+import dev.longboat.api.internal.ScrubFinding;
 import dev.longboat.engine.internal.check.StoreFiles;
 import dev.longboat.engine.internal.commit.Proposal;
 import dev.longboat.engine.internal.commit.Writer;

@@ -1,7 +1,7 @@
 package dev.longboat.engine.internal.repair;
 
 import dev.longboat.api.NotLeadingException;
-import dev.longboat.api.ScrubFinding;
+import dev.longboat.api.internal.ScrubFinding;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.ExhaustedException;

@@ -3,7 +3,7 @@ package dev.longboat.engine.internal.salvage;
 import dev.longboat.api.Finding;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
-import dev.longboat.api.Keyspace;
+import dev.longboat.api.internal.Keyspace;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.engine.SalvageLoss;
 import dev.longboat.engine.internal.read.SiteKeys;

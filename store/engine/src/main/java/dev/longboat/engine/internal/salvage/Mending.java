@@ -1,9 +1,9 @@
 package dev.longboat.engine.internal.salvage;
 
 import dev.longboat.api.StoreException;
-import dev.longboat.backup.ObjectStore;
 import dev.longboat.backup.internal.BackupIndex;
 import dev.longboat.backup.internal.IndexHeader;
+import dev.longboat.backup.internal.ObjectStore;
 import dev.longboat.backup.internal.RepositoryDisk;
 import dev.longboat.backup.internal.StoreBackups;
 import dev.longboat.disk.DamagedFileException;

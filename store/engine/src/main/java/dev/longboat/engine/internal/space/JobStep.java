@@ -1,8 +1,8 @@
 package dev.longboat.engine.internal.space;
 
-import dev.longboat.api.Keyspace;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
+import dev.longboat.api.internal.Keyspace;
 import dev.longboat.optimistic.WorkerKeys;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.Effect;

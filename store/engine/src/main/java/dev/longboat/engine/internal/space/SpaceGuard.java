@@ -1,7 +1,6 @@
 package dev.longboat.engine.internal.space;
 
 import dev.longboat.api.ResourceExhaustedException;
-import dev.longboat.api.SpaceAlarm;
 import dev.longboat.api.SpaceStatistics;
 import dev.longboat.api.StoreException;
 import dev.longboat.disk.Ballast;
@@ -566,9 +565,9 @@ public final class SpaceGuard {
 
     public SpaceStatistics statistics() {
         nudge();
-        SpaceAlarm alarm = reserve instanceof Reserve.Spent
-                ? SpaceAlarm.DISK_FULL
-                : quota.isExceeded() ? SpaceAlarm.OVER_QUOTA : SpaceAlarm.NONE;
+        SpaceStatistics.Alarm alarm = reserve instanceof Reserve.Spent
+                ? SpaceStatistics.Alarm.DISK_FULL
+                : quota.isExceeded() ? SpaceStatistics.Alarm.OVER_QUOTA : SpaceStatistics.Alarm.NONE;
         long held = reserve instanceof Reserve.Held ? ballast.bytes() : 0;
         return new SpaceStatistics(alarm, quota.usedBytes(), quota.bytes(), held, freeBytes());
     }

@@ -1,21 +1,21 @@
 package dev.longboat.engine.internal.txn;
 
-import dev.longboat.api.HeldKeys;
 import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
-import dev.longboat.api.Keyspace;
-import dev.longboat.api.LeaseRights;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
 import dev.longboat.api.Order;
-import dev.longboat.api.Rank;
 import dev.longboat.api.RevisionException;
-import dev.longboat.api.Update;
+import dev.longboat.api.internal.HeldKeys;
+import dev.longboat.api.internal.Keyspace;
+import dev.longboat.api.internal.LeaseRights;
+import dev.longboat.api.internal.Rank;
+import dev.longboat.api.internal.Update;
 import dev.longboat.engine.internal.lsm.CompressedValue;
 import dev.longboat.engine.internal.lsm.Provenance;
 import dev.longboat.engine.internal.lsm.StoredValue;

@@ -2,11 +2,11 @@ package dev.longboat.engine.internal.txn;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.Lease;
-import dev.longboat.engine.Features;
 import dev.longboat.engine.internal.base.Uptime;
 import dev.longboat.engine.internal.lsm.SegmentPins;
 import dev.longboat.engine.internal.read.SiteKeyHistory;
 import dev.longboat.engine.internal.read.SiteKeys;
+import dev.longboat.engine.internal.shared.Features;
 import dev.longboat.rows.Author;
 import dev.longboat.rows.Effect;
 import dev.longboat.rows.EntryCodec;

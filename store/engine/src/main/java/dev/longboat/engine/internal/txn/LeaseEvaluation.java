@@ -1,14 +1,14 @@
 package dev.longboat.engine.internal.txn;
 
-import dev.longboat.api.HeldKeys;
 import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyVersion;
-import dev.longboat.api.Keyspace;
 import dev.longboat.api.Lease;
-import dev.longboat.api.LeaseRights;
 import dev.longboat.api.Operation;
 import dev.longboat.api.ResourceExhaustedException;
+import dev.longboat.api.internal.HeldKeys;
+import dev.longboat.api.internal.Keyspace;
+import dev.longboat.api.internal.LeaseRights;
 import dev.longboat.engine.internal.lsm.Leases;
 import dev.longboat.rows.Author;
 import dev.longboat.rows.DeadlineRows;

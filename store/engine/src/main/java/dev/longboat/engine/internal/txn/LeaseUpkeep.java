@@ -1,10 +1,10 @@
 package dev.longboat.engine.internal.txn;
 
-import dev.longboat.api.HeldKeys;
 import dev.longboat.api.Lease;
-import dev.longboat.engine.Features;
+import dev.longboat.api.internal.HeldKeys;
 import dev.longboat.engine.internal.lsm.TransactionBudget;
 import dev.longboat.engine.internal.lsm.WrongStamps;
+import dev.longboat.engine.internal.shared.Features;
 import dev.longboat.engine.internal.space.SpaceGuard;
 import dev.longboat.rows.DeadlineRows;
 import dev.longboat.rows.Effect;

@@ -1,6 +1,5 @@
 package dev.longboat.engine.internal.txn;
 
-import dev.longboat.api.HeldKeys;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyRange;
@@ -10,7 +9,7 @@ import dev.longboat.api.Lease;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Order;
 import dev.longboat.api.View;
-import dev.longboat.engine.Features;
+import dev.longboat.api.internal.HeldKeys;
 import dev.longboat.engine.internal.base.UnreadableException;
 import dev.longboat.engine.internal.lsm.AppliedState;
 import dev.longboat.engine.internal.lsm.Authors;
@@ -25,6 +24,7 @@ import dev.longboat.engine.internal.read.RangeReader;
 import dev.longboat.engine.internal.read.SiteKeyHistory;
 import dev.longboat.engine.internal.read.SiteKeys;
 import dev.longboat.engine.internal.read.UnsharedKeys;
+import dev.longboat.engine.internal.shared.Features;
 import dev.longboat.manifest.Past;
 import dev.longboat.rows.Author;
 import dev.longboat.rows.Change;

@@ -1,17 +1,16 @@
 package dev.longboat.engine.internal.txn;
 
 import dev.longboat.api.CorruptionException;
-import dev.longboat.api.Deleted;
 import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
-import dev.longboat.api.Rank;
 import dev.longboat.api.Revert;
 import dev.longboat.api.Reverted;
 import dev.longboat.api.Revisions;
 import dev.longboat.api.Undone;
 import dev.longboat.api.View;
-import dev.longboat.engine.Cancellation;
+import dev.longboat.api.internal.Deleted;
+import dev.longboat.api.internal.Rank;
 import dev.longboat.engine.internal.base.UnreadableException;
 import dev.longboat.engine.internal.lsm.ReadState;
 import dev.longboat.engine.internal.lsm.StoredValue;
@@ -20,6 +19,7 @@ import dev.longboat.engine.internal.lsm.ValueReader;
 import dev.longboat.engine.internal.read.CatchUp;
 import dev.longboat.engine.internal.read.ScanCursor;
 import dev.longboat.engine.internal.read.WrittenKeys;
+import dev.longboat.engine.internal.shared.Cancellation;
 import dev.longboat.rows.Author;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.LeaseRows;

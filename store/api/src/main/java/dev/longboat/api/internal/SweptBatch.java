@@ -1,0 +1,14 @@
+package dev.longboat.api.internal;
+
+import dev.longboat.api.KeyRange;
+import java.util.Optional;
+
+/// The result of one batch of a `Sweep`. Immutable.
+///
+/// @param keys the number of keys that were changed
+/// @param revision the revision of the change, or the newest revision when nothing changed
+/// @param rest the rest of the range; empty when the sweep is done
+public record SweptBatch(long keys, long revision, Optional<KeyRange> rest) {
+    /// The highest number of keys in a batch.
+    public static final int KEYS_MAX = 1024;
+}

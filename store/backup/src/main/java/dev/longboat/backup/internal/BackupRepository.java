@@ -1,0 +1,165 @@
+package dev.longboat.backup.internal;
+
+import dev.longboat.api.BackupException;
+import dev.longboat.backup.BackupCatalogue;
+import dev.longboat.disk.Clock;
+import dev.longboat.disk.DamagedFileException;
+import dev.longboat.disk.Disk;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/// Several backups of one store in an [ObjectStore], which share what they have in common. Confined
+/// to one thread at a time. Lifetime: borrows the objects.
+///
+/// ```
+/// backups/0000000012                an index: a catalogue, and the pieces of its files
+/// pieces/0000000009-9f86d081…0a08   a part of a file, which backup 9 has sent
+/// ```
+///
+/// Writers need no lock. A writer that has seen backup N as the newest uses only the pieces of that
+/// backup or of the newest of its own series, and pieces with the number N + 1. It publishes by
+/// creating the index N + 1, which only one can do. So whoever has published M may delete every
+/// piece with a number up to M that no index lists: no later backup can come to need it (BK2).
+///
+/// A store and those restored from it have the same id. The *series* of a backup tells them apart,
+/// and a writer prunes only its own.
+public final class BackupRepository {
+    private final ObjectStore objects;
+
+    public BackupRepository(ObjectStore objects) {
+        this.objects = objects;
+    }
+
+    /// Whether the root of a disk is a repository, or has begun to become one.
+    public static boolean isOn(Disk disk) throws IOException {
+        return !disk.exists(BackupCatalogue.NAME) && (disk.exists(BackupIndex.FOLDER) || disk.exists(Piece.FOLDER));
+    }
+
+    /// Begins the next backup. It counts as taken now, so the image must be taken afterwards.
+    ///
+    /// @param series who takes it, in lower-case letters, digits and dashes
+    public RepositoryUpload upload(String series, Clock clock) throws IOException {
+        if (!BackupIndex.SERIES.matcher(series).matches()) {
+            throw new IllegalArgumentException("no series can be called " + series);
+        }
+        long number = newestNumber() + 1;
+        Optional<BackupIndex> before = newestWhere(index -> index.number() < number);
+        return new RepositoryUpload(this, objects, number, series, before, clock);
+    }
+
+    /// Returns the newest backup of a series that meets a condition.
+    public Optional<BackupCatalogue> newest(String series, Predicate<BackupCatalogue> condition) throws IOException {
+        return newestWhere(index -> index.header().series().equals(series) && condition.test(index.catalogue()))
+                .map(BackupIndex::catalogue);
+    }
+
+    /// Returns the newest backup as the read-only disk of a [FinishedBackup].
+    ///
+    /// @throws BackupException when there is none
+    public Disk open() throws IOException {
+        return open(existingNumbers().getFirst());
+    }
+
+    /// Returns a certain backup, as [#open()] does.
+    public Disk open(long number) throws IOException {
+        try {
+            return new RepositoryDisk(objects, read(number), () -> {});
+        } catch (NoSuchFileException e) {
+            throw new BackupException(objects + " has no backup " + number + ", or has it no longer", e);
+        }
+    }
+
+    /// Returns the first backup that was taken at a time or after it, because that one reaches back
+    /// furthest; the newest if there is none.
+    public Disk openFirstSince(Instant time) throws IOException {
+        List<Long> numbers = existingNumbers();
+        for (long number : numbers.reversed()) {
+            Optional<BackupIndex> index = readIfWhole(number);
+            if (index.isPresent() && index.get().catalogue().takenMillis() >= time.toEpochMilli()) {
+                return new RepositoryDisk(objects, index.get(), () -> {});
+            }
+        }
+        return open(numbers.getFirst());
+    }
+
+    private List<Long> existingNumbers() throws IOException {
+        List<Long> numbers = numbers();
+        if (numbers.isEmpty()) {
+            throw new BackupException(objects + " holds no backup, or one that was never finished");
+        }
+        return numbers;
+    }
+
+    /// Returns the numbers of all backups, the newest first.
+    private List<Long> numbers() throws IOException {
+        return BackupListing.numbersAfter(objects, 0).reversed();
+    }
+
+    private long newestNumber() throws IOException {
+        return numbers().stream().findFirst().orElse(0L);
+    }
+
+    private Optional<BackupIndex> newestWhere(Predicate<BackupIndex> condition) throws IOException {
+        for (long number : numbers()) {
+            Optional<BackupIndex> index = readIfWhole(number).filter(condition);
+            if (index.isPresent()) {
+                return index;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private BackupIndex read(long number) throws IOException {
+        return new IndexCodec(objects).read(number);
+    }
+
+    private Optional<BackupIndex> readIfWhole(long number) throws IOException {
+        try {
+            return Optional.of(read(number));
+        } catch (DamagedFileException | NoSuchFileException _) {
+            return Optional.empty();
+        }
+    }
+
+    /// Makes a backup the newest one.
+    ///
+    /// @param permit runs as late as possible before that, and throws to prevent it
+    /// @throws BackupException when another writer has published one since this one began
+    void publish(BackupIndex index, Runnable permit) throws IOException {
+
+        if (newestNumber() == index.number() - 1) {
+            permit.run();
+            if (BackupListing.publish(objects, index)) {
+                return;
+            }
+        }
+        throw new BackupException("somebody else has put a backup into " + objects + " meanwhile; try again");
+    }
+
+    /// Deletes the older backups of a series, and then the pieces that no backup needs. The newest
+    /// backup without damage stays in any case, and so does all that a damaged index may list.
+    ///
+    /// A manual backup of another data directory stays too, since it may be of another history.
+    ///
+    /// @param published has just been published by the caller
+    /// @param keep how many backups of its series stay
+    void prune(BackupIndex published, int keep, long nowMillis) throws IOException {
+        IndexHeader own = published.header();
+        List<IndexHeader> line = BackupListing.of(objects).lines().of(own.series()).stream()
+                .filter(other -> other.number() <= own.number() && other.store().equals(own.store()))
+                .filter(other -> !own.isManual() || other.identity() == own.identity())
+                .toList();
+        for (IndexHeader expired : new KeepPolicy(Math.max(1, keep), Duration.ZERO).expired(line, nowMillis)) {
+            objects.delete(BackupIndex.placeOf(expired.number()));
+        }
+        for (String piece :
+                new PieceSweep().run(objects, own.number(), nowMillis).garbage()) {
+            objects.delete(piece);
+        }
+    }
+}
