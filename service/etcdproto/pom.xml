@@ -18,6 +18,8 @@
   </properties>
 
   <dependencies>
+    <dependency><groupId>dev.longboat</groupId><artifactId>longboat-api</artifactId></dependency>
+    <dependency><groupId>dev.longboat</groupId><artifactId>longboat-optimistic</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-protobuf</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-stub</artifactId></dependency>
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId></dependency>

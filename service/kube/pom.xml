@@ -14,6 +14,7 @@
 
   <dependencies>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-disk</artifactId></dependency>
+    <dependency><groupId>dev.longboat</groupId><artifactId>longboat-api</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-etcdproto</artifactId></dependency>
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

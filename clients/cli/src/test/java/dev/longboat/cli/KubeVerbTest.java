@@ -6,10 +6,12 @@ import dev.longboat.access.Grant;
 import dev.longboat.access.Principal;
 import dev.longboat.access.Right;
 import dev.longboat.access.Role;
+import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.kube.CopyGap;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -49,6 +51,26 @@ final class KubeVerbTest {
         assertThat(kube(0, "get ConfigMap/shop -o ndjson")).contains("{\"currency\":\"EUR\"}");
         assertThat(kube(0, "history configmaps shop")).contains("changed\tdata.currency\n", "new");
         assertThat(kube(0, "diff cm shop")).contains("-  currency: USD\n+  currency: EUR\n");
+    }
+
+    @Test
+    void halfOfASurrogatePair_isReadAsAQuestionMark() {
+        served.store().put("/?/namespaces/default", "k8s:enc:aesgcm:v1:one:x");
+        served.store().put("/?/secrets/default/token", "k8s:enc:aesgcm:v1:one:x");
+        served.store().delete("/?/secrets/default/token");
+
+        assertThat(kube(0, "deleted --etcd-prefix /\ud800/")).contains("secret\tdefault\ttoken");
+    }
+
+    @Test
+    void keyThatIsNotText_hidesNoObject() {
+        Key binary = Key.of((MAP + "\u00ff").getBytes(StandardCharsets.ISO_8859_1));
+        served.store().put(binary, new byte[1]);
+        served.store().delete(binary);
+        served.store().delete(MAP);
+
+        assertThat(kube(0, "deleted")).containsOnlyOnce("configmap\tdefault\tshop\tdeleted");
+        assertThat(kube(0, "changes --after-rev 4")).containsOnlyOnce("configmap\tdefault\tshop");
     }
 
     @Test

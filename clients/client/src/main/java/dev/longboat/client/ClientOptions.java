@@ -79,131 +79,60 @@ public record ClientOptions(
 
     /// Returns these options with another deadline for calls.
     public ClientOptions deadline(Duration deadline) {
-        return new ClientOptions(
-                deadline,
-                idleDeadline,
-                retryAttemptsMax,
-                retryDelayFirst,
-                retryDelayMax,
-                windowBytes,
-                streamThresholdBytes,
-                token,
-                tls,
-                freshness,
-                spreading);
+        Copy copy = new Copy();
+        copy.deadline = deadline;
+        return copy.options();
     }
 
     /// Returns these options with another limit on how long a stream may stand still.
     public ClientOptions idleDeadline(Duration idleDeadline) {
-        return new ClientOptions(
-                deadline,
-                idleDeadline,
-                retryAttemptsMax,
-                retryDelayFirst,
-                retryDelayMax,
-                windowBytes,
-                streamThresholdBytes,
-                token,
-                tls,
-                freshness,
-                spreading);
+        Copy copy = new Copy();
+        copy.idleDeadline = idleDeadline;
+        return copy.options();
     }
 
     /// Returns these options with another limit on how often a call is sent.
     public ClientOptions retryAttemptsMax(int attempts) {
-        return new ClientOptions(
-                deadline,
-                idleDeadline,
-                attempts,
-                retryDelayFirst,
-                retryDelayMax,
-                windowBytes,
-                streamThresholdBytes,
-                token,
-                tls,
-                freshness,
-                spreading);
+        Copy copy = new Copy();
+        copy.retryAttemptsMax = attempts;
+        return copy.options();
     }
 
     /// Returns these options with other waits between attempts.
     public ClientOptions retryDelays(Duration first, Duration max) {
-        return new ClientOptions(
-                deadline,
-                idleDeadline,
-                retryAttemptsMax,
-                first,
-                max,
-                windowBytes,
-                streamThresholdBytes,
-                token,
-                tls,
-                freshness,
-                spreading);
+        Copy copy = new Copy();
+        copy.retryDelayFirst = first;
+        copy.retryDelayMax = max;
+        return copy.options();
     }
 
     /// Returns these options with another flow-control window.
     public ClientOptions windowBytes(int bytes) {
-        return new ClientOptions(
-                deadline,
-                idleDeadline,
-                retryAttemptsMax,
-                retryDelayFirst,
-                retryDelayMax,
-                bytes,
-                streamThresholdBytes,
-                token,
-                tls,
-                freshness,
-                spreading);
+        Copy copy = new Copy();
+        copy.windowBytes = bytes;
+        return copy.options();
     }
 
     /// Returns these options with another length above which values are sent in chunks.
     public ClientOptions streamThresholdBytes(int bytes) {
-        return new ClientOptions(
-                deadline,
-                idleDeadline,
-                retryAttemptsMax,
-                retryDelayFirst,
-                retryDelayMax,
-                windowBytes,
-                bytes,
-                token,
-                tls,
-                freshness,
-                spreading);
+        Copy copy = new Copy();
+        copy.streamThresholdBytes = bytes;
+        return copy.options();
     }
 
     /// Returns these options with another freshness for all reads. [LongboatClient#reading] chooses
     /// one for some of them.
     public ClientOptions freshness(Freshness freshness) {
-        return new ClientOptions(
-                deadline,
-                idleDeadline,
-                retryAttemptsMax,
-                retryDelayFirst,
-                retryDelayMax,
-                windowBytes,
-                streamThresholdBytes,
-                token,
-                tls,
-                freshness,
-                spreading);
+        Copy copy = new Copy();
+        copy.freshness = freshness;
+        return copy.options();
     }
 
     /// Returns these options with another rule for when reads are spread.
     public ClientOptions spreading(Spreading spreading) {
-        return new ClientOptions(
-                deadline,
-                idleDeadline,
-                retryAttemptsMax,
-                retryDelayFirst,
-                retryDelayMax,
-                windowBytes,
-                streamThresholdBytes,
-                token,
-                tls,
-                freshness,
-                spreading);
+        Copy copy = new Copy();
+        copy.spreading = spreading;
+        return copy.options();
     }
 
     /// Returns these options with a token, which is sent with every call. It comes from
@@ -211,18 +140,9 @@ public record ClientOptions(
     ///
     /// @param token the token; empty for none
     public ClientOptions withToken(String token) {
-        return new ClientOptions(
-                deadline,
-                idleDeadline,
-                retryAttemptsMax,
-                retryDelayFirst,
-                retryDelayMax,
-                windowBytes,
-                streamThresholdBytes,
-                token,
-                tls,
-                freshness,
-                spreading);
+        Copy copy = new Copy();
+        copy.token = token;
+        return copy.options();
     }
 
     /// Returns these options with TLS, for servers whose certificate one of these authorities has
@@ -258,18 +178,9 @@ public record ClientOptions(
     }
 
     private ClientOptions with(TlsSettings tls) {
-        return new ClientOptions(
-                deadline,
-                idleDeadline,
-                retryAttemptsMax,
-                retryDelayFirst,
-                retryDelayMax,
-                windowBytes,
-                streamThresholdBytes,
-                token,
-                tls,
-                freshness,
-                spreading);
+        Copy copy = new Copy();
+        copy.tls = tls;
+        return copy.options();
     }
 
     /// Returns the options as text, without the token itself.
@@ -292,6 +203,36 @@ public record ClientOptions(
     private static void within(String name, long value, long min, long max) {
         if (value < min || value > max) {
             throw new IllegalArgumentException(name + " must be " + min + " to " + max + ", not " + value);
+        }
+    }
+
+    /// These options, while some of them are changed. Confined to one thread.
+    private final class Copy {
+        Duration deadline = deadline();
+        Duration idleDeadline = idleDeadline();
+        int retryAttemptsMax = retryAttemptsMax();
+        Duration retryDelayFirst = retryDelayFirst();
+        Duration retryDelayMax = retryDelayMax();
+        int windowBytes = windowBytes();
+        int streamThresholdBytes = streamThresholdBytes();
+        String token = token();
+        TlsSettings tls = tls();
+        Freshness freshness = freshness();
+        Spreading spreading = spreading();
+
+        ClientOptions options() {
+            return new ClientOptions(
+                    deadline,
+                    idleDeadline,
+                    retryAttemptsMax,
+                    retryDelayFirst,
+                    retryDelayMax,
+                    windowBytes,
+                    streamThresholdBytes,
+                    token,
+                    tls,
+                    freshness,
+                    spreading);
         }
     }
 }

@@ -17,10 +17,12 @@ import dev.longboat.api.OperationResult;
 import dev.longboat.api.RangeCursor;
 import dev.longboat.api.RangeQuery;
 import dev.longboat.api.Revert;
+import dev.longboat.api.RevertPreview;
 import dev.longboat.api.Reverted;
 import dev.longboat.api.Sweep;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.Undo;
+import dev.longboat.api.UndoPreview;
 import dev.longboat.api.Undone;
 import dev.longboat.api.Value;
 import dev.longboat.api.View;
@@ -440,13 +442,7 @@ public final class LongboatClient extends AbstractStore {
 
     @Override
     public Undone undo(Undo undo) {
-        UndoBatch batch = undoBatch(undo);
-        Undone sum = batch.undone();
-        while (batch.next().isPresent()) {
-            batch = undoBatch(undo.from(batch.next().get()));
-            sum = sum.plus(batch.undone());
-        }
-        return sum;
+        return inBatches(undo, this::undoBatch);
     }
 
     /// Runs an undo for as many of the first keys as fit into one new revision.

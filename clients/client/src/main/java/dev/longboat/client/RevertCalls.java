@@ -1,9 +1,11 @@
 package dev.longboat.client;
 
 import dev.longboat.api.Revert;
+import dev.longboat.api.RevertPreview;
 import dev.longboat.api.Reverted;
 import dev.longboat.api.Revisions;
 import dev.longboat.api.Undo;
+import dev.longboat.api.UndoPreview;
 import dev.longboat.api.Undone;
 import dev.longboat.api.internal.UndoBatch;
 import dev.longboat.proto.v1.LongboatGrpc;

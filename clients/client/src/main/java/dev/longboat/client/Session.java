@@ -1,7 +1,6 @@
 package dev.longboat.client;
 
 import dev.longboat.api.Commit;
-import dev.longboat.api.Freshness;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.Operation;
@@ -40,8 +39,8 @@ import org.jspecify.annotations.Nullable;
 /// applied, are sent there in their order. A write whose outcome the cluster cannot tell fails with
 /// [LongboatException.OutcomeUnknown], and only such a one may still take effect after later ones.
 ///
-/// A session is not spread. Its gets have the [Freshness] of its client, except that they see the
-/// newest if that is [Freshness#OWN_WRITES].
+/// A session is not spread. Its gets have the freshness of its client, except that they see the
+/// newest if that is `Freshness.OWN_WRITES`.
 public final class Session implements AutoCloseable {
     private final CallDriver calls;
     private final InFlightLimit limit;

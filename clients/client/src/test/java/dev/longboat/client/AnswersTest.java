@@ -14,6 +14,7 @@ import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
 import dev.longboat.api.RangeQuery;
 import dev.longboat.api.Revert;
+import dev.longboat.api.RevertPreview;
 import dev.longboat.api.Sweep;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.Value;

@@ -32,7 +32,7 @@ final class PublicApiTest {
                 continue;
             }
             named(type).forEach(name -> {
-                if (name.getPackageName().matches("dev\\.longboat\\.(api|client|concurrent)")) {
+                if (name.getPackageName().matches("dev\\.longboat\\.(api|client|concurrent)(\\.internal)?")) {
                     open.push(name);
                 } else if (!name.isPrimitive() && !name.getPackageName().startsWith("java.")) {
                     foreign.add(type.getSimpleName() + " names " + name.getName());

@@ -8,6 +8,7 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Revert;
+import dev.longboat.api.RevertPreview;
 import dev.longboat.api.Reverted;
 import dev.longboat.api.Tally;
 import dev.longboat.api.Transaction;

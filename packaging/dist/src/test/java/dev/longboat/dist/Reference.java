@@ -39,7 +39,7 @@ final class Reference {
         block(introduction);
     }
 
-    /// Returns the page of `lbclient`, with its verbs in the groups of the help.
+    /// Returns the page of the client, with its verbs in the groups of the help.
     static String ofVerbs(CommandSpec client, List<VerbGroup> groups) {
         Reference reference = new Reference(client, "Commands of lbclient", """
                 This page lists every command, or *verb*, with the text that `lbclient help VERB` prints.
@@ -56,7 +56,7 @@ final class Reference {
         return reference.page.toString();
     }
 
-    /// Returns the page of `lbserver`: its settings by group, and then its commands.
+    /// Returns the page of the server: its settings by group, and then its commands.
     static String ofSettings(CommandSpec server) {
         Reference reference = new Reference(server, "Settings of lbserver", """
                 This page lists every setting, with the text that `lbserver --help` prints.

@@ -1,9 +1,9 @@
 package dev.longboat.mesh;
 
+import dev.longboat.api.internal.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -79,12 +79,8 @@ final class MessageSigner {
     }
 
     private static byte[] hash(byte[] signed) {
-        try {
-            MessageDigest sha = MessageDigest.getInstance("SHA-256");
-            sha.update(signed, 0, signed.length - TAIL_BYTES);
-            return sha.digest();
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+        MessageDigest sha = Sha256.begin();
+        sha.update(signed, 0, signed.length - TAIL_BYTES);
+        return sha.digest();
     }
 }

@@ -205,17 +205,11 @@ public final class SiteDriver implements AutoCloseable {
         return keyring.signer().own();
     }
 
-    /// Trusts another site from now on.
-    ///
-    /// @return whether this has replaced another key of that site
-    /// @throws IllegalArgumentException when it has the name of this one
-    public boolean add(Introduction other) {
-        return add(other, Optional.empty());
-    }
-
     /// Trusts another site, and confines it to some grants, which replace any earlier ones.
     ///
     /// @param grants empty to leave them as they are
+    /// @return whether this has replaced another key of that site
+    /// @throws IllegalArgumentException when it has the name of this one
     public boolean add(Introduction other, Optional<SiteGrants> grants) {
         if (other.site().equals(options.name())) {
             throw new IllegalArgumentException(other.site() + " is this site itself; introduce it to the others");

@@ -1,10 +1,8 @@
 package dev.longboat.peers;
 
+import dev.longboat.api.internal.Sha256;
 import dev.longboat.raft.NodeId;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.Optional;
 
 /// What a node keeps of a [Ticket] that it has issued. Immutable.
@@ -15,12 +13,7 @@ import java.util.Optional;
 ///     because the answer may have been lost. Nobody else knows its id until then
 record IssuedTicket(String hash, String name, long endMillis, boolean staysLearner, Optional<NodeId> claimant) {
     static String hashOf(String secret) {
-        try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(secret.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this Java has no SHA-256", e);
-        }
+        return Sha256.hexOf(secret.getBytes(StandardCharsets.UTF_8));
     }
 
     /// @throws IllegalArgumentException when the text is not an issued ticket

@@ -75,10 +75,7 @@ record KnownPeers(
 
     /// Says why this node must have nothing to do with another; empty if it may. The sentence suits
     /// the logs of both.
-    Optional<String> objection(PeerHello other) {
-        return objection(other, false);
-    }
-
+    ///
     /// @param isSecretProved whether both have the [ClusterSecret]. It stands in for the list of
     ///     a node that has joined without one
     Optional<String> objection(PeerHello other, boolean isSecretProved) {

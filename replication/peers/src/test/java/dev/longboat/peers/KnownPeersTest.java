@@ -65,11 +65,14 @@ final class KnownPeersTest {
     void nodesOfOtherListsAndClusters_areObjectedTo() {
         KnownPeers otherList = KnownPeers.of(N2, false, Optional.of(Plan.parse("n2=db2:7001,n1=db1:7001,n3=db3:7001")));
         KnownPeers otherCluster = step(fresh(N1), fresh(N2), fresh(N3));
-        assertThat(fresh(N1).objection(peerHello(otherList)).orElseThrow()).contains("not started with the same list");
-        assertThat(founded(N1).objection(peerHello(otherList))).isPresent();
-        assertThat(founded(N2).objection(peerHello(otherCluster)).orElseThrow()).contains("different clusters");
-        assertThat(founded(N2).objection(peerHello(founded(N2))).orElseThrow()).contains("the same node");
-        assertThat(founded(N2).objection(peerHello(founded(N1).with(N1, Optional.empty()))))
+        assertThat(fresh(N1).objection(peerHello(otherList), false).orElseThrow())
+                .contains("not started with the same list");
+        assertThat(founded(N1).objection(peerHello(otherList), false)).isPresent();
+        assertThat(founded(N2).objection(peerHello(otherCluster), false).orElseThrow())
+                .contains("different clusters");
+        assertThat(founded(N2).objection(peerHello(founded(N2)), false).orElseThrow())
+                .contains("the same node");
+        assertThat(founded(N2).objection(peerHello(founded(N1).with(N1, Optional.empty())), false))
                 .isEmpty();
     }
 

@@ -55,6 +55,7 @@ record MemberValue(MemberStores stores, Store origin, KeyValue pair) implements 
     }
 
     @Override
+    @SuppressWarnings("JdkObsolete") // SequenceInputStream takes nothing else that is lazy.
     public InputStream open() {
         Iterator<byte[]> pieces = new Pieces(0);
         return new SequenceInputStream(new Enumeration<InputStream>() {
@@ -68,7 +69,7 @@ record MemberValue(MemberStores stores, Store origin, KeyValue pair) implements 
                 return new ByteArrayInputStream(pieces.next());
             }
         }) {
-            /// The inherited method would read all remaining pieces.
+            // The inherited method would read all remaining pieces.
             @Override
             public void close() {}
         };

@@ -1,7 +1,7 @@
 package dev.longboat.classic;
 
-import com.google.protobuf.Message;
-import com.google.protobuf.Parser;
+import static dev.longboat.grpc.method.ReceivedMarshaller.inbound;
+
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.NewValue;
@@ -70,15 +70,15 @@ public final class BasicService implements BindableService {
                         unary(this::set))
                 .method(
                         KeyValueGrpc.getGetMethod(),
-                        received(GetRequest.parser()),
+                        inbound(GetRequest.parser()),
                         unary((request, responder) -> get(request, responder)))
                 .method(
                         KeyValueGrpc.getGetPrefixMethod(),
-                        received(GetPrefixRequest.parser()),
+                        inbound(GetPrefixRequest.parser()),
                         unary((request, responder) -> getPrefix(request, responder)))
                 .method(
                         KeyValueGrpc.getStatMethod(),
-                        received(StatRequest.parser()),
+                        inbound(StatRequest.parser()),
                         unary((_, responder) -> stat(responder)))
                 .build();
     }
@@ -173,9 +173,5 @@ public final class BasicService implements BindableService {
 
     private <Q> UnaryMethod<Q> unary(UnaryMethod.Handler<Q> handler) {
         return new UnaryMethod<>(resources, handler);
-    }
-
-    private static <M extends Message> ReceivedMarshaller<M> received(Parser<M> parser) {
-        return new ReceivedMarshaller<>(ReceivedMarshaller.Decoder.of(parser), Limits.INBOUND_BYTES_MAX);
     }
 }

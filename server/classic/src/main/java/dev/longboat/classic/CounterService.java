@@ -1,8 +1,8 @@
 package dev.longboat.classic;
 
+import static dev.longboat.grpc.method.ReceivedMarshaller.inbound;
+
 import com.google.protobuf.ByteString;
-import com.google.protobuf.Message;
-import com.google.protobuf.Parser;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.api.Key;
 import dev.longboat.api.View;
@@ -11,14 +11,12 @@ import dev.longboat.calls.CallResources;
 import dev.longboat.calls.CallStatistics;
 import dev.longboat.calls.ConnectionBudget;
 import dev.longboat.calls.Failures;
-import dev.longboat.calls.Limits;
 import dev.longboat.calls.Reading;
 import dev.longboat.calls.Reply;
 import dev.longboat.calls.Responder;
 import dev.longboat.calls.Writing;
 import dev.longboat.grpc.method.BatchPolicy;
 import dev.longboat.grpc.method.BatchedMethod;
-import dev.longboat.grpc.method.ReceivedMarshaller;
 import dev.longboat.grpc.method.ReplySource;
 import dev.longboat.grpc.method.ServiceAssembly;
 import dev.longboat.grpc.method.StreamedMethod;
@@ -54,22 +52,22 @@ public final class CounterService implements BindableService {
         return new ServiceAssembly(KVSGrpc.getServiceDescriptor())
                 .method(
                         KVSGrpc.getInsereMethod(),
-                        received(ChaveValor.parser()),
+                        inbound(ChaveValor.parser()),
                         new UnaryMethod<>(resources, this::insert, CounterReplies::versionInPlaceOf))
                 .method(
                         KVSGrpc.getConsultaMethod(),
-                        received(ChaveVersao.parser()),
+                        inbound(ChaveVersao.parser()),
                         new UnaryMethod<>(
                                 resources,
                                 (request, responder) -> lookUp(request, responder),
                                 CounterReplies::valueInPlaceOf))
                 .method(
                         KVSGrpc.getRemoveMethod(),
-                        received(ChaveVersao.parser()),
+                        inbound(ChaveVersao.parser()),
                         new UnaryMethod<>(resources, this::remove, CounterReplies::versionInPlaceOf))
                 .method(
                         KVSGrpc.getInsereVariasMethod(),
-                        received(ChaveValor.parser()),
+                        inbound(ChaveValor.parser()),
                         new BatchedMethod<>(
                                 resources,
                                 BatchPolicy.asTheyCome(BATCH_ITEMS_MAX),
@@ -77,7 +75,7 @@ public final class CounterService implements BindableService {
                                 CounterReplies::versionInPlaceOf))
                 .method(
                         KVSGrpc.getConsultaVariasMethod(),
-                        received(ChaveVersao.parser()),
+                        inbound(ChaveVersao.parser()),
                         new BatchedMethod<>(
                                 resources,
                                 BatchPolicy.asTheyCome(BATCH_ITEMS_MAX),
@@ -85,7 +83,7 @@ public final class CounterService implements BindableService {
                                 CounterReplies::valueInPlaceOf))
                 .method(
                         KVSGrpc.getRemoveVariasMethod(),
-                        received(ChaveVersao.parser()),
+                        inbound(ChaveVersao.parser()),
                         new BatchedMethod<>(
                                 resources,
                                 BatchPolicy.inChunksOf(PurgedRange.CHUNK_KEYS),
@@ -93,7 +91,7 @@ public final class CounterService implements BindableService {
                                 CounterReplies::versionInPlaceOf))
                 .method(
                         KVSGrpc.getSnapshotMethod(),
-                        received(Versao.parser()),
+                        inbound(Versao.parser()),
                         new StreamedMethod<>(
                                 resources,
                                 (request, store, _, _) -> snapshot(request, store),
@@ -226,9 +224,5 @@ public final class CounterService implements BindableService {
     /// positive.
     private static View view(int version) {
         return version <= 0 ? View.NEWEST : View.NEWEST.ordinalMax(version);
-    }
-
-    private static <M extends Message> ReceivedMarshaller<M> received(Parser<M> parser) {
-        return new ReceivedMarshaller<>(ReceivedMarshaller.Decoder.of(parser), Limits.INBOUND_BYTES_MAX);
     }
 }

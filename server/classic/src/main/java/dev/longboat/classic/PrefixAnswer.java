@@ -1,7 +1,6 @@
 package dev.longboat.classic;
 
 import com.google.protobuf.CodedOutputStream;
-import com.google.protobuf.UnsafeByteOperations;
 import dev.longboat.access.GuardedSnapshot;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.api.KeyCursor;
@@ -77,7 +76,7 @@ record PrefixAnswer(GuardedSnapshot moment, KeyRange keys, long count, List<KeyV
     /// Refuses a key that is not text. Another API may have written it, but this interface cannot
     /// send it, and an answer without it would be wrong.
     private static void requireText(byte[] key) {
-        if (!UnsafeByteOperations.unsafeWrap(key).isValidUtf8()) {
+        if (!Texts.isText(key)) {
             String shown = Base64.getEncoder().encodeToString(key);
             throw new RefusedException(Failure.of(
                     ErrorReason.KEY_NOT_TEXT,

@@ -1,9 +1,9 @@
 package dev.longboat.classic;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.UnsafeByteOperations;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyValue;
+import dev.longboat.api.internal.Utf8;
 import dev.longboat.calls.AnswerSender;
 import dev.longboat.calls.Failure;
 import dev.longboat.calls.RefusedException;
@@ -64,7 +64,7 @@ final class Texts {
     }
 
     static boolean isText(byte[] bytes) {
-        return UnsafeByteOperations.unsafeWrap(bytes).isValidUtf8();
+        return Utf8.decode(bytes).isPresent();
     }
 
     private static String base64(Key key) {

@@ -1,8 +1,8 @@
 package dev.longboat.classic;
 
+import static dev.longboat.grpc.method.ReceivedMarshaller.inbound;
+
 import com.google.protobuf.ByteString;
-import com.google.protobuf.Message;
-import com.google.protobuf.Parser;
 import dev.longboat.access.GuardedSnapshot;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.api.Commit;
@@ -20,7 +20,6 @@ import dev.longboat.calls.CallResources;
 import dev.longboat.calls.CallStatistics;
 import dev.longboat.calls.ConnectionBudget;
 import dev.longboat.calls.Failures;
-import dev.longboat.calls.Limits;
 import dev.longboat.calls.Reading;
 import dev.longboat.calls.Reply;
 import dev.longboat.calls.Responder;
@@ -78,7 +77,7 @@ public final class TimestampService {
                 case "Put" ->
                     service.method(
                             method,
-                            received(KeyValueRequest.parser()),
+                            inbound(KeyValueRequest.parser()),
                             new UnaryMethod<>(resources, this::put, TimestampReplies::inPlaceOfPut));
                 case "GetRange" ->
                     service.method(method, ranges(), streamed((request, store, _, _) -> range(request, store)));
@@ -94,7 +93,7 @@ public final class TimestampService {
                 case "PutAll" ->
                     service.method(
                             method,
-                            received(KeyValueRequest.parser()),
+                            inbound(KeyValueRequest.parser()),
                             new BatchedMethod<>(
                                     resources,
                                     BatchPolicy.asTheyCome(BATCH_ITEMS_MAX),
@@ -327,14 +326,10 @@ public final class TimestampService {
     }
 
     private static ReceivedMarshaller<KeyRequest> keys() {
-        return received(KeyRequest.parser());
+        return inbound(KeyRequest.parser());
     }
 
     private static ReceivedMarshaller<dev.longboat.proto.project.KeyRange> ranges() {
-        return received(dev.longboat.proto.project.KeyRange.parser());
-    }
-
-    private static <M extends Message> ReceivedMarshaller<M> received(Parser<M> parser) {
-        return new ReceivedMarshaller<>(ReceivedMarshaller.Decoder.of(parser), Limits.INBOUND_BYTES_MAX);
+        return inbound(dev.longboat.proto.project.KeyRange.parser());
     }
 }

@@ -18,7 +18,7 @@ import java.util.Optional;
 record ClusterCalls(CallResources resources, GuardedStore whole) {
     /// The nodes that hold the store. A single server is the only one.
     ///
-    /// @param health `healthy`, `degraded` or `down`
+    /// @param health "healthy", "degraded" or "down"
     /// @param mayChange true if the caller may hand the lead over
     /// @param site only at a site, and for those who may read everything
     private record Cluster(

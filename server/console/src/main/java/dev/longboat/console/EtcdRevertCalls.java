@@ -6,10 +6,9 @@ import com.google.protobuf.ByteString;
 import dev.longboat.access.GuardedSnapshot;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.api.Key;
-import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyRange;
-import dev.longboat.api.KeyValue;
 import dev.longboat.api.Revert;
+import dev.longboat.api.RevertPreview;
 import dev.longboat.api.Reverted;
 import dev.longboat.api.Revisions;
 import dev.longboat.api.StoreException;
@@ -26,12 +25,13 @@ import dev.longboat.etcdproto.internal.copy.EtcdEditor;
 import dev.longboat.etcdproto.internal.copy.EtcdRevert;
 import dev.longboat.etcdproto.internal.copy.EtcdRevert.Candidate;
 import dev.longboat.etcdproto.internal.copy.StandIns;
+import dev.longboat.etcdproto.internal.copy.StoredKey;
 import dev.longboat.etcdproto.internal.copy.TimeDoubt;
+import dev.longboat.etcdproto.internal.copy.WireKeys;
 import dev.longboat.kube.Gaps;
 import dev.longboat.kube.Outages;
 import dev.longboat.kube.Storage;
 import dev.longboat.proto.v1.ErrorReason;
-import dev.longboat.survey.Preview;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -105,14 +105,7 @@ record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
     private static List<StandIns.Change> changes(GuardedStore store, ByteString key, long before) {
         try (GuardedSnapshot now = store.snapshot()) {
             return now.history(key(key), before, HISTORY_PAGE).stream()
-                    .map(event -> switch (event) {
-                        case KeyEvent.Put(KeyValue pair) ->
-                            new StandIns.Change(
-                                    event.revision(),
-                                    pair.version().createRevision(),
-                                    pair.version().ordinal());
-                        case KeyEvent.Deleted gone -> new StandIns.Change(gone.revision(), 0, gone.ordinal());
-                    })
+                    .map(StandIns.Change::of)
                     .toList();
         }
     }
@@ -142,14 +135,14 @@ record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
             this.history = new CopyHistory(
                     new CopiedKeys(ByteString.copyFromUtf8(etcd.prefix())),
                     (key, revision) ->
-                            question.store().get(key(key), View.at(revision)).map(LiveCopies::stored),
+                            question.store().get(key(key), View.at(revision)).map(StoredKey::of),
                     Gaps.of(copy).standIns(copy, (key, before) -> changes(question.store(), key, before)));
             this.revert = new EtcdRevert(
                     editor, history, history.checkpoint(0).orElseThrow(EtcdException.Fenced::new), isUndo);
         }
 
         void run() {
-            List<KeyRange> ranges = LiveCopies.ranges(history.keys(), question.keys());
+            List<KeyRange> ranges = history.keys().within(question.keys());
             if (isUndo == question.has("at")) {
                 throw Json.malformed("give either revisions for an undo, or at for a revert");
             } else if (ranges.isEmpty()) {
@@ -185,8 +178,7 @@ record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
         }
 
         private void foreseeUndo(KeyRange keys) {
-            Revisions whole = Revisions.parse(
-                    history.wholeTransactions(RevertCalls.revisions(question).toString()));
+            Revisions whole = history.wholeTransactions(RevertCalls.revisions(question));
             moment = whole.first() - 1;
             out = LeftOut.ifAsked(question, moment);
             Undone counts = store.undos().foresee(new Undo(whole, keys, out.prefixes()), this::add);
@@ -216,7 +208,7 @@ record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
                         ErrorReason.TRANSACTION_TOO_LARGE,
                         "these are too many keys for the console; use lbclient with --in-etcd"));
             }
-            candidates.add(new Candidate(ByteString.copyFrom(key.bytes()), revision == 0 || exists(key, 0), revision));
+            candidates.add(new Candidate(WireKeys.wire(key), revision == 0 || exists(key, 0), revision));
         }
 
         Plan shown() {
@@ -246,10 +238,10 @@ record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
                     out.shown());
         }
 
-        private Preview.Item item(Candidate it) {
+        private RevertPreview.Item item(Candidate it) {
             Key key = key(it.key());
-            return new Preview.Item(
-                    key, store.get(key), it.isDelete() ? Optional.empty() : store.get(key, View.at(it.revision())));
+            return new RevertPreview.Item(
+                    store.get(key), it.isDelete() ? Optional.empty() : store.get(key, View.at(it.revision())));
         }
 
         private Rows leftNames() {

@@ -1,6 +1,7 @@
 package dev.longboat.console;
 
 import dev.longboat.api.Key;
+import dev.longboat.api.internal.Utf8;
 import java.util.Base64;
 import java.util.Optional;
 
@@ -8,7 +9,7 @@ import java.util.Optional;
 record KeyName(Optional<String> key, Optional<String> keyBase64) {
     static KeyName of(Key key) {
         byte[] bytes = key.bytes();
-        Optional<String> text = Utf8.text(bytes);
+        Optional<String> text = Utf8.decode(bytes);
         return new KeyName(
                 text,
                 text.isPresent()

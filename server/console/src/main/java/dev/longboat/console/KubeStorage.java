@@ -4,17 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.longboat.access.GuardedSnapshot;
 import dev.longboat.access.Right;
-import dev.longboat.api.Condition;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
-import dev.longboat.api.KeyVersion;
-import dev.longboat.api.NewValue;
-import dev.longboat.api.Operation;
 import dev.longboat.api.RevisionException;
-import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
 import dev.longboat.api.internal.EventCursor;
 import dev.longboat.engine.internal.shared.Cancellation;
@@ -24,7 +19,6 @@ import dev.longboat.kube.Target;
 import dev.longboat.kube.Version;
 import java.time.Instant;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -191,50 +185,23 @@ record KubeStorage(Question question, String prefix) implements Storage, Target 
 
     @Override
     public Target.Outcome commit(List<Write> writes) {
-        List<Condition> conditions = new ArrayList<>();
-        List<Operation> puts = new ArrayList<>();
-        for (Write write : writes) {
-            Key key = Key.of(absolute(write.key()));
-            conditions.add(Condition.on(key).revision(Condition.Is.EQUAL, write.expectedRevision()));
-            puts.add(new Operation.Put(key, NewValue.of(write.value())));
-        }
-        return question.renewed()
-                        .commit(new Transaction(conditions, puts, List.of()))
-                        .succeeded()
-                ? Target.Outcome.COMMITTED
-                : Target.Outcome.CONFLICT;
-    }
-
-    /// A name from a question or from a stored object may have half a character. It becomes `?`,
-    /// which no name in Kubernetes has.
-    private byte[] absolute(String key) {
-        return (prefix + key).getBytes(UTF_8);
-    }
-
-    private String relative(Key key) {
-        return new String(key.bytes(), UTF_8).substring(prefix.length());
+        return Target.commitIn(
+                writes, key -> Key.of(absolute(key)), all -> question.renewed().commit(all));
     }
 
     private Version change(KeyEvent event, boolean withValue) {
-        return switch (event) {
-            case KeyEvent.Put(KeyValue pair) -> version(pair, withValue);
-            case KeyEvent.Deleted gone ->
-                Version.delete(relative(gone.key()), gone.revision(), gone.ordinal(), gone.stampMs());
-        };
+        Cancellation.check();
+        return Version.of(prefix, event, pair -> withValue ? value(pair) : new byte[0]);
     }
 
     private Version version(KeyValue pair, boolean withValue) {
-        Cancellation.check();
-        KeyVersion it = pair.version();
-        if (withValue && it.valueBytes() > VALUE_BYTES_MAX) {
-            throw KubeCalls.tooLarge(it.key());
+        return change(new KeyEvent.Put(pair), withValue);
+    }
+
+    private static byte[] value(KeyValue pair) {
+        if (pair.version().valueBytes() > VALUE_BYTES_MAX) {
+            throw KubeCalls.tooLarge(pair.key());
         }
-        return new Version(
-                relative(it.key()),
-                it.revision(),
-                it.createRevision(),
-                it.ordinal(),
-                it.stampMs(),
-                withValue ? pair.value().bytes() : new byte[0]);
+        return pair.value().bytes();
     }
 }

@@ -4,23 +4,19 @@ import com.google.protobuf.ByteString;
 import dev.longboat.access.GuardedSnapshot;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.access.WriteFilter;
-import dev.longboat.api.Key;
 import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyRange;
-import dev.longboat.api.KeyValue;
-import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Order;
 import dev.longboat.etcdproto.internal.copy.Checkpoint;
-import dev.longboat.etcdproto.internal.copy.CopiedKeys;
 import dev.longboat.etcdproto.internal.copy.CopyStatus;
 import dev.longboat.etcdproto.internal.copy.StoredKey;
+import dev.longboat.etcdproto.internal.copy.WireKeys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The live copies of an etcd that a store holds, in the types of the engine. Safe for concurrent
-/// use.
-public final class LiveCopies {
+/// The live copies of an etcd that a store holds. Safe for concurrent use.
+final class LiveCopies {
     private static final int SHOWN_MAX = 20;
     private static final int LINE_BYTES_MAX = 1000;
 
@@ -41,56 +37,36 @@ public final class LiveCopies {
         this.etcd = etcd;
     }
 
-    /// Returns the parts of a range that are copied.
-    public static List<KeyRange> ranges(CopiedKeys keys, KeyRange asked) {
-        if (asked.isEmpty()) {
-            return List.of();
+    /// Returns the first keys of a folder of the copies' state. A value that is too long to be a
+    /// line of a copy is left out. May block on disk.
+    ///
+    /// @param whole the store, with the right to read everything
+    static List<StoredKey> records(GuardedStore whole, String folder, Order order, int keysMax) {
+        List<StoredKey> records = new ArrayList<>();
+        try (GuardedSnapshot now = whole.snapshot();
+                KeyCursor keys = now.range(KeyRange.prefix(folder), order)) {
+            while (records.size() < keysMax && keys.next()) {
+                records.add(StoredKey.of(keys.current(), keys.current().value().size() <= LINE_BYTES_MAX));
+            }
         }
-        ByteString end = asked.end().map(ByteString::copyFrom).orElse(ByteString.EMPTY);
-        return keys.within(new CopiedKeys.Interval(ByteString.copyFrom(asked.first()), end)).stream()
-                .map(it -> it.to().isEmpty()
-                        ? KeyRange.from(it.from().toByteArray())
-                        : KeyRange.between(it.from().toByteArray(), it.to().toByteArray()))
-                .toList();
-    }
-
-    static StoredKey stored(KeyValue pair) {
-        KeyVersion it = pair.version();
-        return new StoredKey(
-                ByteString.copyFrom(it.key().bytes()),
-                it.revision(),
-                it.createRevision(),
-                it.version(),
-                it.lease(),
-                it.stampMs(),
-                it.valueBytes(),
-                ByteString.copyFrom(pair.value().bytes()));
+        return records;
     }
 
     /// Returns the copies that are not finished; empty if there are none.
     Optional<List<Shown>> shown() {
-        List<Shown> copies = new ArrayList<>();
-        try (GuardedSnapshot now = whole.snapshot();
-                KeyCursor keys = now.range(KeyRange.prefix(CopyStatus.CHECKPOINTS.toByteArray()), Order.ASCENDING)) {
-            for (int read = 0; read < SHOWN_MAX && keys.next(); read++) {
-                KeyValue pair = keys.current();
-                if (pair.value().size() <= LINE_BYTES_MAX
-                        && Checkpoint.decode(stored(pair))
-                                .filter(it -> !it.isFinished())
-                                .isPresent()) {
-                    copies.add(shown(pair.key()));
-                }
-            }
-        }
+        List<Shown> copies = records(whole, CopyStatus.CHECKPOINTS.toStringUtf8(), Order.ASCENDING, SHOWN_MAX).stream()
+                .filter(stored ->
+                        Checkpoint.decode(stored).filter(it -> !it.isFinished()).isPresent())
+                .map(stored -> shown(stored.key()))
+                .toList();
         return Optional.of(copies).filter(found -> !found.isEmpty());
     }
 
-    private Shown shown(Key checkpoint) {
-        String prefix =
-                CopyStatus.prefixOf(ByteString.copyFrom(checkpoint.bytes())).toStringUtf8();
+    private Shown shown(ByteString checkpoint) {
+        String prefix = CopyStatus.prefixOf(checkpoint).toStringUtf8();
         return new Shown(
                 prefix,
-                filter.refuses(KeyRange.only(checkpoint)),
+                filter.refuses(KeyRange.only(WireKeys.key(checkpoint))),
                 etcd.filter(it -> it.prefix().equals(prefix)).isPresent());
     }
 }

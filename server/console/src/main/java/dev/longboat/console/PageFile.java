@@ -1,5 +1,6 @@
 package dev.longboat.console;
 
+import dev.longboat.api.internal.Sha256;
 import dev.longboat.web.Answer;
 import dev.longboat.web.Request;
 import java.io.IOException;
@@ -22,8 +23,7 @@ record PageFile(byte[] content, String type, String tag) {
                 return Optional.empty();
             }
             byte[] content = in.readAllBytes();
-            return Optional.of(
-                    new PageFile(content, type, "\"" + Hash.of(content).hex() + "\""));
+            return Optional.of(new PageFile(content, type, "\"" + Sha256.hexOf(content) + "\""));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -2,10 +2,12 @@ package dev.longboat.console;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.longboat.api.internal.Sha256;
 import dev.longboat.web.Answer;
 import dev.longboat.web.Refusal;
 import dev.longboat.web.Request;
 import dev.longboat.web.Site;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,7 +51,9 @@ final class PageSite implements Site {
         String hashes = IMPORT_MAP
                 .matcher(page)
                 .results()
-                .map(map -> " 'sha256-" + Hash.of(map.group(1).getBytes(UTF_8)).base64() + "'")
+                .map(map -> " 'sha256-"
+                        + Base64.getEncoder()
+                                .encodeToString(Sha256.of(map.group(1).getBytes(UTF_8))) + "'")
                 .collect(Collectors.joining());
         return "default-src 'none'; script-src 'self'" + hashes + "; style-src 'self'; img-src 'self'; "
                 + "connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";

@@ -1,5 +1,6 @@
 package dev.longboat.console;
 
+import dev.longboat.api.internal.Utf8;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Optional;
@@ -10,7 +11,7 @@ record PrefixName(Optional<String> prefix, Optional<String> prefixBase64) {
     static final PrefixName NONE = new PrefixName(Optional.empty(), Optional.empty());
 
     static PrefixName of(byte[] prefix) {
-        Optional<String> text = Utf8.text(prefix);
+        Optional<String> text = Utf8.decode(prefix);
         return new PrefixName(
                 text,
                 text.isPresent()

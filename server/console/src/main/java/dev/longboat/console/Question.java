@@ -8,6 +8,7 @@ import dev.longboat.api.Commit;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Transaction;
+import dev.longboat.api.internal.Utf8;
 import dev.longboat.calls.Failure;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.formats.Format;
@@ -15,6 +16,7 @@ import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.survey.Survey;
 import dev.longboat.text.Durations;
 import dev.longboat.web.Request;
+import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -320,7 +322,9 @@ record Question(Request request, Map<String, String> parameters) {
             return Optional.of(decoded(name + BASE64, encoded));
         }
         return Optional.ofNullable(parameters.get(name))
-                .map(text -> Utf8.bytes(text)
+                .map(text -> Optional.of(text)
+                        .filter(StandardCharsets.UTF_8.newEncoder()::canEncode)
+                        .map(Utf8::encode)
                         .orElseThrow(() -> Json.malformed(name + " has half a character; use " + name + BASE64)));
     }
 

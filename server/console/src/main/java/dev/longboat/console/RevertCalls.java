@@ -2,12 +2,13 @@ package dev.longboat.console;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.longboat.api.Revert;
+import dev.longboat.api.RevertPreview;
 import dev.longboat.api.Reverted;
 import dev.longboat.api.Revisions;
 import dev.longboat.api.Undo;
+import dev.longboat.api.UndoPreview;
 import dev.longboat.api.Undone;
-import dev.longboat.survey.Preview;
-import dev.longboat.survey.UndoPreview;
+import dev.longboat.survey.Previews;
 import java.util.List;
 import java.util.Optional;
 
@@ -46,7 +47,7 @@ record RevertCalls(CommitTimes times) {
     Object plan(Question question) {
         Revert revert = wish(question);
         LeftOut out = LeftOut.ifAsked(question, revert.revision());
-        Preview preview = Preview.of(question.store(), revert.without(out.prefixes()), ITEMS_MAX);
+        RevertPreview preview = Previews.ofRevert(question.store(), revert.without(out.prefixes()), ITEMS_MAX);
         Reverted counts = preview.counts();
         ValueReading values = ValueReading.whole();
         Rows items = Rows.main();
@@ -64,7 +65,7 @@ record RevertCalls(CommitTimes times) {
                 out.shown());
     }
 
-    static Item item(Preview.Item item, ValueReading values) {
+    static Item item(RevertPreview.Item item, ValueReading values) {
         return new Item(
                 KeyName.of(item.key()),
                 item.now().isEmpty() ? "created" : item.after().isEmpty() ? "deleted" : "changed",
@@ -145,7 +146,7 @@ record RevertCalls(CommitTimes times) {
 
     static Object undoPlan(Question question) {
         LeftOut out = LeftOut.ifAsked(question, revisions(question).first() - 1);
-        UndoPreview preview = UndoPreview.of(
+        UndoPreview preview = Previews.ofUndo(
                 question.store(), new Undo(revisions(question), question.keys(), out.prefixes()), ITEMS_MAX);
         ValueReading values = ValueReading.whole();
         Rows items = Rows.main();

@@ -1,17 +1,9 @@
 package dev.longboat.console;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import dev.longboat.access.GuardedSnapshot;
 import dev.longboat.access.GuardedStore;
-import dev.longboat.api.KeyCursor;
-import dev.longboat.api.KeyRange;
-import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Order;
 import dev.longboat.kube.CopyGap;
-import dev.longboat.kube.Version;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,32 +12,16 @@ import java.util.Optional;
 /// @param until empty while the copy catches up
 record ShownGap(String prefix, long after, Optional<Long> until, long fromMs, long toMs) {
     private static final int SHOWN_MAX = 50;
-    private static final int LINE_BYTES_MAX = 1000;
 
     /// Returns the newest gaps within the history; empty if there are none.
     ///
     /// @param whole the store, with the right to read everything
     static Optional<List<ShownGap>> all(GuardedStore whole) {
-        List<ShownGap> gaps = new ArrayList<>();
-        try (GuardedSnapshot now = whole.snapshot();
-                KeyCursor keys = now.range(KeyRange.prefix(CopyGap.FOLDER), Order.DESCENDING)) {
-            for (int read = 0; read < SHOWN_MAX && keys.next(); read++) {
-                KeyVersion it = keys.current().version();
-                byte[] line = it.valueBytes() > LINE_BYTES_MAX
-                        ? new byte[0]
-                        : keys.current().value().bytes();
-                CopyGap.decode(new Version(
-                                new String(it.key().bytes(), UTF_8),
-                                it.revision(),
-                                it.createRevision(),
-                                it.ordinal(),
-                                it.stampMs(),
-                                line))
-                        .filter(gap -> gap.until() > whole.oldestRevision())
-                        .map(ShownGap::of)
-                        .ifPresent(gaps::add);
-            }
-        }
+        List<ShownGap> gaps = LiveCopies.records(whole, CopyGap.FOLDER, Order.DESCENDING, SHOWN_MAX).stream()
+                .flatMap(stored -> CopyGap.decode(stored).stream())
+                .filter(gap -> gap.until() > whole.oldestRevision())
+                .map(ShownGap::of)
+                .toList();
         return Optional.of(gaps).filter(found -> !found.isEmpty());
     }
 

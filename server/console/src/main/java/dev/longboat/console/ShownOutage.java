@@ -1,12 +1,8 @@
 package dev.longboat.console;
 
-import dev.longboat.access.GuardedSnapshot;
 import dev.longboat.access.GuardedStore;
-import dev.longboat.api.KeyCursor;
-import dev.longboat.api.KeyRange;
 import dev.longboat.api.Order;
 import dev.longboat.etcdproto.internal.copy.Outage;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,7 +10,6 @@ import java.util.Optional;
 ///
 /// @param until empty while the copy catches up
 record ShownOutage(String prefix, long after, Optional<Long> until, long fromMs, long toMs) {
-    private static final int LINE_BYTES_MAX = 1000;
 
     /// Returns the outage in which the time of the parameter `at` lies. May block on disk.
     ///
@@ -27,16 +22,9 @@ record ShownOutage(String prefix, long after, Optional<Long> until, long fromMs,
     }
 
     private static List<Outage> all(GuardedStore whole) {
-        List<Outage> all = new ArrayList<>();
-        try (GuardedSnapshot now = whole.snapshot();
-                KeyCursor keys = now.range(KeyRange.prefix(Outage.FOLDER), Order.ASCENDING)) {
-            while (keys.next()) {
-                if (keys.current().value().size() <= LINE_BYTES_MAX) {
-                    Outage.decode(LiveCopies.stored(keys.current())).ifPresent(all::add);
-                }
-            }
-        }
-        return all;
+        return LiveCopies.records(whole, Outage.FOLDER, Order.ASCENDING, Integer.MAX_VALUE).stream()
+                .flatMap(stored -> Outage.decode(stored).stream())
+                .toList();
     }
 
     private static ShownOutage of(Outage it) {

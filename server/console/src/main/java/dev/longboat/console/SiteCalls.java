@@ -22,7 +22,7 @@ final class SiteCalls {
 
     /// The site that the server is.
     ///
-    /// @param health `healthy`, `degraded`, `cut_off` or `elsewhere`
+    /// @param health "healthy", "degraded", "cut_off" or "elsewhere"
     /// @param verdict the same in English, with the reason
     record Here(
             String name,

@@ -5,6 +5,8 @@ import dev.longboat.api.CorruptionException;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.Value;
+import dev.longboat.api.internal.Utf8;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Optional;
@@ -89,16 +91,24 @@ final class ValueReading {
 
     private static ShownValue shown(byte[] value, int bytesMax) {
         Optional<Boolean> isCut = Json.ifTrue(value.length > bytesMax);
-        Optional<String> text = Utf8.text(value);
+        Optional<String> text = Utf8.decode(value);
         if (text.isPresent()) {
             return new ShownValue(
-                    isCut.map(_ -> Utf8.start(value, bytesMax)).or(() -> text),
-                    Optional.empty(),
-                    isCut,
-                    Optional.empty());
+                    isCut.map(_ -> start(value, bytesMax)).or(() -> text), Optional.empty(), isCut, Optional.empty());
         }
         byte[] start = isCut.isPresent() ? Arrays.copyOf(value, bytesMax) : value;
         return new ShownValue(
                 Optional.empty(), Optional.of(Base64.getEncoder().encodeToString(start)), isCut, Optional.empty());
+    }
+
+    /// Returns the first characters of a text that take at most the given number of bytes.
+    ///
+    /// @param bytes the text, longer than `bytesMax`
+    private static String start(byte[] bytes, int bytesMax) {
+        int end = bytesMax;
+        while (end > 0 && (bytes[end] & 0xc0) == 0x80) { // Within a character.
+            end--;
+        }
+        return new String(bytes, 0, end, StandardCharsets.UTF_8);
     }
 }

@@ -3,6 +3,7 @@ package dev.longboat.console;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longboat.api.internal.Sha256;
 import dev.longboat.engine.StoreOptions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -99,7 +100,7 @@ final class PageSiteTest {
         Map<Path, String> found = new HashMap<>();
         try (Stream<Path> files = Files.walk(vendor)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                found.put(file, Hash.of(Files.readAllBytes(file)).hex());
+                found.put(file, Sha256.hexOf(Files.readAllBytes(file)));
             }
         }
         found.remove(list);

@@ -6,16 +6,12 @@ import dev.longboat.api.Condition.Is;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
-import dev.longboat.api.Value;
+import dev.longboat.api.internal.ValueContent;
 import dev.longboat.calls.Failure;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.etcdproto.Compare;
 import dev.longboat.grpc.method.SharedBytes;
 import dev.longboat.proto.v1.ErrorReason;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.util.Arrays;
 
 /// Translates etcd's compares into the engine's conditions, and evaluates these outside the engine.
 /// Holds no state.
@@ -56,8 +52,8 @@ final class Compares {
     static boolean holds(Condition condition, KeyValue pair) {
         return switch (condition) {
             case Condition.Numeric number ->
-                number.is().holds(Long.compare(field(pair.version(), number.field()), number.operand()));
-            case Condition.Content content -> content.is().holds(compare(pair.value(), content.operand()));
+                number.is().holds(Long.compare(number.field().of(pair.version()), number.operand()));
+            case Condition.Content content -> content.is().holds(ValueContent.compare(pair.value(), content.operand()));
             case Condition.WrittenBy _ -> throw new IllegalArgumentException("etcd knows no authors");
         };
     }
@@ -66,31 +62,11 @@ final class Compares {
     /// the key exists.
     static Condition unchanged(Condition condition, KeyVersion version) {
         Field field = condition instanceof Condition.Numeric number ? number.field() : Field.REVISION;
-        return new Condition.Numeric(KeyRange.only(version.key()), field, Is.EQUAL, field(version, field));
+        return new Condition.Numeric(KeyRange.only(version.key()), field, Is.EQUAL, field.of(version));
     }
 
     /// Returns a condition that holds while a range has no keys. No key has version 0.
     static Condition hasNoKeys(KeyRange range) {
         return new Condition.Numeric(range, Field.VERSION, Is.EQUAL, 0);
-    }
-
-    private static long field(KeyVersion version, Field field) {
-        return switch (field) {
-            case CREATE_REVISION -> version.createRevision();
-            case REVISION -> version.revision();
-            case VERSION -> version.version();
-            case ORDINAL -> version.ordinal();
-            case STAMP -> version.stampMs();
-            case LEASE -> version.lease();
-        };
-    }
-
-    /// Reads only as much of the value as decides, because another API may have made it very long.
-    private static int compare(Value value, byte[] operand) {
-        try (InputStream in = value.open()) {
-            return Arrays.compareUnsigned(in.readNBytes(operand.length + 1), operand);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

@@ -157,7 +157,7 @@ public final class GuardedStore {
         return principal.name().isEmpty() ? commit : noted(transaction, commit);
     }
 
-    /// See [Store#commitAsync(Transaction, Caller)]. A [DeniedException] comes through the future
+    /// See `StoreCore.commitAsync`. A [DeniedException] comes through the future
     /// too. May block on disk when the transaction revokes a lease and the principal may not write
     /// every key.
     public CompletableFuture<Commit> commitAsync(Transaction transaction, Caller caller) {
@@ -271,12 +271,12 @@ public final class GuardedStore {
         return store.core().canAnswer(view, wanted) ? CompletableFuture.completedFuture(true) : barrier();
     }
 
-    /// See [Store#isReplica].
+    /// See `StoreCore.isReplica`.
     public boolean isReplica() {
         return store.core().isReplica();
     }
 
-    /// See [Store#locally].
+    /// See `StoreCore.locally`.
     public <T> T locally(Supplier<T> reads) {
         return store.core().locally(reads);
     }
@@ -292,12 +292,12 @@ public final class GuardedStore {
         return store.get(key, view);
     }
 
-    /// See [Store#tryGet(Key, View)].
+    /// See `StoreCore.tryGet`.
     public Lookup tryGet(Key key, View view) {
         return tryGet(key, view, Freshness.NEWEST);
     }
 
-    /// See [Store#tryGet(Key, View, Freshness)].
+    /// See `StoreCore.tryGet`.
     public Lookup tryGet(Key key, View view, Freshness wanted) {
         require(Right.READ, key);
         return store.core().tryGet(key, view, wanted);
@@ -314,7 +314,7 @@ public final class GuardedStore {
         return new GuardedSnapshot(store.snapshot(view), this);
     }
 
-    /// See [Store#watch(WatchQuery, Runnable)].
+    /// See `StoreCore.watch`.
     public StoreWatch watch(WatchQuery request, Runnable signal) {
         require(Right.READ, request.keys());
         return store.core().watch(request, signal);
@@ -384,7 +384,7 @@ public final class GuardedStore {
         return new GuardedUndos(store, this, filter);
     }
 
-    /// See [Store#trimToAsync(long, Caller)].
+    /// See `StoreCore.trimToAsync`.
     public CompletableFuture<Void> trimToAsync(long revision, Caller caller) {
         requireOnAll(Right.ADMIN, "forget the past of the whole store");
         return store.core().trimToAsync(revision, caller).whenComplete((_, failure) -> {
@@ -571,7 +571,7 @@ public final class GuardedStore {
         return store.core().scrub().status();
     }
 
-    /// See [Store#scrub].
+    /// See `StoreCore.scrub`.
     public Scrub scrub() {
         requireOnAll(Right.ADMIN, "search the store for damage");
         return store.core().scrub();

@@ -1,12 +1,10 @@
 package dev.longboat.access;
 
+import dev.longboat.api.internal.Sha256;
 import dev.longboat.disk.Randomness;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
-import java.util.HexFormat;
 
 /// Makes tokens and other random bytes. A token is so long that nobody can guess it, so a plain
 /// hash of it is enough, and quick. Safe for concurrent use.
@@ -38,11 +36,6 @@ final class Secrets {
 
     /// Returns the SHA-256 of a token in hexadecimal digits.
     static String hash(String token) {
-        try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(token.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        return Sha256.hexOf(token.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -22,11 +22,6 @@ public abstract sealed class PairWriter permits JsonExport, CsvExport, Configura
     PairWriter() {}
 
     /// Begins an export in one of the [#FORMATS].
-    public static PairWriter of(Format format, OutputStream out) throws IOException {
-        return of(format, out, false, false);
-    }
-
-    /// Begins an export in one of the [#FORMATS].
     ///
     /// @param asText whether CSV also escapes what a spreadsheet would rewrite, such as `1.10`
     /// @param isTyped whether a [nested][Format#isNested] format leaves numbers and the like bare

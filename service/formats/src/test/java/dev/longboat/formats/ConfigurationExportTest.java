@@ -106,7 +106,7 @@ final class ConfigurationExportTest {
 
     private static String export(Format format, Map<String, String> pairs) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        PairWriter writer = PairWriter.of(format, out);
+        PairWriter writer = PairWriter.of(format, out, false, false);
         for (Map.Entry<String, String> pair : pairs.entrySet()) {
             writer.write(pair.getKey().getBytes(UTF_8), pair.getValue().getBytes(UTF_8));
         }
@@ -221,7 +221,7 @@ final class ConfigurationExportTest {
         refuses(Format.YAML, both, Problem.VALUE_AND_FOLDER);
         refuses(Format.JSON_TREE, both.reversed(), Problem.VALUE_AND_FOLDER);
         refuses(Format.YAML, Map.of("a/".repeat(100), ""), Problem.NAME_TOO_DEEP);
-        assertThatThrownBy(() -> PairWriter.of(Format.PROPERTIES, OutputStream.nullOutputStream())
+        assertThatThrownBy(() -> PairWriter.of(Format.PROPERTIES, OutputStream.nullOutputStream(), false, false)
                         .write(new byte[] {'a'}, new byte[] {-1}))
                 .hasMessageContaining("cannot hold");
     }

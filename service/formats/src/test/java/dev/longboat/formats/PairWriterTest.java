@@ -27,7 +27,7 @@ final class PairWriterTest {
 
     private static byte[] export(Format format, List<byte[]> keysAndValues) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        PairWriter writer = PairWriter.of(format, out);
+        PairWriter writer = PairWriter.of(format, out, false, false);
         for (int i = 0; i < keysAndValues.size(); i += 2) {
             writer.write(keysAndValues.get(i), keysAndValues.get(i + 1));
         }

@@ -1,15 +1,13 @@
 package dev.longboat.kube;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.longboat.etcdproto.internal.copy.StandIns;
+import dev.longboat.etcdproto.internal.copy.StoredKey;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /// A time of which a live copy lacks etcd's changes, and has only their net result. Immutable.
 ///
@@ -32,26 +30,24 @@ public record CopyGap(String prefix, long after, long until, Instant from, Insta
 
     /// Returns the gaps that concern these keys, oldest first; none if they may not be read.
     public static List<CopyGap> of(Storage storage) {
-        if (!storage.root().mayRead(FOLDER)) {
-            return List.of();
-        }
-        try (Stream<Version> all = storage.root().range(FOLDER, 0, true)) {
-            return all.flatMap(stored -> decode(stored).stream())
-                    .filter(gap -> gap.concerns(storage.prefix()))
-                    .sorted(Comparator.comparingLong(CopyGap::after))
-                    .toList();
-        }
+        return new Outages(storage)
+                .folder(FOLDER).stream()
+                        .flatMap(stored -> decode(stored).stream())
+                        .filter(gap -> gap.concerns(storage.prefix()))
+                        .sorted(Comparator.comparingLong(CopyGap::after))
+                        .toList();
     }
 
     /// Returns the gap in a key of the [#FOLDER].
-    public static Optional<CopyGap> decode(Version stored) {
-        Matcher line = LINE.matcher(new String(stored.value(), UTF_8));
+    public static Optional<CopyGap> decode(StoredKey stored) {
+        Matcher line = LINE.matcher(stored.text());
         if (!line.matches()) {
             return Optional.empty();
         }
-        int colon = stored.key().indexOf(':');
+        String key = stored.key().toStringUtf8();
+        int colon = key.indexOf(':');
         return Optional.of(new CopyGap(
-                colon < 0 ? "" : stored.key().substring(colon + 1),
+                colon < 0 ? "" : key.substring(colon + 1),
                 line.group(3) == null ? stored.createRevision() : Long.parseLong(line.group(3)),
                 line.group(1).equals("open") ? Long.MAX_VALUE : stored.revision(),
                 Instant.ofEpochSecond(Long.parseLong(line.group(2)) / 1000),

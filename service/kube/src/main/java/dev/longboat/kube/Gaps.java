@@ -2,12 +2,10 @@ package dev.longboat.kube;
 
 import dev.longboat.etcdproto.internal.copy.StandIns;
 import dev.longboat.kube.Notice.Reason;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /// The [CopyGap]s of a storage, and what a reader is told of them. Immutable.
 public record Gaps(List<CopyGap> all) {
@@ -32,20 +30,16 @@ public record Gaps(List<CopyGap> all) {
                 .toList();
     }
 
-    /// Returns the stand-ins of the storage that has these gaps.
+    /// Returns the stand-ins of the storage that has these gaps. A caller who may not read the
+    /// losses gets none, and cannot write to etcd.
     public StandIns standIns(Storage storage, StandIns.History history) {
-        List<StandIns.Gap> revisions = all.stream().map(CopyGap::revisions).toList();
-        if (!storage.root().mayRead(StandIns.FOLDER)) {
-            return new StandIns(revisions, List.of(), history); // Such a caller cannot write to etcd.
-        }
-        try (Stream<Version> records = storage.root().range(StandIns.FOLDER, 0, true)) {
-            return new StandIns(
-                    revisions,
-                    records.flatMap(it ->
-                                    StandIns.decode(it.revision(), new String(it.value(), StandardCharsets.UTF_8)))
-                            .toList(),
-                    history);
-        }
+        return new StandIns(
+                all.stream().map(CopyGap::revisions).toList(),
+                new Outages(storage)
+                        .folder(StandIns.FOLDER).stream()
+                                .flatMap(StandIns::decode)
+                                .toList(),
+                history);
     }
 
     /// Returns the gap whose net result a revision belongs to.

@@ -1,5 +1,6 @@
 package dev.longboat.kube;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +24,12 @@ public interface Storage {
 
     /// The common prefix of the keys.
     String prefix();
+
+    /// Returns the whole key for a name. A name from a user or from a stored object may have half a
+    /// character. It becomes `?`, which no name in Kubernetes has.
+    default byte[] absolute(String key) {
+        return (prefix() + key).getBytes(StandardCharsets.UTF_8);
+    }
 
     /// Returns all keys of the same store, without a common prefix.
     Storage root();

@@ -1,8 +1,16 @@
 package dev.longboat.kube;
 
+import dev.longboat.api.Commit;
+import dev.longboat.api.Condition;
+import dev.longboat.api.Key;
+import dev.longboat.api.Operation;
+import dev.longboat.api.Transaction;
+import dev.longboat.api.Value;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -20,6 +28,22 @@ public interface Target {
         CONFLICT,
         /// It has too many bytes or operations.
         TOO_LARGE
+    }
+
+    /// Commits writes in a store of Longboat.
+    ///
+    /// @param keys gives the whole key for a name
+    static Outcome commitIn(List<Write> writes, Function<String, Key> keys, Function<Transaction, Commit> store) {
+        List<Condition> conditions = new ArrayList<>();
+        List<Operation> puts = new ArrayList<>();
+        for (Write write : writes) {
+            Key key = keys.apply(write.key());
+            conditions.add(Condition.on(key).revision(Condition.Is.EQUAL, write.expectedRevision()));
+            puts.add(Operation.put(key, Value.wrap(write.value())));
+        }
+        return store.apply(new Transaction(conditions, puts, List.of())).succeeded()
+                ? Outcome.COMMITTED
+                : Outcome.CONFLICT;
     }
 
     /// Returns those of a few dozen keys that exist, with their values.

@@ -155,11 +155,8 @@ public final class Survey implements AutoCloseable {
 
     /// Returns the keys that begin with these bytes, however deep they lie. A page may have few
     /// rows or none although there is a next one.
-    public Page<Child.Leaf> keys(byte[] prefix, KeyFilter filter, Optional<Key> from, int limit) {
-        return keys(prefix, filter, Search.EXACT, from, limit);
-    }
-
-    /// The same, with a choice of how the filter's text is looked for.
+    ///
+    /// @param search how the filter's text is looked for
     public Page<Child.Leaf> keys(byte[] prefix, KeyFilter filter, Search search, Optional<Key> from, int limit) {
         List<Child.Leaf> found = new ArrayList<>();
         SearchMatcher matcher = new SearchMatcher(filter.contains(), search);

@@ -2,9 +2,9 @@
 ///
 /// **Nouns.** A [Survey] shows the keys at one moment, in folders, and what has become of them
 /// [Since]. It gives them in [Page]s of [Child]ren, or each as a [LazyChild]. A [Timeline] tells
-/// how much has changed, and when, and a [Preview] what a revert would do. All of them look at a
-/// store as one principal may see it. Inside, a [Comparison] holds the store of then and that of
-/// now, and a [KeyWalk] leaps from folder to folder.
+/// how much has changed, and when, and [Previews] what a revert or an undo would do. All of them
+/// look at a store as one principal may see it. Inside, a [Comparison] holds the store of then and
+/// that of now, and a [KeyWalk] leaps from folder to folder.
 ///
 /// **Files.** None.
 ///

@@ -12,6 +12,7 @@ import dev.longboat.access.Rights;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.Revert;
+import dev.longboat.api.RevertPreview;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.engine.internal.shared.StorePorts;
@@ -49,7 +50,7 @@ final class PreviewTest {
         store.close();
     }
 
-    private static String shown(Preview.Item item) {
+    private static String shown(RevertPreview.Item item) {
         return item.key() + ": " + text(item.now()) + " -> " + text(item.after());
     }
 
@@ -60,8 +61,8 @@ final class PreviewTest {
     @Test
     void preview_namesWhatWouldChange_andChangesNothing() {
         long before = store.revision();
-        Preview preview =
-                Preview.of(new GuardedStore(store, Principal.EVERYBODY), Revert.to(KeyRange.prefix("dir/"), then), 10);
+        RevertPreview preview = Previews.ofRevert(
+                new GuardedStore(store, Principal.EVERYBODY), Revert.to(KeyRange.prefix("dir/"), then), 10);
         assertThat(preview.items())
                 .extracting(PreviewTest::shown)
                 .containsExactly("dir/changed: new -> old", "dir/created: new -> -", "dir/deleted: - -> old");
@@ -75,7 +76,8 @@ final class PreviewTest {
 
     @Test
     void preview_ofManyKeys_countsAllAndNamesTheFirst() {
-        Preview preview = Preview.of(new GuardedStore(store, Principal.EVERYBODY), Revert.to(KeyRange.all(), then), 1);
+        RevertPreview preview =
+                Previews.ofRevert(new GuardedStore(store, Principal.EVERYBODY), Revert.to(KeyRange.all(), then), 1);
         assertThat(preview.items()).extracting(PreviewTest::shown).containsExactly("dir/changed: new -> old");
         assertThat(preview.counts().keys()).isEqualTo(4);
     }
@@ -86,7 +88,7 @@ final class PreviewTest {
             store.put(i + "x".repeat(60_000), "new");
         }
         GuardedStore whole = new GuardedStore(store, Principal.EVERYBODY);
-        Preview preview = Preview.of(whole, Revert.to(KeyRange.all(), then), 100);
+        RevertPreview preview = Previews.ofRevert(whole, Revert.to(KeyRange.all(), then), 100);
         assertThat(preview.items()).hasSizeBetween(2, 20);
         assertThat(preview.counts().deleted()).isEqualTo(51);
     }
@@ -95,10 +97,10 @@ final class PreviewTest {
     void preview_forWhoMayReadAPart_isRefusedLikeTheRevert() {
         Rights rights = Rights.of(List.of(new Grant(Right.WRITE, KeyRange.prefix("dir/c"))));
         GuardedStore guarded = new GuardedStore(store, new Principal("eva", rights, false));
-        assertThat(Preview.of(guarded, Revert.to(KeyRange.prefix("dir/c"), then), 10)
+        assertThat(Previews.ofRevert(guarded, Revert.to(KeyRange.prefix("dir/c"), then), 10)
                         .items())
                 .hasSize(2);
-        assertThatThrownBy(() -> Preview.of(guarded, Revert.to(KeyRange.prefix("dir/"), then), 10))
+        assertThatThrownBy(() -> Previews.ofRevert(guarded, Revert.to(KeyRange.prefix("dir/"), then), 10))
                 .isInstanceOf(DeniedException.class);
     }
 }

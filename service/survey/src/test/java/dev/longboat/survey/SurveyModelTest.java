@@ -91,7 +91,7 @@ final class SurveyModelTest {
             assertThat(Shown.all(from -> survey.children(prefix.getBytes(UTF_8), from, withDeleted, limit)))
                     .as("children of %s", what)
                     .isEqualTo(expected.children(prefix, withDeleted));
-            assertThat(Shown.all(from -> survey.keys(prefix.getBytes(UTF_8), filter, from, limit)))
+            assertThat(Shown.all(from -> survey.keys(prefix.getBytes(UTF_8), filter, Search.EXACT, from, limit)))
                     .as("keys of %s", what)
                     .isEqualTo(expected.keys(prefix, filter));
             assertThat(survey.tally(prefix.getBytes(UTF_8)))

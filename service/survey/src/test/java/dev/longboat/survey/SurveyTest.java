@@ -74,7 +74,7 @@ final class SurveyTest {
     }
 
     private static List<String> keys(Survey survey, String prefix, KeyFilter filter) {
-        return Shown.all(from -> survey.keys(prefix.getBytes(UTF_8), filter, from, 2));
+        return Shown.all(from -> survey.keys(prefix.getBytes(UTF_8), filter, Search.EXACT, from, 2));
     }
 
     @Test
@@ -185,9 +185,10 @@ final class SurveyTest {
             fill(store, "key/", Survey.PASSED_MAX + 1000);
             try (Survey survey = Survey.of(everything(store), 0)) {
                 KeyFilter filter = new KeyFilter("/%05d".formatted(Survey.PASSED_MAX), false, false);
-                Page<Child.Leaf> first = survey.keys(new byte[0], filter, Optional.empty(), 10);
+                Page<Child.Leaf> first = survey.keys(new byte[0], filter, Search.EXACT, Optional.empty(), 10);
                 assertThat(first.rows()).isEmpty();
-                assertThat(survey.keys(new byte[0], filter, first.next(), 10).rows())
+                assertThat(survey.keys(new byte[0], filter, Search.EXACT, first.next(), 10)
+                                .rows())
                         .singleElement()
                         .extracting(leaf -> leaf.event().key())
                         .isEqualTo(first.next().orElseThrow());
@@ -252,7 +253,7 @@ final class SurveyTest {
                         .hasSizeBetween(2, 20);
             }
             try (Survey survey = Survey.of(everything(store), 0)) {
-                assertThat(survey.keys(new byte[0], KeyFilter.LIVING, Optional.empty(), 100)
+                assertThat(survey.keys(new byte[0], KeyFilter.LIVING, Search.EXACT, Optional.empty(), 100)
                                 .rows())
                         .hasSizeBetween(2, 20);
                 assertThat(children(survey, "", false)).hasSize(50);
@@ -281,9 +282,10 @@ final class SurveyTest {
             store.put("x".repeat(40_000), "");
             KeyFilter filter = new KeyFilter("x".repeat(10_000), false, false);
             try (Survey survey = Survey.of(everything(store), 0)) {
-                Page<Child.Leaf> first = survey.keys(new byte[0], filter, Optional.empty(), 10);
+                Page<Child.Leaf> first = survey.keys(new byte[0], filter, Search.EXACT, Optional.empty(), 10);
                 assertThat(first.next()).isPresent();
-                assertThat(survey.keys(new byte[0], filter, first.next(), 10).rows())
+                assertThat(survey.keys(new byte[0], filter, Search.EXACT, first.next(), 10)
+                                .rows())
                         .hasSize(1);
             }
         }
@@ -297,7 +299,7 @@ final class SurveyTest {
             long then = store.revision();
             store.commit(Transaction.of(new Operation.Put(Key.of("a"), NewValue.of(new byte[] {'1'}), 7, 60_000)));
             Revert revert = new Revert(KeyRange.all(), then, false, 0);
-            assertThat(Preview.of(everything(store), revert, 10).items()).hasSize(1);
+            assertThat(Previews.ofRevert(everything(store), revert, 10).items()).hasSize(1);
             try (Survey survey = Survey.of(everything(store), then)) {
                 assertThat(survey.key(Key.of("a")).orElseThrow().since()).contains(Since.CHANGED);
                 assertThat(keys(survey, "", new KeyFilter("", false, true))).hasSize(1);

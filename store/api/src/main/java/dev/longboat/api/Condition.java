@@ -128,7 +128,21 @@ public sealed interface Condition {
         VERSION,
         ORDINAL,
         STAMP,
-        LEASE
+        LEASE;
+
+        /// Returns this field of a version.
+        ///
+        /// @hidden
+        public long of(KeyVersion version) {
+            return switch (this) {
+                case CREATE_REVISION -> version.createRevision();
+                case REVISION -> version.revision();
+                case VERSION -> version.version();
+                case ORDINAL -> version.ordinal();
+                case STAMP -> version.stampMs();
+                case LEASE -> version.lease();
+            };
+        }
     }
 
     /// The relation that a field or value must have to the operand.

@@ -55,7 +55,7 @@ public interface Value {
     ///
     /// @throws StoreException as for [#bytes()]
     default boolean isText() {
-        return Utf8.decode(bytes(), 0).isPresent();
+        return Utf8.decode(bytes()).isPresent();
     }
 
     /// Returns the value as text. `toString` shows any value.
@@ -63,7 +63,7 @@ public interface Value {
     /// @throws IllegalArgumentException when the bytes are not UTF-8
     /// @throws StoreException as for [#bytes()]
     default String text() {
-        return Utf8.decode(bytes(), 0)
+        return Utf8.decode(bytes())
                 .orElseThrow(() -> new IllegalArgumentException("the value is not UTF-8; use bytes()"));
     }
 

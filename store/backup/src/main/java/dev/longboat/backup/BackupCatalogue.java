@@ -2,6 +2,7 @@ package dev.longboat.backup;
 
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.ForeignFormatException;
+import dev.longboat.disk.SealedText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.zip.CRC32C;
 
 /// Lists what belongs to a backup. It is the content of the file `CATALOGUE`, which consists of
 /// lines of ASCII and is specified in `docs/formats/backup.md`.
@@ -75,7 +75,7 @@ public record BackupCatalogue(UUID store, long revision, long takenMillis, List<
             text.append(' ').append(hex(file.crc32c())).append('\n');
         }
         damaged.forEach(name -> text.append("damaged ").append(name).append('\n'));
-        return text.append(sumLine(text.toString())).toString().getBytes(StandardCharsets.ISO_8859_1);
+        return text.append(SealedText.seal(text.toString())).toString().getBytes(StandardCharsets.ISO_8859_1);
     }
 
     /// Decodes a catalogue.
@@ -87,7 +87,7 @@ public record BackupCatalogue(UUID store, long revision, long takenMillis, List<
     public static BackupCatalogue decode(String place, byte[] bytes) throws IOException {
         String text = new String(bytes, StandardCharsets.ISO_8859_1);
         String body = text.substring(0, Math.max(0, text.length() - SUM_LINE_CHARS));
-        if (!text.substring(body.length()).equals(sumLine(body))) {
+        if (!text.substring(body.length()).equals(SealedText.seal(body))) {
             if (!text.startsWith(TITLE)) {
                 throw new ForeignFormatException(place + " is not the catalogue of a Longboat backup");
             }
@@ -149,12 +149,6 @@ public record BackupCatalogue(UUID store, long revision, long takenMillis, List<
 
     private static DamagedFileException notSpelt(String place) {
         return new DamagedFileException(place, 0, "it is not spelt as a catalogue is");
-    }
-
-    static String sumLine(String body) {
-        CRC32C crc = new CRC32C();
-        crc.update(body.getBytes(StandardCharsets.ISO_8859_1));
-        return "crc32c " + hex((int) crc.getValue()) + "\n";
     }
 
     private static String hex(int number) {

@@ -24,7 +24,7 @@ public final class SealedText {
     }
 
     /// Returns the line that must follow a body.
-    static String seal(String body) {
+    public static String seal(String body) {
         CRC32C crc = new CRC32C();
         crc.update(body.getBytes(StandardCharsets.ISO_8859_1));
         return "crc32c " + HexFormat.of().toHexDigits((int) crc.getValue()) + "\n";

@@ -254,18 +254,6 @@ final class BackupRepositoryTest {
     }
 
     @Test
-    void openFirstSince_choosesTheBackupThatReachesBackFurthest() throws IOException {
-        backUp("own", 3);
-        Instant between = Instant.ofEpochMilli(clock.wallMillis() + 1);
-        for (int i = 0; i < 2; i++) {
-            write(1);
-            backUp("own", 3);
-        }
-
-        assertThat(repository.openFirstSince(between).toString()).endsWith("backups/0000000002");
-    }
-
-    @Test
     void momentDuringABackupToADirectory_isRefused(@TempDir Path target) throws IOException {
         SimDisk disk = new SimDisk();
         write(1);

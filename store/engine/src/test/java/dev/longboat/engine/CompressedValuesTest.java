@@ -35,7 +35,7 @@ import dev.longboat.manifest.ManifestFile;
 import dev.longboat.manifest.ManifestState;
 import dev.longboat.rows.Compressions;
 import dev.longboat.rows.RowCodec;
-import dev.longboat.rows.Varint;
+import dev.longboat.table.Varint;
 import dev.longboat.testkit.Samples;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;

@@ -26,7 +26,7 @@ final class DeoptimizationTest {
                         "-Xbatch",
                         "-XX:CompileCommand=quiet",
                         "-XX:CompileCommand=inline,dev.longboat.rows.EffectCodec::*",
-                        "-XX:CompileCommand=inline,dev.longboat.rows.Varint::take",
+                        "-XX:CompileCommand=inline,dev.longboat.table.Varint::take",
                         "-XX:CompileCommand=inline,*AppliedState$Application::value",
                         "-XX:CompileCommand=inline,java.nio.*::*",
                         "-cp",

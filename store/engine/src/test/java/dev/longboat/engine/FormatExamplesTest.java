@@ -118,7 +118,7 @@ final class FormatExamplesTest {
                                         new Stored.Uploaded(0x0123456789abcdefL, 300, List.of(Piece.of(extent)))),
                                 0))));
         ByteBuffer payload = ByteBuffer.allocate(4096).order(ByteOrder.LITTLE_ENDIAN);
-        EntryCodec.encode(payload, 7, 1_767_225_600_000L, transactions, 0);
+        EntryCodec.encode(payload, 7, 1_767_225_600_000L, EntryCodec.Extension.NONE, transactions, 0);
         shows("entry_v1", payload.flip());
 
         List<String> rows = new ArrayList<>();
@@ -175,7 +175,7 @@ final class FormatExamplesTest {
                         1),
                 Effect.of(Key.of("b"), new Change.Put(second, 8, 1, 0, large), 1))));
         ByteBuffer payload = ByteBuffer.allocate(4096).order(ByteOrder.LITTLE_ENDIAN);
-        EntryCodec.encode(payload, 7, 1_767_225_600_000L, transactions, 0);
+        EntryCodec.encode(payload, 7, 1_767_225_600_000L, EntryCodec.Extension.NONE, transactions, 0);
         shows("entry_compressed", payload.flip());
 
         ByteBuffer all = ByteBuffer.allocate(4096);
@@ -276,7 +276,7 @@ final class FormatExamplesTest {
                     new Author(2, "deploy", isNew), List.of(Effect.of(Key.of("b"), new Change.Delete(at), -1))));
         }
         ByteBuffer payload = ByteBuffer.allocate(4096).order(ByteOrder.LITTLE_ENDIAN);
-        EntryCodec.encode(payload, 7, 1_767_225_600_000L, transactions, 0);
+        EntryCodec.encode(payload, 7, 1_767_225_600_000L, EntryCodec.Extension.NONE, transactions, 0);
         shows("entry_author", payload.flip());
 
         List<String> found = new ArrayList<>();

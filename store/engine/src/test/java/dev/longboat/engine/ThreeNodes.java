@@ -98,7 +98,11 @@ final class ThreeNodes implements AutoCloseable {
         /// is the latest one, and entries that only other nodes have will never be committed.
         private void begin() {
             try {
-                log().append(term, List.of(), 64, payload -> EntryCodec.encode(payload, 0, 0, List.of(), 0));
+                log().append(
+                                term,
+                                List.of(),
+                                64,
+                                payload -> EntryCodec.encode(payload, 0, 0, EntryCodec.Extension.NONE, List.of(), 0));
                 log().keepLast();
                 log().sync();
                 entries.put(log().lastIndex(), Shipped.of(log().last(), store));

@@ -1,6 +1,7 @@
 package dev.longboat.journal;
 
 import dev.longboat.disk.AlignedBuffers;
+import dev.longboat.disk.Crc32c;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
@@ -97,7 +98,7 @@ final class BatchBuffer {
     /// Ends the frame in progress. Its payload is what has been put into the buffer.
     void end(FrameHead head, ActiveSegment segment, Position mark) {
         int length = begun.position();
-        int crc = Checksum.of(memory, begunPayloadOffset(), length);
+        int crc = Crc32c.of(memory, begunPayloadOffset(), length);
         boolean first = begunAt == 0;
         Frame frame = new Frame(
                 head,

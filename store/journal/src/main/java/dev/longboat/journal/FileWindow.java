@@ -73,6 +73,7 @@ final class FileWindow implements Closeable {
         return offset - start;
     }
 
+    @SuppressWarnings("MustBeClosedChecker") // The window closes its arena.
     private void reserve(int bytes) {
         if (bytes > window.capacity()) {
             Arena larger = Arena.ofConfined();

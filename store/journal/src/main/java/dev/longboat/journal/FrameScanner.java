@@ -1,5 +1,6 @@
 package dev.longboat.journal;
 
+import dev.longboat.disk.Crc32c;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -76,7 +77,7 @@ final class FrameScanner implements Closeable {
             return new NoFrame(
                     offset, "payload of " + frame.payloadBytes() + " bytes, but the segment ends at " + window.limit());
         }
-        int found = Checksum.of(window.bytes(), window.at(frame.payloadOffset()), frame.payloadBytes());
+        int found = Crc32c.of(window.bytes(), window.at(frame.payloadOffset()), frame.payloadBytes());
         if (found != frame.payloadCrc32c()) {
             return new NoFrame(
                     offset,

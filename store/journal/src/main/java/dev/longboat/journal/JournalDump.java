@@ -45,16 +45,10 @@ public final class JournalDump {
         return new JournalDump(disk, segments, true);
     }
 
-    /// Describes all segments in order of their ids.
+    /// Describes all segments in order of their ids, and passes each frame to `payloads`, which can
+    /// explain its payload.
     ///
     /// @param out takes the lines
-    public void describe(Consumer<String> out) throws IOException {
-        describe(out, (_, _, _, _) -> {});
-    }
-
-    /// Describes all segments as [#describe(Consumer)] does, and also passes each frame to
-    /// `payloads`, which can explain its payload.
-    ///
     /// @param payloads receives each frame right after its line, marks included
     public void describe(Consumer<String> out, FrameVisitor payloads) throws IOException {
         TreeSet<Integer> ids = new TreeSet<>(chained.keySet());

@@ -1,5 +1,6 @@
 package dev.longboat.journal;
 
+import dev.longboat.disk.Crc32c;
 import java.nio.ByteBuffer;
 
 /// The place, length and checksum of some bytes in the journal. Immutable.
@@ -24,12 +25,12 @@ public record Pointer(int segment, int generation, int offset, int length, int c
     /// there.
     public static Pointer to(Position at, int generation, ByteBuffer bytes) {
         int length = bytes.remaining();
-        return new Pointer(at.segment(), generation, at.offset(), length, Checksum.of(bytes, bytes.position(), length));
+        return new Pointer(at.segment(), generation, at.offset(), length, Crc32c.of(bytes, bytes.position(), length));
     }
 
     /// Whether these are the bytes for which the pointer was made.
     public boolean matches(ByteBuffer bytes) {
-        return bytes.remaining() == length && Checksum.of(bytes, bytes.position(), length) == crc32c;
+        return bytes.remaining() == length && Crc32c.of(bytes, bytes.position(), length) == crc32c;
     }
 
     /// The position of the first byte.

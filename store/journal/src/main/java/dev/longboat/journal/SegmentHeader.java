@@ -1,5 +1,6 @@
 package dev.longboat.journal;
 
+import dev.longboat.disk.Crc32c;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
@@ -87,7 +88,7 @@ record SegmentHeader(UUID store, int segment, int generation, int segmentBytes, 
                 .putInt(GENERATION_OFFSET, generation)
                 .putInt(SEGMENT_BYTES_OFFSET, segmentBytes)
                 .put(SALT_OFFSET, salt.bytes());
-        target.putInt(CRC_OFFSET, Checksum.of(target, 0, CRC_OFFSET));
+        target.putInt(CRC_OFFSET, Crc32c.of(target, 0, CRC_OFFSET));
     }
 
     /// Whether `file` begins with a header whose checksum is right.
@@ -99,7 +100,7 @@ record SegmentHeader(UUID store, int segment, int generation, int segmentBytes, 
     }
 
     private static boolean isWhole(ByteBuffer block) {
-        return block.getLong(0) == MAGIC && Checksum.of(block, 0, CRC_OFFSET) == block.getInt(CRC_OFFSET);
+        return block.getLong(0) == MAGIC && Crc32c.of(block, 0, CRC_OFFSET) == block.getInt(CRC_OFFSET);
     }
 
     /// Reads the header of `file`, whichever store it belongs to.

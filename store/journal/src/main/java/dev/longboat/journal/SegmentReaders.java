@@ -1,5 +1,6 @@
 package dev.longboat.journal;
 
+import dev.longboat.disk.Crc32c;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.Disk;
 import java.io.Closeable;
@@ -118,7 +119,7 @@ final class SegmentReaders implements Closeable {
     }
 
     private static void verify(Pointer pointer, ByteBuffer bytes, int start) throws DamagedFileException {
-        int found = Checksum.of(bytes, start, pointer.length());
+        int found = Crc32c.of(bytes, start, pointer.length());
         if (found != pointer.crc32c()) {
             throw damaged(pointer, "the bytes sum to " + FrameCodec.hex(found));
         }

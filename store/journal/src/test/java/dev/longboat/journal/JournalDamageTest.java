@@ -3,6 +3,7 @@ package dev.longboat.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longboat.disk.Crc32c;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
@@ -179,7 +180,7 @@ class JournalDamageTest {
         System.arraycopy(disk.atRest().bytes(SEGMENT), 0, header, 0, header.length);
         ByteBuffer view = ByteBuffer.wrap(header).order(ByteOrder.LITTLE_ENDIAN);
         view.putInt(8, SegmentHeader.FORMAT_VERSION + 1);
-        view.putInt(header.length - Integer.BYTES, Checksum.of(view, 0, header.length - Integer.BYTES));
+        view.putInt(header.length - Integer.BYTES, Crc32c.of(view, 0, header.length - Integer.BYTES));
         disk.atRest().overwrite(SEGMENT, 0, header);
         assertThatThrownBy(() -> replay(disk))
                 .isInstanceOf(ForeignFormatException.class)

@@ -41,7 +41,7 @@ class JournalGoldenTest {
         }
         GoldenText.at("journal/segment_v1.hex").matches(HexDump.of(disk.atRest().bytes("journal/00000001.seg")));
         List<String> lines = new ArrayList<>();
-        JournalDump.of(disk, chain.segments()).describe(lines::add);
+        JournalDump.of(disk, chain.segments()).describe(lines::add, (_, _, _, _) -> {});
         GoldenText.at("journal/segment_v1.dump").matches(String.join("\n", lines) + "\n");
     }
 

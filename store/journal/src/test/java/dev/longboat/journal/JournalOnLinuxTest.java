@@ -2,6 +2,7 @@ package dev.longboat.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longboat.disk.Crc32c;
 import dev.longboat.disk.LinuxDisk;
 import dev.longboat.testkit.SimRandomness;
 import java.io.IOException;
@@ -34,7 +35,7 @@ class JournalOnLinuxTest {
                 byte[] value = value(i);
                 journal.begin(value.length).put(value);
                 Position at = journal.payloadPosition();
-                int crc = Checksum.of(ByteBuffer.wrap(value), 0, value.length);
+                int crc = Crc32c.of(ByteBuffer.wrap(value), 0, value.length);
                 pointers.add(new Pointer(at.segment(), journal.generation(), at.offset(), value.length, crc));
                 journal.end(new FrameHead(FrameType.ENTRY, 0, 0, i));
                 if (i % 3 == 0) {
@@ -64,7 +65,7 @@ class JournalOnLinuxTest {
                     .isEqualTo(chain.segments().getLast().id());
         }
         List<String> lines = new ArrayList<>();
-        JournalDump.of(disk, chain.segments()).describe(lines::add);
+        JournalDump.of(disk, chain.segments()).describe(lines::add, (_, _, _, _) -> {});
         assertThat(lines).hasSizeGreaterThan(200);
     }
 

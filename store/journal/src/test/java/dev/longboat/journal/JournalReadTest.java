@@ -3,6 +3,7 @@ package dev.longboat.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longboat.disk.Crc32c;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
@@ -211,7 +212,7 @@ class JournalReadTest {
         journal.begin(value.length).put(value);
         Position at = journal.payloadPosition();
         journal.end(new FrameHead(FrameType.ENTRY, 0, 0, index));
-        int crc = Checksum.of(ByteBuffer.wrap(value), 0, value.length);
+        int crc = Crc32c.of(ByteBuffer.wrap(value), 0, value.length);
         return new Pointer(at.segment(), journal.generation(), at.offset(), value.length, crc);
     }
 

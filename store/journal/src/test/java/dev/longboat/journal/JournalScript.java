@@ -1,5 +1,6 @@
 package dev.longboat.journal;
 
+import dev.longboat.disk.Crc32c;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.testkit.CallKind;
 import dev.longboat.testkit.CrashChoice;
@@ -74,7 +75,8 @@ final class JournalScript implements ScriptInterpreter, AutoCloseable {
             case "capacity" -> disk.capacityBytes(command.number("bytes", 0));
             case "fail" -> fail(command);
             case "chain" -> new FileChain(disk).segments().forEach(segment -> shown.add(segment.toString()));
-            case "dump" -> JournalDump.of(disk, new FileChain(disk).segments()).describe(shown::add);
+            case "dump" ->
+                JournalDump.of(disk, new FileChain(disk).segments()).describe(shown::add, (_, _, _, _) -> {});
             default -> throw command.unknown();
         }
     }
@@ -107,7 +109,7 @@ final class JournalScript implements ScriptInterpreter, AutoCloseable {
         while (pointers.size() <= index) {
             pointers.add(Optional.empty());
         }
-        int crc = Checksum.of(ByteBuffer.wrap(value), 0, value.length);
+        int crc = Crc32c.of(ByteBuffer.wrap(value), 0, value.length);
         Position at = journal().payloadPosition();
         pointers.set(
                 index, Optional.of(new Pointer(at.segment(), journal().generation(), at.offset(), value.length, crc)));

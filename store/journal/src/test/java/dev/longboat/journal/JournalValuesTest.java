@@ -3,6 +3,7 @@ package dev.longboat.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longboat.disk.Crc32c;
 import dev.longboat.disk.Disk;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -113,7 +114,7 @@ class JournalValuesTest {
                 .putLong(1)
                 .putLong(2)
                 .put(Arrays.copyOfRange(bytes.array(), 4, FrameLayout.HEAD_BYTES));
-        bytes.putInt(0, Checksum.of(summed, 0, summed.capacity()));
+        bytes.putInt(0, Crc32c.of(summed, 0, summed.capacity()));
         Found found = new FrameCodec(salt).decode(bytes, 0, 3, 1, 8192);
         return found instanceof NoFrame none ? none.reason() : "accepted";
     }

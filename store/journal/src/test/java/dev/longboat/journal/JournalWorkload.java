@@ -3,6 +3,7 @@ package dev.longboat.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longboat.disk.Crc32c;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFullException;
 import dev.longboat.testkit.SimRandomness;
@@ -110,7 +111,7 @@ final class JournalWorkload {
         random.nextBytes(value);
         journal().begin(bytes).put(value);
         Position at = journal().payloadPosition();
-        int crc = Checksum.of(ByteBuffer.wrap(value), 0, bytes);
+        int crc = Crc32c.of(ByteBuffer.wrap(value), 0, bytes);
         Pointer pointer = new Pointer(at.segment(), journal().generation(), at.offset(), bytes, crc);
         journal().end(new FrameHead(FrameType.EXTENT, 0, 0, 0));
         if (bug != PlantedBug.EXTENT_IS_NOT_SYNCED_FIRST) {

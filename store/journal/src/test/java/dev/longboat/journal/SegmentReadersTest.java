@@ -2,6 +2,7 @@ package dev.longboat.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longboat.disk.Crc32c;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
 import dev.longboat.testkit.DelegatingDisk;
@@ -34,7 +35,7 @@ final class SegmentReadersTest {
                         SegmentHeader.fileName(segment),
                         ByteBuffer.allocate(END).put(SegmentHeader.BYTES, VALUE).array());
         return new Pointer(
-                segment, 1, SegmentHeader.BYTES, VALUE.length, Checksum.of(ByteBuffer.wrap(VALUE), 0, VALUE.length));
+                segment, 1, SegmentHeader.BYTES, VALUE.length, Crc32c.of(ByteBuffer.wrap(VALUE), 0, VALUE.length));
     }
 
     @Test

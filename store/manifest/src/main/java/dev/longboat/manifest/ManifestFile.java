@@ -1,5 +1,6 @@
 package dev.longboat.manifest;
 
+import dev.longboat.disk.Crc32c;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
@@ -9,7 +10,6 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.zip.CRC32C;
 
 /// The layout of a manifest file: a head, followed by records. All numbers are little-endian.
 ///
@@ -194,16 +194,14 @@ public final class ManifestFile {
     }
 
     private static int headCrc(ByteBuffer head) {
-        CRC32C crc = new CRC32C();
-        crc.update(head.slice(0, CRC_OFFSET));
-        crc.update(head.slice(CRC_OFFSET + Integer.BYTES, HEAD_BYTES - CRC_OFFSET - Integer.BYTES));
-        return (int) crc.getValue();
+        return Crc32c.of(
+                head.slice(0, CRC_OFFSET),
+                head.slice(CRC_OFFSET + Integer.BYTES, HEAD_BYTES - CRC_OFFSET - Integer.BYTES));
     }
 
     private static int recordCrc(long number, ByteBuffer record) {
-        CRC32C crc = new CRC32C();
-        crc.update(ByteBuffer.allocate(Long.BYTES).putLong(0, number));
-        crc.update(record.slice(Integer.BYTES, record.limit() - Integer.BYTES));
-        return (int) crc.getValue();
+        return Crc32c.of(
+                ByteBuffer.allocate(Long.BYTES).putLong(0, number),
+                record.slice(Integer.BYTES, record.limit() - Integer.BYTES));
     }
 }

@@ -2,6 +2,7 @@ package dev.longboat.concurrent;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.longboat.api.internal.Utf8;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Map;
@@ -12,7 +13,7 @@ import java.util.Map;
 /// All constants but [#BYTES] write text, so `lbclient` and the console show what they store.
 public interface Codec<T> {
     /// Text in UTF-8, in the order of its code points. Half a surrogate pair is refused.
-    Codec<String> TEXT = of(Encodings::encodeText, Encodings::decodeText);
+    Codec<String> TEXT = of(Utf8::encode, Encodings::decodeText);
 
     /// The bytes themselves, in unsigned order.
     Codec<byte[]> BYTES = of(byte[]::clone, byte[]::clone);
@@ -49,9 +50,7 @@ public interface Codec<T> {
 
     /// Like [#of], for a type that has a form as text: `ofText(URI::toString, URI::create)`.
     static <T> Codec<T> ofText(Conversion<T, String> printer, Conversion<String, T> parser) {
-        return of(
-                value -> Encodings.encodeText(printer.apply(value)),
-                bytes -> parser.apply(Encodings.decodeText(bytes)));
+        return of(value -> Utf8.encode(printer.apply(value)), bytes -> parser.apply(Encodings.decodeText(bytes)));
     }
 
     /// Returns a codec of pairs, which `Map.entry` makes. They are in the order of their first

@@ -1,9 +1,8 @@
 package dev.longboat.concurrent;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.util.Arrays;
+import dev.longboat.api.internal.Utf8;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
@@ -20,29 +19,8 @@ final class Encodings {
 
     private Encodings() {}
 
-    static byte[] encodeText(String text) {
-        byte[] bytes = text.getBytes(UTF_8);
-        if (hasSurrogate(text) && !new String(bytes, UTF_8).equals(text)) {
-            throw new IllegalArgumentException("the text has half a surrogate pair, which UTF-8 cannot hold");
-        }
-        return bytes;
-    }
-
-    private static boolean hasSurrogate(String text) {
-        for (int i = 0; i < text.length(); i++) {
-            if (Character.isSurrogate(text.charAt(i))) {
-                return true;
-            }
-        }
-        return false;
-    }
-
     static String decodeText(byte[] bytes) {
-        String text = new String(bytes, UTF_8);
-        if (text.indexOf('\ufffd') >= 0 && !Arrays.equals(text.getBytes(UTF_8), bytes)) {
-            throw new IllegalArgumentException("it is not text in UTF-8");
-        }
-        return text;
+        return Utf8.decode(bytes).orElseThrow(() -> new IllegalArgumentException("it is not text in UTF-8"));
     }
 
     static byte[] encodeLong(long number) {

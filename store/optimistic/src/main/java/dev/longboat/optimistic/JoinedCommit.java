@@ -15,11 +15,8 @@ import dev.longboat.api.Order;
 import dev.longboat.api.RangeCursor;
 import dev.longboat.api.RangeQuery;
 import dev.longboat.api.Transaction;
-import dev.longboat.api.Value;
 import dev.longboat.api.internal.LeaseRights;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import dev.longboat.api.internal.ValueContent;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -155,7 +152,7 @@ final class JoinedCommit {
     private static boolean holds(Condition condition, KeyValue pair) {
         return switch (condition) {
             case Condition.Numeric number -> number.is().holds(order(number, pair.version()));
-            case Condition.Content content -> content.is().holds(order(pair.value(), content.operand()));
+            case Condition.Content content -> content.is().holds(ValueContent.compare(pair.value(), content.operand()));
             case Condition.WrittenBy author -> {
                 if (pair.version().isPending()) {
                     throw undecided(pair.key());
@@ -176,24 +173,7 @@ final class JoinedCommit {
             }
             return 1;
         }
-        long actual = switch (number.field()) {
-            case CREATE_REVISION -> version.createRevision();
-            case REVISION -> version.revision();
-            case VERSION -> version.version();
-            case ORDINAL -> version.ordinal();
-            case STAMP -> version.stampMs();
-            case LEASE -> version.lease();
-        };
-        return Long.compare(actual, number.operand());
-    }
-
-    /// Reads no more of a value than the comparison needs.
-    private static int order(Value value, byte[] operand) {
-        try (InputStream bytes = value.open()) {
-            return Arrays.compareUnsigned(bytes.readNBytes(operand.length + 1), operand);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Long.compare(number.field().of(version), number.operand());
     }
 
     private static IllegalStateException undecided(Key key) {

@@ -1,7 +1,6 @@
 package dev.longboat.optimistic;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import dev.longboat.api.internal.Sha256;
 import java.util.Arrays;
 import java.util.function.Predicate;
 
@@ -28,12 +27,6 @@ final class SameBytes implements Predicate<byte[]> {
     }
 
     private static byte[] shortened(byte[] value) {
-        try {
-            return value.length <= KEPT_BYTES_MAX
-                    ? value
-                    : MessageDigest.getInstance("SHA-256").digest(value);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java runtime must have SHA-256", e);
-        }
+        return value.length <= KEPT_BYTES_MAX ? value : Sha256.of(value);
     }
 }

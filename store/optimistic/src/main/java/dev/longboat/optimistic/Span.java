@@ -40,10 +40,6 @@ public record Span(byte[] from, byte[] to) {
         return Arrays.compareUnsigned(from, key) <= 0 && endsAfter(key);
     }
 
-    boolean overlaps(Span other) {
-        return endsAfter(other.from) && other.endsAfter(from);
-    }
-
     /// Returns the part from a key on.
     Span startingAt(byte[] key) {
         return Arrays.compareUnsigned(from, key) < 0 ? new Span(key, to) : this;

@@ -1,6 +1,7 @@
 package dev.longboat.rows;
 
 import dev.longboat.api.Transaction;
+import dev.longboat.table.Varint;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,6 @@
 package dev.longboat.rows;
 
+import dev.longboat.table.Varint;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

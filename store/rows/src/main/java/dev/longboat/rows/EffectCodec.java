@@ -95,7 +95,7 @@ final class EffectCodec {
             EntryCodec.Places places) {
         int kind = source.get();
         byte keyspace = source.get();
-        byte[] storedKey = new byte[1 + available(source, dev.longboat.rows.Varint.take(source))];
+        byte[] storedKey = new byte[1 + available(source, Varint.take(source))];
         storedKey[0] = keyspace;
         source.get(storedKey, 1, storedKey.length - 1);
         byte[] ahead = new byte[Math.min(FIXED_BYTES_MAX, source.remaining())];

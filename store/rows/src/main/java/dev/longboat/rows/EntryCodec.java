@@ -2,6 +2,7 @@ package dev.longboat.rows;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.StoreSettings;
+import dev.longboat.table.Varint;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -157,14 +158,6 @@ public final class EntryCodec {
     /// Returns the most bytes that an effect takes, in its entry and in the frames before it.
     public static long bytesMax(Effect effect) {
         return EffectCodec.bytesMax(effect);
-    }
-
-    /// Encodes an entry that needs no feature.
-    ///
-    /// @param horizon the revision that becomes the horizon; 0 when the entry trims nothing
-    public static void encode(
-            ByteBuffer target, long baseRevision, long commitTime, List<Transacted> transactions, long horizon) {
-        encode(target, baseRevision, commitTime, Extension.NONE, transactions, horizon);
     }
 
     /// Encodes an entry in the lowest version that can hold it.
@@ -384,17 +377,16 @@ public final class EntryCodec {
                     throw new IllegalArgumentException("a transaction with something unknown about it: " + about);
                 }
             }
-            if (payload.get(start + BEHIND_OFFSET) == HORIZON) {
-                sink.trimmed(Varint.take(source));
-            } else if (payload.get(start + BEHIND_OFFSET) == SETTINGS) {
-                sink.configured(SettingsCodec.decode(source));
-            } else if (payload.get(start + BEHIND_OFFSET) == ADVANCE) {
-                source.getLong();
-                sink.advanced(revisionAfter(payload));
-            } else if (payload.get(start + BEHIND_OFFSET) == TRIM_STATE) {
-                sink.trimStateChanged(TrimState.decode(source));
-            } else if (payload.get(start + BEHIND_OFFSET) == NOTE) {
-                source.position(source.limit());
+            switch (payload.get(start + BEHIND_OFFSET)) {
+                case HORIZON -> sink.trimmed(Varint.take(source));
+                case SETTINGS -> sink.configured(SettingsCodec.decode(source));
+                case ADVANCE -> {
+                    source.getLong();
+                    sink.advanced(revisionAfter(payload));
+                }
+                case TRIM_STATE -> sink.trimStateChanged(TrimState.decode(source));
+                case NOTE -> source.position(source.limit());
+                default -> {}
             }
         } catch (BufferUnderflowException | ArithmeticException e) {
             throw new IllegalArgumentException("an entry of " + payload.remaining() + " bytes is cut off", e);

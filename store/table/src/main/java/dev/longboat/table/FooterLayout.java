@@ -1,5 +1,6 @@
 package dev.longboat.table;
 
+import dev.longboat.disk.Crc32c;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.ForeignFormatException;
@@ -56,7 +57,7 @@ final class FooterLayout {
         IndexLayout.putSpan(bytes, ROOT_OFFSET, footer.root());
         IndexLayout.putSpan(bytes, FACTS_OFFSET, footer.facts());
         Layouts.INT.set(bytes, LEVELS_OFFSET, footer.levels());
-        Layouts.INT.set(bytes, CRC_OFFSET, HeaderLayout.crc32c(bytes, CRC_OFFSET));
+        Layouts.INT.set(bytes, CRC_OFFSET, Crc32c.of(bytes, CRC_OFFSET));
         return bytes;
     }
 
@@ -68,7 +69,7 @@ final class FooterLayout {
     static Footer decode(byte[] bytes, long fileBytes, TableIdentity wanted)
             throws DamagedFileException, ForeignFormatException {
         long offset = fileBytes - BYTES;
-        if (!HeaderLayout.startsWith(bytes, MAGIC) || crc32c(bytes) != HeaderLayout.crc32c(bytes, CRC_OFFSET)) {
+        if (!HeaderLayout.startsWith(bytes, MAGIC) || crc32c(bytes) != Crc32c.of(bytes, CRC_OFFSET)) {
             throw new DamagedFileException(
                     wanted.file(), offset, "no footer that holds: the file is damaged or was cut");
         }

@@ -1,11 +1,11 @@
 package dev.longboat.table;
 
+import dev.longboat.disk.Crc32c;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.ForeignFormatException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.UUID;
-import java.util.zip.CRC32C;
 
 /// The first bytes of a table. Little-endian. The header has this form in every format version.
 ///
@@ -33,13 +33,13 @@ final class HeaderLayout {
     static byte[] encode(TableIdentity identity) {
         byte[] header = new byte[BYTES];
         putIdentity(header, MAGIC, identity);
-        Layouts.INT.set(header, CRC_OFFSET, crc32c(header, CRC_OFFSET));
+        Layouts.INT.set(header, CRC_OFFSET, Crc32c.of(header, CRC_OFFSET));
         return header;
     }
 
     /// Checks that a file is the expected table, and refuses it otherwise.
     static void check(byte[] header, TableIdentity wanted) throws DamagedFileException, ForeignFormatException {
-        boolean whole = Layouts.intAt(header, CRC_OFFSET) == crc32c(header, CRC_OFFSET);
+        boolean whole = Layouts.intAt(header, CRC_OFFSET) == Crc32c.of(header, CRC_OFFSET);
         if (!whole && startsWith(header, MAGIC)) {
             throw new DamagedFileException(wanted.file(), 0, "the header's checksum does not hold");
         }
@@ -84,11 +84,5 @@ final class HeaderLayout {
 
     static boolean startsWith(byte[] bytes, byte[] magic) {
         return Arrays.equals(bytes, 0, magic.length, magic, 0, magic.length);
-    }
-
-    static int crc32c(byte[] bytes, int length) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes, 0, length);
-        return (int) crc.getValue();
     }
 }

@@ -77,16 +77,6 @@ public interface RowCursor extends AutoCloseable {
         }
     }
 
-    /// Does the same as [#seekAtMost], with a bound on the ordinal alone.
-    default void seekOrdinalAtMost(byte[] key, long ordinal) throws IOException {
-        seekAtMost(key, Long.MAX_VALUE, ordinal, Long.MAX_VALUE);
-    }
-
-    /// Does the same as [#seekAtMost], with a bound on the stamp alone.
-    default void seekStampAtMost(byte[] key, long stamp) throws IOException {
-        seekAtMost(key, Long.MAX_VALUE, Long.MAX_VALUE, stamp);
-    }
-
     @Override
     void close();
 }

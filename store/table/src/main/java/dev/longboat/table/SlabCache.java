@@ -513,6 +513,7 @@ public final class SlabCache implements Closeable {
     }
 
     @GuardedBy("slabs")
+    @SuppressWarnings("MustBeClosedChecker") // The cache closes its arena.
     private MemorySegment allocatePage() {
         Arena arena = cacheArena.orElseGet(Arena::ofShared);
         cacheArena = Optional.of(arena);

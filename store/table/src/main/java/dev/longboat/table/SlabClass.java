@@ -24,10 +24,6 @@ final class SlabClass {
         return pageCount;
     }
 
-    int page(int index) {
-        return pages[index];
-    }
-
     /// Takes a free slot and returns its handle, or [SlabStripe#NONE] when there is none.
     int takeFree() {
         return freeCount == 0 ? SlabStripe.NONE : free[--freeCount];

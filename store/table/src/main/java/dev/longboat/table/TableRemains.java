@@ -1,5 +1,6 @@
 package dev.longboat.table;
 
+import dev.longboat.disk.Crc32c;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
@@ -65,7 +66,7 @@ public final class TableRemains {
         try (DiskFile file = disk.openToRead(Table.nameOf(id))) {
             file.readFully(ByteBuffer.wrap(header, 0, (int) Math.min(header.length, file.size())), 0);
         }
-        return Layouts.intAt(header, HeaderLayout.CRC_OFFSET) == HeaderLayout.crc32c(header, HeaderLayout.CRC_OFFSET)
+        return Layouts.intAt(header, HeaderLayout.CRC_OFFSET) == Crc32c.of(header, HeaderLayout.CRC_OFFSET)
                 ? Optional.of(Layouts.uuidAt(header, HeaderLayout.STORE_OFFSET))
                 : Optional.empty();
     }

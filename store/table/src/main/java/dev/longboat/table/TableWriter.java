@@ -209,11 +209,6 @@ public final class TableWriter implements Closeable {
         return output.written();
     }
 
-    /// The number of rows so far.
-    public long rows() {
-        return rows;
-    }
-
     /// Writes what is left and makes the file durable (T5). The caller must sync its name. A table
     /// without rows is valid.
     public TableSummary finish() throws IOException {

@@ -77,11 +77,11 @@ final class CursorModel {
             expected = model.lowerEntry(new Rows.Place(key, revision));
         } else if (kind < 96) {
             step = "seekOrdinalAtMost " + place;
-            cursor.seekOrdinalAtMost(key, ordinal);
+            cursor.seekAtMost(key, Long.MAX_VALUE, ordinal, Long.MAX_VALUE);
             expected = Rows.atMost(model, key, Long.MAX_VALUE, ordinal, Long.MAX_VALUE);
         } else if (kind < 98) {
             step = "seekStampAtMost " + place;
-            cursor.seekStampAtMost(key, stamp);
+            cursor.seekAtMost(key, Long.MAX_VALUE, Long.MAX_VALUE, stamp);
             expected = Rows.atMost(model, key, Long.MAX_VALUE, Long.MAX_VALUE, stamp);
         } else {
             step = "seekAtMost " + place;

@@ -3,6 +3,7 @@ package dev.longboat.table;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longboat.disk.Crc32c;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
@@ -249,7 +250,7 @@ final class TableDamageTest {
 
         byte[] newer = sound.clone();
         Layouts.INT.set(newer, HeaderLayout.VERSION_OFFSET, 2);
-        Layouts.INT.set(newer, HeaderLayout.CRC_OFFSET, HeaderLayout.crc32c(newer, HeaderLayout.CRC_OFFSET));
+        Layouts.INT.set(newer, HeaderLayout.CRC_OFFSET, Crc32c.of(newer, HeaderLayout.CRC_OFFSET));
         replace(newer);
         assertThatThrownBy(this::open)
                 .isInstanceOf(ForeignFormatException.class)
@@ -257,7 +258,7 @@ final class TableDamageTest {
 
         byte[] featured = sound.clone();
         Layouts.INT.set(featured, HeaderLayout.FEATURES_OFFSET, 5);
-        Layouts.INT.set(featured, HeaderLayout.CRC_OFFSET, HeaderLayout.crc32c(featured, HeaderLayout.CRC_OFFSET));
+        Layouts.INT.set(featured, HeaderLayout.CRC_OFFSET, Crc32c.of(featured, HeaderLayout.CRC_OFFSET));
         replace(featured);
         assertThatThrownBy(this::open)
                 .isInstanceOf(ForeignFormatException.class)
@@ -275,7 +276,7 @@ final class TableDamageTest {
         int footer = newer.length - FooterLayout.BYTES;
         IndexLayout.putSpan(newer, footer + FooterLayout.RANGE_TOMBSTONES_OFFSET, new Span(64, 100, 5));
         byte[] last = Arrays.copyOfRange(newer, footer, newer.length);
-        Layouts.INT.set(newer, footer + FooterLayout.CRC_OFFSET, HeaderLayout.crc32c(last, FooterLayout.CRC_OFFSET));
+        Layouts.INT.set(newer, footer + FooterLayout.CRC_OFFSET, Crc32c.of(last, FooterLayout.CRC_OFFSET));
         replace(newer);
         assertThatThrownBy(this::open)
                 .isInstanceOf(ForeignFormatException.class)

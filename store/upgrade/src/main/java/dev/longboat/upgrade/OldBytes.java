@@ -1,14 +1,15 @@
 package dev.longboat.upgrade;
 
+import dev.longboat.disk.Crc32c;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
+import dev.longboat.table.Varint;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.UUID;
-import java.util.zip.CRC32C;
 
 /// Reads what all files of the older format are made of. Immutable; holds no state.
 final class OldBytes {
@@ -33,19 +34,10 @@ final class OldBytes {
         return bytes.flip();
     }
 
-    /// Returns the CRC32C of the remaining bytes of all parts, whose positions do not change.
-    static int checksum(ByteBuffer... parts) {
-        CRC32C crc = new CRC32C();
-        for (ByteBuffer part : parts) {
-            crc.update(part.duplicate());
-        }
-        return (int) crc.getValue();
-    }
-
     /// Whether the last four bytes of a block are the CRC32C of those before.
     static boolean endsInChecksum(ByteBuffer block) {
         int end = block.limit() - Integer.BYTES;
-        return block.getInt(end) == checksum(block.slice(0, end));
+        return block.getInt(end) == Crc32c.of(block.slice(0, end));
     }
 
     /// Returns the id of a store in the order in which it is printed.
@@ -56,21 +48,9 @@ final class OldBytes {
                 .flip();
     }
 
-    static long varint(ByteBuffer source) {
-        long value = 0;
-        for (int shift = 0; shift < Long.SIZE; shift += 7) {
-            byte next = source.get();
-            value |= (next & 0x7fL) << shift;
-            if (next >= 0) {
-                return value;
-            }
-        }
-        throw new BufferUnderflowException();
-    }
-
     /// Returns the bytes that follow their length, a varint, and moves the source past them.
     static ByteBuffer counted(ByteBuffer source) {
-        long length = varint(source);
+        long length = Varint.take(source);
         if (length < 0 || length > source.remaining()) {
             throw new BufferUnderflowException();
         }

@@ -8,6 +8,7 @@ import dev.longboat.rows.Change;
 import dev.longboat.rows.Effect;
 import dev.longboat.rows.Moment;
 import dev.longboat.rows.Stored;
+import dev.longboat.table.Varint;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -129,6 +130,6 @@ final class OldEntry {
     }
 
     private long varint() {
-        return OldBytes.varint(source);
+        return Varint.take(source);
     }
 }

@@ -1,6 +1,7 @@
 package dev.longboat.upgrade;
 
 import dev.longboat.api.StoreSettings;
+import dev.longboat.disk.Crc32c;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.ForeignFormatException;
 import dev.longboat.journal.ChainedSegment;
@@ -57,7 +58,7 @@ final class OldManifest {
     }
 
     private boolean isOlderFormat() {
-        int crc = OldBytes.checksum(bytes.slice(0, CRC_OFFSET), bytes.slice(STORE_OFFSET, HEAD_BYTES - STORE_OFFSET));
+        int crc = Crc32c.of(bytes.slice(0, CRC_OFFSET), bytes.slice(STORE_OFFSET, HEAD_BYTES - STORE_OFFSET));
         if (crc != bytes.getInt(CRC_OFFSET) || version < 1 || version > VERSION_MAX) {
             return false;
         }
@@ -143,7 +144,7 @@ final class OldManifest {
         if (length <= 0 || length > room || bytes.getLong(at + 2 * Integer.BYTES) != sequence) {
             return Optional.empty();
         }
-        int crc = OldBytes.checksum(
+        int crc = Crc32c.of(
                 ByteBuffer.allocate(Long.BYTES).putLong(0, number()),
                 bytes.slice(at + Integer.BYTES, RECORD_HEAD_BYTES - Integer.BYTES + length));
         return crc == bytes.getInt(at)

@@ -1,6 +1,7 @@
 package dev.longboat.upgrade;
 
 import dev.longboat.disk.AlignedBuffers;
+import dev.longboat.disk.Crc32c;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
@@ -100,7 +101,7 @@ final class OldSegment implements Closeable {
                 break;
             }
             ByteBuffer payload = OldBytes.read(file, at + HEAD_BYTES, head.payloadBytes());
-            if (OldBytes.checksum(payload) != head.bytes().getInt(Head.PAYLOAD_CRC_OFFSET)) {
+            if (Crc32c.of(payload) != head.bytes().getInt(Head.PAYLOAD_CRC_OFFSET)) {
                 break;
             }
             if (head.bytes().get(Head.TYPE_OFFSET) == Head.ENTRY) {
@@ -146,7 +147,7 @@ final class OldSegment implements Closeable {
         return bytes.getInt(Head.SEGMENT_OFFSET) == segment.id()
                 && bytes.getInt(Head.GENERATION_OFFSET) == segment.generation()
                 && bytes.getInt(Head.OWN_OFFSET_OFFSET) == at
-                && bytes.getInt(0) == OldBytes.checksum(store, bytes.slice(Integer.BYTES, HEAD_BYTES - Integer.BYTES));
+                && bytes.getInt(0) == Crc32c.of(store, bytes.slice(Integer.BYTES, HEAD_BYTES - Integer.BYTES));
     }
 
     private void checkHeader() throws IOException {

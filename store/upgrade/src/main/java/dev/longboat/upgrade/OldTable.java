@@ -1,11 +1,13 @@
 package dev.longboat.upgrade;
 
+import dev.longboat.disk.Crc32c;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
 import dev.longboat.manifest.ManifestState;
 import dev.longboat.rows.RowCodec;
 import dev.longboat.table.Table;
+import dev.longboat.table.Varint;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -98,7 +100,7 @@ final class OldTable implements SortedRows {
         ByteBuffer section = OldBytes.read(file, offset, spans.getInt(at + Long.BYTES));
         ByteBuffer place = ByteBuffer.allocate(2 * Long.BYTES).order(ByteOrder.LITTLE_ENDIAN);
         place.putLong(entry.id()).putLong(offset).flip();
-        if (OldBytes.checksum(OldBytes.of(store), place, section) != spans.getInt(at + Long.BYTES + Integer.BYTES)) {
+        if (Crc32c.of(OldBytes.of(store), place, section) != spans.getInt(at + Long.BYTES + Integer.BYTES)) {
             throw new DamagedFileException(name(), offset, section.limit() + " bytes do not match their checksum");
         }
         return section;
@@ -110,16 +112,11 @@ final class OldTable implements SortedRows {
         List<Row> rows = new ArrayList<>();
         byte[] key = {};
         while (block.hasRemaining()) {
-            int shared = (int) OldBytes.varint(block);
+            int shared = (int) Varint.take(block);
             ByteBuffer unshared = OldBytes.counted(block);
             key = Arrays.copyOf(key, shared + unshared.remaining());
             unshared.get(key, shared, unshared.remaining());
-            rows.add(new Row(
-                    key,
-                    OldBytes.varint(block),
-                    OldBytes.varint(block),
-                    OldBytes.varint(block),
-                    OldBytes.counted(block)));
+            rows.add(new Row(key, Varint.take(block), Varint.take(block), Varint.take(block), OldBytes.counted(block)));
         }
         return rows;
     }

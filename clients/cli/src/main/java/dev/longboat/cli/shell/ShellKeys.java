@@ -1,6 +1,7 @@
 package dev.longboat.cli.shell;
 
 import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
 import dev.longboat.api.RangeCursor;
 import dev.longboat.api.RangeQuery;
 import dev.longboat.cli.contexts.Target;
@@ -8,6 +9,7 @@ import dev.longboat.client.ClientOptions;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
 import dev.longboat.client.Spreading;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +36,9 @@ final class ShellKeys implements AutoCloseable {
     /// server does not answer in time.
     List<String> startingWith(String prefix) {
         List<String> keys = new ArrayList<>();
-        RangeQuery query = RangeQuery.prefix(prefix).withoutValues().limit(KEYS_MAX);
+        RangeQuery query = RangeQuery.of(KeyRange.prefix(prefix.getBytes(StandardCharsets.UTF_8)))
+                .withoutValues()
+                .limit(KEYS_MAX);
         try (RangeCursor pairs = client.range(query)) {
             while (pairs.hasNext()) {
                 Key key = pairs.next().key();

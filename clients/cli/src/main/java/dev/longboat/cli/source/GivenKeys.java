@@ -1,6 +1,5 @@
 package dev.longboat.cli.source;
 
-import com.google.protobuf.ByteString;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import java.util.Arrays;
@@ -15,14 +14,6 @@ public final class GivenKeys {
         byte[] stored = Arrays.copyOf(KeyRange.all().storedFrom(), bytes.length + 1);
         System.arraycopy(bytes, 0, stored, 1, bytes.length);
         return Key.ofStored(stored);
-    }
-
-    public static Key key(ByteString wire) {
-        return key(wire.toByteArray());
-    }
-
-    public static ByteString wire(Key key) {
-        return ByteString.copyFrom(key.bytes());
     }
 
     /// Returns a range that has no end if `to` is empty.

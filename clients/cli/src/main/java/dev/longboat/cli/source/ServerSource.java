@@ -7,6 +7,7 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.api.PrefixHorizon;
+import dev.longboat.api.RangeCursor;
 import dev.longboat.api.RangeQuery;
 import dev.longboat.api.Value;
 import dev.longboat.api.View;
@@ -20,6 +21,7 @@ import dev.longboat.concurrent.JobQueue;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -50,6 +52,14 @@ public record ServerSource(LongboatClient client) implements KeySource {
     @Override
     public long count(RangeQuery query) {
         return client.count(query);
+    }
+
+    /// Reads the keys of a query, which should be few, and returns the revision of that read.
+    public long revisionOf(RangeQuery query) {
+        try (RangeCursor keys = client.range(query.withoutValues())) {
+            keys.forEachRemaining(_ -> {});
+            return keys.revision();
+        }
     }
 
     /// Also loads a value that is too long for one answer.
@@ -88,7 +98,7 @@ public record ServerSource(LongboatClient client) implements KeySource {
     }
 
     /// Asks for all keys before it waits for the first.
-    private List<KeyValue> getEach(Set<Key> keys, View view) {
+    public List<KeyValue> getEach(Collection<Key> keys, View view) {
         var reads = keys.stream().map(key -> client.async().get(key, view)).toList();
         try {
             return reads.stream().flatMap(read -> read.join().stream()).toList();

@@ -9,6 +9,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import dev.longboat.calls.Failure;
+import dev.longboat.calls.Limits;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.proto.v1.ErrorReason;
 import io.grpc.KnownLength;
@@ -39,6 +40,16 @@ public final class ReceivedMarshaller<T> implements MethodDescriptor.Marshaller<
         this.decoder = decoder;
         this.bytesMax = bytesMax;
         this.size = size;
+    }
+
+    /// Returns the marshaller of a request that is no longer than [Limits#REQUEST_BYTES_MAX].
+    public static <M extends Message> ReceivedMarshaller<M> received(Parser<M> parser) {
+        return new ReceivedMarshaller<>(Decoder.of(parser), Limits.REQUEST_BYTES_MAX);
+    }
+
+    /// Returns the marshaller of a request that is no longer than [Limits#INBOUND_BYTES_MAX].
+    public static <M extends Message> ReceivedMarshaller<M> inbound(Parser<M> parser) {
+        return new ReceivedMarshaller<>(Decoder.of(parser), Limits.INBOUND_BYTES_MAX);
     }
 
     /// Returns this marshaller for a generated method, which tells what fields its requests have.

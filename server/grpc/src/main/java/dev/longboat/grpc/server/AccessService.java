@@ -1,7 +1,7 @@
 package dev.longboat.grpc.server;
 
-import com.google.protobuf.Message;
-import com.google.protobuf.Parser;
+import static dev.longboat.grpc.method.ReceivedMarshaller.received;
+
 import dev.longboat.access.Access;
 import dev.longboat.access.Authorization;
 import dev.longboat.access.CreatedToken;
@@ -9,12 +9,10 @@ import dev.longboat.access.Identity;
 import dev.longboat.access.Origin;
 import dev.longboat.access.Principal;
 import dev.longboat.calls.CallResources;
-import dev.longboat.calls.Limits;
 import dev.longboat.calls.Numbers;
 import dev.longboat.calls.Reply;
 import dev.longboat.grpc.method.AccessMethods;
 import dev.longboat.grpc.method.LoginMethod;
-import dev.longboat.grpc.method.ReceivedMarshaller;
 import dev.longboat.grpc.method.ServiceAssembly;
 import dev.longboat.grpc.method.UnaryMethod;
 import dev.longboat.proto.v1.AccessGrpc;
@@ -250,10 +248,6 @@ public final class AccessService implements BindableService {
                         .map(AccessMessages::message)
                         .toList())
                 .build();
-    }
-
-    private static <M extends Message> ReceivedMarshaller<M> received(Parser<M> parser) {
-        return new ReceivedMarshaller<>(ReceivedMarshaller.Decoder.of(parser), Limits.REQUEST_BYTES_MAX);
     }
 
     private LoginResponse login(LoginRequest request, Origin from, Optional<Authorization> before) {

@@ -1,12 +1,11 @@
 package dev.longboat.grpc.server;
 
-import com.google.protobuf.Message;
-import com.google.protobuf.Parser;
+import static dev.longboat.grpc.method.ReceivedMarshaller.received;
+
 import dev.longboat.access.GuardedStore;
 import dev.longboat.api.internal.ScrubStatus;
 import dev.longboat.calls.CallResources;
 import dev.longboat.calls.Failure;
-import dev.longboat.calls.Limits;
 import dev.longboat.calls.Numbers;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.calls.Reply;
@@ -14,7 +13,6 @@ import dev.longboat.calls.Responder;
 import dev.longboat.calls.Writing;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.internal.core.Scrub;
-import dev.longboat.grpc.method.ReceivedMarshaller;
 import dev.longboat.grpc.method.ServiceAssembly;
 import dev.longboat.grpc.method.StreamedMethod;
 import dev.longboat.grpc.method.UnaryMethod;
@@ -161,9 +159,5 @@ public final class AdminService implements BindableService {
                 .setKeys(finding.keys())
                 .setFoundMs(finding.foundMillis())
                 .build();
-    }
-
-    private static <M extends Message> ReceivedMarshaller<M> received(Parser<M> parser) {
-        return new ReceivedMarshaller<>(ReceivedMarshaller.Decoder.of(parser), Limits.REQUEST_BYTES_MAX);
     }
 }

@@ -1,5 +1,7 @@
 package dev.longboat.grpc.server;
 
+import static dev.longboat.grpc.method.ReceivedMarshaller.received;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.BytesValue;
 import dev.longboat.calls.CallResources;
@@ -25,11 +27,11 @@ public record AdviceService(CallResources resources, Supplier<List<RuleWait>> wa
         return new ServiceAssembly(AdviceGrpc.getServiceDescriptor())
                 .method(
                         AdviceGrpc.getConditionsMethod(),
-                        SitesService.received(ListConditionsRequest.parser()),
+                        received(ListConditionsRequest.parser()),
                         UnaryMethod.forObservers(resources, (_, responder) -> conditions(responder)))
                 .method(
                         AdviceGrpc.getWaitingRulesMethod(),
-                        SitesService.received(BytesValue.parser()),
+                        received(BytesValue.parser()),
                         UnaryMethod.forObservers(resources, (_, responder) -> waitingRules(responder)))
                 .build();
     }

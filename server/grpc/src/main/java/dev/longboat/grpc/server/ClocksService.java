@@ -1,5 +1,7 @@
 package dev.longboat.grpc.server;
 
+import static dev.longboat.grpc.method.ReceivedMarshaller.received;
+
 import dev.longboat.access.GuardedStore;
 import dev.longboat.calls.CallResources;
 import dev.longboat.calls.OneByOne;
@@ -30,7 +32,7 @@ public final class ClocksService implements BindableService {
         return new ServiceAssembly(ClocksGrpc.getServiceDescriptor())
                 .method(
                         ClocksGrpc.getReadClockMethod(),
-                        SitesService.received(ReadClockRequest.parser()),
+                        received(ReadClockRequest.parser()),
                         new UnaryMethod<>(
                                 resources,
                                 (_, responder) -> resources
@@ -45,7 +47,7 @@ public final class ClocksService implements BindableService {
                                                                 .ahead())))))
                 .method(
                         ClocksGrpc.getCorrectClockMethod(),
-                        SitesService.received(CorrectClockRequest.parser()),
+                        received(CorrectClockRequest.parser()),
                         new UnaryMethod<>(
                                 resources,
                                 (_, responder) -> turns.write(

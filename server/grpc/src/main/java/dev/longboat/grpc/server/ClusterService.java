@@ -1,13 +1,12 @@
 package dev.longboat.grpc.server;
 
-import com.google.protobuf.Message;
-import com.google.protobuf.Parser;
+import static dev.longboat.grpc.method.ReceivedMarshaller.received;
+
 import dev.longboat.access.GuardedStore;
 import dev.longboat.access.Right;
 import dev.longboat.calls.CallResources;
 import dev.longboat.calls.ClusterChanges;
 import dev.longboat.calls.Failure;
-import dev.longboat.calls.Limits;
 import dev.longboat.calls.Reading;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.calls.Reply;
@@ -15,7 +14,6 @@ import dev.longboat.calls.Responder;
 import dev.longboat.calls.Vacuums;
 import dev.longboat.calls.Writing;
 import dev.longboat.engine.StoreSpace;
-import dev.longboat.grpc.method.ReceivedMarshaller;
 import dev.longboat.grpc.method.ServiceAssembly;
 import dev.longboat.grpc.method.UnaryMethod;
 import dev.longboat.proto.v1.ClusterChange;
@@ -141,9 +139,5 @@ public final class ClusterService implements BindableService {
                 report -> responder.answer(Reply.of(ListConditionsResponse.newBuilder()
                         .addAllConditions(report.troubles())
                         .build())));
-    }
-
-    private static <M extends Message> ReceivedMarshaller<M> received(Parser<M> parser) {
-        return new ReceivedMarshaller<>(ReceivedMarshaller.Decoder.of(parser), Limits.REQUEST_BYTES_MAX);
     }
 }

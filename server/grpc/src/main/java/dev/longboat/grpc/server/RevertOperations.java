@@ -8,10 +8,12 @@ import dev.longboat.api.CorruptionException;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Revert;
+import dev.longboat.api.RevertPreview;
 import dev.longboat.api.Reverted;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.Revisions;
 import dev.longboat.api.Undo;
+import dev.longboat.api.UndoPreview;
 import dev.longboat.api.Undone;
 import dev.longboat.api.internal.UndoBatch;
 import dev.longboat.calls.CallResources;
@@ -34,8 +36,7 @@ import dev.longboat.proto.v1.UndoBatchRequest;
 import dev.longboat.proto.v1.UndoBatchResponse;
 import dev.longboat.proto.v1.UndoRequest;
 import dev.longboat.proto.v1.UndoResponse;
-import dev.longboat.survey.Preview;
-import dev.longboat.survey.UndoPreview;
+import dev.longboat.survey.Previews;
 import java.time.Instant;
 import java.util.List;
 
@@ -67,7 +68,7 @@ final class RevertOperations {
     private static void foresee(RevertRequest request, Responder responder) {
         int limit = (int) Math.min(Numbers.notNegative("items_limit", request.getItemsLimit()), ITEMS_MAX);
         Revert revert = wish(request, responder.store());
-        Preview preview = Preview.of(responder.store(), revert, limit);
+        RevertPreview preview = Previews.ofRevert(responder.store(), revert, limit);
         RevertResponse.Builder response = response(preview.counts(), revert);
         PageBudget budget = new PageBudget(response.build().getSerializedSize());
         preview.items().stream()
@@ -151,7 +152,7 @@ final class RevertOperations {
                 .addAllUnknownKeys(Keys.bytes(reverted.unknownKeys()));
     }
 
-    private static RevertItem message(Preview.Item item) {
+    private static RevertItem message(RevertPreview.Item item) {
         RevertItem.Builder message = RevertItem.newBuilder();
         item.now().ifPresent(pair -> message.setNow(message(pair)));
         item.after().ifPresent(pair -> message.setAfter(message(pair)));
@@ -196,7 +197,7 @@ final class RevertOperations {
 
     private static void foreseeUndo(UndoBatchRequest request, Responder responder) {
         int limit = (int) Math.min(Numbers.notNegative("items_limit", request.getItemsLimit()), ITEMS_MAX);
-        UndoPreview preview = UndoPreview.of(responder.store(), undoOf(request), limit);
+        UndoPreview preview = Previews.ofUndo(responder.store(), undoOf(request), limit);
         UndoBatchResponse.Builder response = UndoBatchResponse.newBuilder().setUndone(undoResponse(preview.counts()));
         PageBudget budget = new PageBudget(response.build().getSerializedSize());
         preview.items().stream()

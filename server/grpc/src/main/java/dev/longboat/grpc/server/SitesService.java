@@ -1,8 +1,9 @@
 package dev.longboat.grpc.server;
 
+import static dev.longboat.grpc.method.ReceivedMarshaller.received;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import com.google.protobuf.Parser;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.access.KeyOrigin;
 import dev.longboat.access.Principal;
@@ -13,12 +14,10 @@ import dev.longboat.api.internal.Conflict;
 import dev.longboat.calls.CallResources;
 import dev.longboat.calls.ConflictResolution;
 import dev.longboat.calls.Keys;
-import dev.longboat.calls.Limits;
 import dev.longboat.calls.Numbers;
 import dev.longboat.calls.OneByOne;
 import dev.longboat.calls.ReaderPool;
 import dev.longboat.calls.Reply;
-import dev.longboat.grpc.method.ReceivedMarshaller;
 import dev.longboat.grpc.method.ServiceAssembly;
 import dev.longboat.grpc.method.UnaryMethod;
 import dev.longboat.proto.v1.BringBackRequest;
@@ -190,9 +189,5 @@ public final class SitesService implements BindableService {
         } catch (CorruptionException _) { // It would hide all other conflicts.
             return ByteString.EMPTY;
         }
-    }
-
-    static <M extends Message> ReceivedMarshaller<M> received(Parser<M> parser) {
-        return new ReceivedMarshaller<>(ReceivedMarshaller.Decoder.of(parser), Limits.REQUEST_BYTES_MAX);
     }
 }

@@ -23,7 +23,7 @@ import java.util.OptionalInt;
 /// @param memoryBytes the memory for the store's caches and memtables
 /// @param retention what the store keeps of the past; empty to leave that as it is
 /// @param trim what the store forgets besides that
-/// @param compression how new values are compressed, or `none`; empty to leave that as it is
+/// @param compression how new values are compressed, or "none"; empty to leave that as it is
 /// @param ballastBytes the disk space held in reserve; -1 for what suits the disk
 /// @param quotaBytes how many bytes the store's files may take; 0 for no limit
 /// @param leasesMax how many leases there may be; empty to leave that as it is

@@ -7,7 +7,6 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
-import dev.longboat.console.LiveCopies;
 import dev.longboat.engine.Snapshot;
 import dev.longboat.engine.Store;
 import dev.longboat.etcdproto.internal.copy.Checkpoint;
@@ -34,10 +33,9 @@ final class CopyProtection implements WriteFilter.Rule {
         this.store = store;
         this.prefix = ByteString.copyFromUtf8(config.prefix());
         CopiedKeys keys = new CopiedKeys(prefix);
-        this.checkpoint = EngineStore.key(keys.checkpoint());
-        this.lock = EngineStore.key(keys.lock());
-        this.guarded = Stream.concat(
-                        LiveCopies.ranges(keys, KeyRange.all()).stream(), Stream.of(KeyRange.only(checkpoint)))
+        this.checkpoint = Key.of(keys.checkpoint().toByteArray());
+        this.lock = Key.of(keys.lock().toByteArray());
+        this.guarded = Stream.concat(keys.within(KeyRange.all()).stream(), Stream.of(KeyRange.only(checkpoint)))
                 .toList();
         this.why = "this would change the live copy of etcd and end its recording, so --follow-protect refuses it."
                 + " Write to etcd instead; undo and revert do so with --in-etcd"

@@ -8,11 +8,9 @@ import dev.longboat.api.View;
 import dev.longboat.api.WatchQuery;
 import dev.longboat.api.internal.PinnedBatch;
 import dev.longboat.calls.CallResources;
-import dev.longboat.calls.Limits;
 import dev.longboat.calls.OneByOne;
 import dev.longboat.calls.ReaderPool;
 import dev.longboat.calls.Reply;
-import dev.longboat.console.LiveCopies;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.internal.core.StoreWatch;
 import dev.longboat.etcdproto.internal.copy.Checkpoint;
@@ -55,8 +53,7 @@ public final class RecordingService implements BindableService {
         return new ServiceAssembly(LiveCopyGrpc.getServiceDescriptor())
                 .method(
                         LiveCopyGrpc.getRecordingMethod(),
-                        new ReceivedMarshaller<>(
-                                ReceivedMarshaller.Decoder.of(BytesValue.parser()), Limits.REQUEST_BYTES_MAX),
+                        ReceivedMarshaller.received(BytesValue.parser()),
                         new UnaryMethod<>(resources, (_, responder) -> {
                             responder.store().requireAnyRight();
                             turns.read(
@@ -97,15 +94,14 @@ public final class RecordingService implements BindableService {
     /// revision, which every copy moves far ahead. Keys without a lock are what a switch leaves.
     private boolean hadBegun(CopiedKeys keys, CopyStatus status) {
         boolean waits = status.trouble().isPresent() && !status.isStopped();
-        boolean isSwitched =
-                status.lock().isEmpty() && copies.hasLocalKey(KeyRange.all(), LiveCopies.ranges(keys, KeyRange.all()));
+        boolean isSwitched = status.lock().isEmpty() && copies.hasLocalKey(KeyRange.all(), keys.within(KeyRange.all()));
         return status.stored().isPresent() || (!waits && !isSwitched && store.revision() >= Sides.REVISIONS_AHEAD_MIN);
     }
 
     /// Whether a revision after this one has changed a copied key without putting the checkpoint.
     private boolean hasForeignChange(CopiedKeys keys, long checked) {
         long newest = store.revision();
-        for (KeyRange range : LiveCopies.ranges(keys, KeyRange.all())) {
+        for (KeyRange range : keys.within(KeyRange.all())) {
             try (StoreWatch watch = store.core().watch(WatchQuery.of(range).from(checked + 1))) {
                 for (long reached = checked; reached < newest; ) {
                     try (PinnedBatch batch = watch.poll()) {
@@ -121,7 +117,7 @@ public final class RecordingService implements BindableService {
     }
 
     private boolean putsCheckpoint(CopiedKeys keys, long revision) {
-        return store.get(EngineStore.key(keys.checkpoint()), View.at(revision))
+        return store.get(copies.key(keys.checkpoint()), View.at(revision))
                 .filter(it -> it.version().revision() == revision)
                 .isPresent();
     }

@@ -7,7 +7,6 @@ import dev.longboat.access.Origin;
 import dev.longboat.access.Principal;
 import dev.longboat.calls.CallResources;
 import dev.longboat.calls.Failure;
-import dev.longboat.calls.Limits;
 import dev.longboat.calls.OneByOne;
 import dev.longboat.calls.ReaderPool;
 import dev.longboat.calls.RefusedException;
@@ -43,8 +42,7 @@ public final class WriteBackService implements BindableService {
 
     @Override
     public ServerServiceDefinition bindService() {
-        ReceivedMarshaller<BytesValue> requests =
-                new ReceivedMarshaller<>(ReceivedMarshaller.Decoder.of(BytesValue.parser()), Limits.REQUEST_BYTES_MAX);
+        ReceivedMarshaller<BytesValue> requests = ReceivedMarshaller.received(BytesValue.parser());
         return new ServiceAssembly(WriteBackGrpc.getServiceDescriptor())
                 .method(
                         WriteBackGrpc.getProbeMethod(),

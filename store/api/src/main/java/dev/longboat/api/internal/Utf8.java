@@ -10,6 +10,8 @@ import java.util.Optional;
 public final class Utf8 {
     private Utf8() {}
 
+    /// Returns the bytes of a text.
+    ///
     /// @throws IllegalArgumentException if the text has half of a surrogate pair
     public static byte[] encode(String text) {
         for (int i = 0; i < text.length(); i++) {
@@ -22,6 +24,11 @@ public final class Utf8 {
             }
         }
         return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /// Returns the text in these bytes; empty if they are not UTF-8.
+    public static Optional<String> decode(byte[] bytes) {
+        return decode(bytes, 0);
     }
 
     /// Returns the text in the bytes from an offset on; empty if they are not UTF-8.

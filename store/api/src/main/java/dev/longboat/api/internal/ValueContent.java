@@ -54,4 +54,14 @@ public final class ValueContent {
         }
         return text.toString();
     }
+
+    /// Compares a value with some bytes, as unsigned bytes. It reads only as much of the value as
+    /// decides, because the value may be very long.
+    public static int compare(Value value, byte[] operand) {
+        try (InputStream in = value.open()) {
+            return Arrays.compareUnsigned(in.readNBytes(operand.length + 1), operand);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
 }

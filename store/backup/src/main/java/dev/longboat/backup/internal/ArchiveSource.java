@@ -1,11 +1,11 @@
 package dev.longboat.backup.internal;
 
+import dev.longboat.api.internal.Sha256;
 import dev.longboat.backup.BackupCatalogue;
 import dev.longboat.backup.HeldFile;
 import dev.longboat.disk.Clock;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +16,7 @@ public final class ArchiveSource implements AutoCloseable {
     private final Image image;
     private final BackupSource parts;
     private final Clock clock;
-    private final MessageDigest hash = sha256();
+    private final MessageDigest hash = Sha256.begin();
     private final List<HeldFile> files = new ArrayList<>();
     private final List<String> damaged = new ArrayList<>();
     private long bytesLeft;
@@ -28,14 +28,6 @@ public final class ArchiveSource implements AutoCloseable {
         this.parts = new BackupSource(image, List.of());
         this.clock = clock;
         this.bytesLeft = image.files().stream().mapToLong(ImageFile::bytes).sum();
-    }
-
-    static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
     }
 
     /// Returns the next bytes; empty after the last. The hash is a piece of its own. May wait for

@@ -8,7 +8,6 @@ import dev.longboat.disk.Disk;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -52,12 +51,6 @@ public final class BackupRepository {
         return new RepositoryUpload(this, objects, number, series, before, clock);
     }
 
-    /// Returns the newest backup of a series that meets a condition.
-    public Optional<BackupCatalogue> newest(String series, Predicate<BackupCatalogue> condition) throws IOException {
-        return newestWhere(index -> index.header().series().equals(series) && condition.test(index.catalogue()))
-                .map(BackupIndex::catalogue);
-    }
-
     /// Returns the newest backup as the read-only disk of a [FinishedBackup].
     ///
     /// @throws BackupException when there is none
@@ -72,19 +65,6 @@ public final class BackupRepository {
         } catch (NoSuchFileException e) {
             throw new BackupException(objects + " has no backup " + number + ", or has it no longer", e);
         }
-    }
-
-    /// Returns the first backup that was taken at a time or after it, because that one reaches back
-    /// furthest; the newest if there is none.
-    public Disk openFirstSince(Instant time) throws IOException {
-        List<Long> numbers = existingNumbers();
-        for (long number : numbers.reversed()) {
-            Optional<BackupIndex> index = readIfWhole(number);
-            if (index.isPresent() && index.get().catalogue().takenMillis() >= time.toEpochMilli()) {
-                return new RepositoryDisk(objects, index.get(), () -> {});
-            }
-        }
-        return open(numbers.getFirst());
     }
 
     private List<Long> existingNumbers() throws IOException {

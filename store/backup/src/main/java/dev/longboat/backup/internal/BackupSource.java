@@ -2,6 +2,7 @@ package dev.longboat.backup.internal;
 
 import dev.longboat.api.internal.ScrubFinding;
 import dev.longboat.backup.HeldFile;
+import dev.longboat.disk.Crc32c;
 import dev.longboat.disk.DataDirectory;
 import dev.longboat.journal.JournalFiles;
 import java.nio.ByteBuffer;
@@ -80,7 +81,7 @@ public final class BackupSource implements AutoCloseable {
     private static HeldFile whole(Image image, ImageFile file) {
         ByteBuffer bytes = ByteBuffer.allocate((int) file.bytes());
         image.read(file, 0, bytes);
-        return new HeldFile(file.name(), file.bytes(), sumOf(bytes.flip()));
+        return new HeldFile(file.name(), file.bytes(), Crc32c.of(bytes.flip()));
     }
 
     /// Returns the next part; empty after the last one. May wait for the disk.
@@ -186,16 +187,10 @@ public final class BackupSource implements AutoCloseable {
         data.flip();
         crc.update(data.duplicate());
         difference = Checksums.shifted(difference, data.remaining());
-        BackupPart.Chunk chunk = new BackupPart.Chunk(offset, data, sumOf(data));
+        BackupPart.Chunk chunk = new BackupPart.Chunk(offset, data, Crc32c.of(data));
         offset += data.remaining();
         sentBytes += data.remaining();
         return chunk;
-    }
-
-    static int sumOf(ByteBuffer data) {
-        CRC32C sum = new CRC32C();
-        sum.update(data.duplicate());
-        return (int) sum.getValue();
     }
 
     private BackupPart end(ImageFile sent) {

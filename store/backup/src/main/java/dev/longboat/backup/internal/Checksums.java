@@ -1,9 +1,5 @@
 package dev.longboat.backup.internal;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
-
 /// The arithmetic of the sums in a backup. Immutable; holds no state.
 public final class Checksums {
     /// The polynomial of CRC32C, its lowest power first.
@@ -33,13 +29,5 @@ public final class Checksums {
             term = (term >>> 1) ^ ((term & 1) * POLYNOMIAL);
         }
         return product;
-    }
-
-    static String sha256(byte[] bytes) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
     }
 }

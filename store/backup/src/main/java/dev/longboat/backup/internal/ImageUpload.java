@@ -1,7 +1,9 @@
 package dev.longboat.backup.internal;
 
+import dev.longboat.api.internal.Sha256;
 import dev.longboat.backup.BackupCatalogue;
 import dev.longboat.backup.HeldFile;
+import dev.longboat.disk.Crc32c;
 import dev.longboat.disk.Disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -15,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.zip.CRC32C;
 
 /// Sends the pieces of one backup from an [Image]. It reads and sends only what the backup before
 /// lacks. Confined to one thread.
@@ -99,9 +100,7 @@ public final class ImageUpload {
             own.add(Piece.inline(Arrays.copyOfRange(bytes, at, Math.min(bytes.length, at + INLINE_BYTES))));
         }
         pieces.put(file.name(), own);
-        CRC32C sum = new CRC32C();
-        sum.update(bytes);
-        return new HeldFile(file.name(), bytes.length, (int) sum.getValue());
+        return new HeldFile(file.name(), bytes.length, Crc32c.of(bytes, bytes.length));
     }
 
     private HeldFile sendFile(ImageFile file) throws IOException {
@@ -144,7 +143,7 @@ public final class ImageUpload {
 
     /// Returns the fingerprint of the segment that begins, or the table that ends, with a block.
     public static String fingerprintOf(byte[] block) {
-        return Checksums.sha256(block).substring(0, FINGERPRINT_CHARS);
+        return Sha256.hexOf(block).substring(0, FINGERPRINT_CHARS);
     }
 
     private boolean wasDamaged(String name) {

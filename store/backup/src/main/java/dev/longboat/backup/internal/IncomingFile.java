@@ -2,6 +2,7 @@ package dev.longboat.backup.internal;
 
 import dev.longboat.api.BackupException;
 import dev.longboat.backup.HeldFile;
+import dev.longboat.disk.Crc32c;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
@@ -89,7 +90,7 @@ final class IncomingFile implements Closeable {
             throw new BackupException("the parts of the backup do not fit: bytes " + chunk.offset() + " +"
                     + data.remaining() + " of " + expected.name() + ", of which " + bytes + " are here");
         }
-        if (BackupSource.sumOf(data) != chunk.crc32c()) {
+        if (Crc32c.of(data) != chunk.crc32c()) {
             throw new DamagedFileException(expected.name(), bytes, "bytes were changed on their way");
         }
         int length = data.remaining();
@@ -107,7 +108,7 @@ final class IncomingFile implements Closeable {
                 ByteBuffer data = ByteBuffer.allocate((int) Math.min(COPY_BYTES, to - bytes));
                 source.readFully(data, bytes);
                 data.flip();
-                append(new BackupPart.Chunk(bytes, data, BackupSource.sumOf(data)));
+                append(new BackupPart.Chunk(bytes, data, Crc32c.of(data)));
             }
         }
     }

@@ -1,5 +1,6 @@
 package dev.longboat.backup.internal;
 
+import dev.longboat.api.internal.Sha256;
 import dev.longboat.disk.DamagedFileException;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -22,7 +23,7 @@ public record Piece(String name, int bytes) {
 
     /// Returns the piece with these bytes that a backup sends.
     public static Piece of(long backup, byte[] bytes) {
-        return new Piece(BackupIndex.digits(backup) + "-" + Checksums.sha256(bytes), bytes.length);
+        return new Piece(BackupIndex.digits(backup) + "-" + Sha256.hexOf(bytes), bytes.length);
     }
 
     static Piece inline(byte[] bytes) {
@@ -50,7 +51,7 @@ public record Piece(String name, int bytes) {
 
     /// Whether these are its bytes.
     public boolean matches(byte[] content) {
-        return content.length == bytes && name.endsWith(Checksums.sha256(content));
+        return content.length == bytes && name.endsWith(Sha256.hexOf(content));
     }
 
     /// Returns its bytes.

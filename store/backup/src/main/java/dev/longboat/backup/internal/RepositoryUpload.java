@@ -4,6 +4,7 @@ import dev.longboat.api.BackupException;
 import dev.longboat.backup.BackupCatalogue;
 import dev.longboat.backup.HeldFile;
 import dev.longboat.disk.Clock;
+import dev.longboat.disk.Crc32c;
 import dev.longboat.disk.DamagedFileException;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -164,7 +165,7 @@ public final class RepositoryUpload {
         ByteBuffer data = chunk.data().slice();
         if (chunk.offset() != writer.offset()
                 || data.limit() > writer.bytesLeft()
-                || BackupSource.sumOf(data) != chunk.crc32c()) {
+                || Crc32c.of(data) != chunk.crc32c()) {
             throw damagedOnTheWay(writer);
         }
         writer.append(

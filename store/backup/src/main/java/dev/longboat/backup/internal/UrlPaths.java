@@ -22,11 +22,8 @@ public final class UrlPaths {
                 : Optional.empty();
     }
 
-    /// Logs the [#fault] of a path. It is not refused, because such a directory works.
-    public static void warnOf(Path path) {
-        fault(path).ifPresent(fault -> System.getLogger("dev.longboat.engine").log(System.Logger.Level.WARNING, fault));
-    }
-
+    /// Checks that a path is no URL.
+    ///
     /// @throws IllegalArgumentException if the path was meant as a URL, such as that of a bucket
     public static void refuse(Path path) {
         fault(path).ifPresent(fault -> {

@@ -82,6 +82,7 @@ final class ChangeIndex implements AutoCloseable {
             count++;
         }
 
+        @SuppressWarnings("MustBeClosedChecker") // The index closes its arena.
         ChangeIndex build() {
             Arena arena = Arena.ofShared();
             try {

@@ -9,8 +9,8 @@ import com.google.protobuf.UnsafeByteOperations;
 import dev.longboat.api.BackupException;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Value;
-import dev.longboat.cli.source.GivenKeys;
 import dev.longboat.etcdproto.KeyValue;
+import dev.longboat.etcdproto.internal.copy.WireKeys;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -175,7 +175,7 @@ final class SnapshotFile {
         }
         int subRevision = (int) ByteBuffer.wrap(entry.key()).getLong(Long.BYTES + 1);
         KeyVersion version = new KeyVersion(
-                GivenKeys.key(pair.getKey()),
+                WireKeys.key(pair.getKey()),
                 revision,
                 subRevision,
                 pair.getCreateRevision(),

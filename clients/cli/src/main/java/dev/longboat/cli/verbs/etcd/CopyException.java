@@ -1,5 +1,6 @@
 package dev.longboat.cli.verbs.etcd;
 
+import dev.longboat.api.InvalidRequestException;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
@@ -32,6 +33,7 @@ final class CopyException extends RuntimeException {
             case EtcdException etcd ->
                 new CopyException(ExitCode.valueOf(etcd.kind().name()), why);
             case LongboatException server -> new CopyException(ExitCode.of(server), why);
+            case InvalidRequestException _ -> refused(why);
             default -> throw failure;
         };
     }

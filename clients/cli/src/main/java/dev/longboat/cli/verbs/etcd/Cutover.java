@@ -1,16 +1,14 @@
 package dev.longboat.cli.verbs.etcd;
 
 import com.google.protobuf.ByteString;
+import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.KeptLease;
 import dev.longboat.api.Lifetime;
 import dev.longboat.api.View;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.ShownText;
-import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
-import dev.longboat.cli.source.GivenKeys;
-import dev.longboat.cli.verbs.options.SourceRecords;
 import dev.longboat.client.LongboatException;
 import dev.longboat.etcdproto.internal.connection.EtcdException;
 import dev.longboat.etcdproto.internal.copy.Checkpoint;
@@ -23,6 +21,7 @@ import dev.longboat.etcdproto.internal.copy.Replay;
 import dev.longboat.etcdproto.internal.copy.Resync;
 import dev.longboat.etcdproto.internal.copy.Sides;
 import dev.longboat.etcdproto.internal.copy.StoredKey;
+import dev.longboat.etcdproto.internal.copy.WireKeys;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
@@ -62,7 +61,7 @@ final class Cutover {
 
     /// Compares both sides as of the checkpoint, so etcd's writers and the follower can go on.
     Facts compare() {
-        View view = View.at(new ServerStore(call.client()).newestRevision(sides.prefix()));
+        View view = View.at(ServerStore.newestRevision(call, sides.prefix()));
         StoredKey stored = stored(view);
         Checkpoint checkpoint = Checkpoint.decode(stored).orElseThrow(() -> CopyGuard.changed(stored.key()));
         if (checkpoint.isFinished()) {
@@ -75,7 +74,7 @@ final class Cutover {
         comparison.differing().findFirst().ifPresent(key -> {
             throw CopyException.refused(Phrase.of(
                     "keys that differ from etcd's: %d, such as '%s'",
-                    comparison.differing().count(), ShownText.of(GivenKeys.key(key))));
+                    comparison.differing().count(), ShownText.of(WireKeys.key(key))));
         });
         return new Facts()
                 .number("source_revision", checkpoint.revision())
@@ -114,9 +113,9 @@ final class Cutover {
             Thread.sleep(QUIET_MIN.minusNanos(System.nanoTime() - begunNanos));
             requireOnlyExpiries(comparison, begun);
             return finish(copy, comparison);
-        } catch (LongboatException e) {
+        } catch (LongboatException | InvalidRequestException e) {
             throw new CopyException(
-                    ExitCode.of(e),
+                    CopyException.of(e).code(),
                     Phrase.of("do not switch yet, but repeat --finish: %s", String.valueOf(e.getMessage())));
         } catch (InterruptedException e) {
             throw EtcdException.interrupted();
@@ -125,8 +124,8 @@ final class Cutover {
 
     private StoredKey stored(View view) {
         return call.client()
-                .get(GivenKeys.key(Checkpoint.key(sides)), view)
-                .map(SourceRecords::stored)
+                .get(WireKeys.key(Checkpoint.key(sides)), view)
+                .map(StoredKey::listed)
                 .orElseThrow(() -> CopyException.refused(
                         Phrase.of("there is no import to finish; run --follow first, with the same --prefix")));
     }
@@ -213,7 +212,7 @@ final class Cutover {
         Set<ByteString> gone = new HashSet<>(before);
         sides.listEtcd(newest, listed -> {
             if (listed.getModRevision() > since) {
-                throw CopyException.refused(refusal.apply(ShownText.of(GivenKeys.key(listed.getKey()))));
+                throw CopyException.refused(refusal.apply(ShownText.of(WireKeys.key(listed.getKey()))));
             }
             gone.remove(listed.getKey());
             leases.keepAlive();
@@ -222,7 +221,7 @@ final class Cutover {
         sides.etcd().leasesOf(List.copyOf(gone), listedAt).forEach((key, lease) -> {
             if (lease == 0
                     || (asked.add(lease) && sides.etcd().timeToLive(lease).isPresent())) {
-                throw CopyException.refused(refusal.apply(ShownText.of(GivenKeys.key(key))));
+                throw CopyException.refused(refusal.apply(ShownText.of(WireKeys.key(key))));
             }
         });
         return List.copyOf(gone);

@@ -9,7 +9,6 @@ import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.output.StatusLine;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
-import dev.longboat.cli.source.GivenKeys;
 import dev.longboat.client.LongboatException;
 import dev.longboat.client.Session;
 import dev.longboat.etcdproto.PutRequest;
@@ -17,6 +16,7 @@ import dev.longboat.etcdproto.internal.connection.EtcdException;
 import dev.longboat.etcdproto.internal.copy.Comparison;
 import dev.longboat.etcdproto.internal.copy.Sides;
 import dev.longboat.etcdproto.internal.copy.StoredKey;
+import dev.longboat.etcdproto.internal.copy.WireKeys;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
@@ -50,7 +50,7 @@ final class EtcdExport {
         this.target = target;
         this.serverLeases = new ServerLeases(call.client());
         this.leases = new CopiedLeases(serverLeases, target);
-        this.revision = new ServerStore(call.client()).newestRevision(sides.prefix());
+        this.revision = ServerStore.newestRevision(call, sides.prefix());
     }
 
     /// Copies, and reports what was done. The exit code says whether clients can switch.
@@ -61,7 +61,7 @@ final class EtcdExport {
                 throw CopyException.refused(Phrase.of(
                         "etcd has keys that differ from the server's, such as '%s'; nothing was changed."
                                 + " Export into an empty etcd",
-                        ShownText.of(GivenKeys.key(entry.key()))));
+                        ShownText.of(WireKeys.key(entry.key()))));
             }
         }
         boolean isRaised = comparison.revision() > revision && isCompactedInEtcd();
@@ -118,7 +118,7 @@ final class EtcdExport {
             while (done < missing.size()) {
                 List<StoredKey> batch = firstBatch(missing.subList(done, missing.size()));
                 put(batch.stream()
-                        .map(version -> session.get(GivenKeys.key(version.key()), View.at(revision)))
+                        .map(version -> session.get(WireKeys.key(version.key()), View.at(revision)))
                         .toList());
                 leases.keepAlive();
                 done += batch.size();
@@ -176,7 +176,7 @@ final class EtcdExport {
                     "the value of '%s' is longer than 8 MiB, which is too long for etcd", ShownText.of(pair.key())));
         }
         return PutRequest.newBuilder()
-                .setKey(GivenKeys.wire(pair.key()))
+                .setKey(WireKeys.wire(pair.key()))
                 .setValue(ByteString.copyFrom(pair.value().bytes()))
                 .setLease(pair.version().lease())
                 .build();

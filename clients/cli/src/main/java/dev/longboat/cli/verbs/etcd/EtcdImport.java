@@ -1,14 +1,15 @@
 package dev.longboat.cli.verbs.etcd;
 
 import com.google.protobuf.ByteString;
+import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.Key;
 import dev.longboat.api.Operation;
+import dev.longboat.api.Value;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.output.StatusLine;
 import dev.longboat.cli.run.Call;
-import dev.longboat.cli.source.GivenKeys;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
 import dev.longboat.client.Session;
@@ -18,6 +19,7 @@ import dev.longboat.etcdproto.internal.copy.Comparison;
 import dev.longboat.etcdproto.internal.copy.EtcdKeys;
 import dev.longboat.etcdproto.internal.copy.Sides;
 import dev.longboat.etcdproto.internal.copy.StoredKey;
+import dev.longboat.etcdproto.internal.copy.WireKeys;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -108,7 +110,7 @@ final class EtcdImport {
     }
 
     private void classify(Comparison comparison, boolean replace) {
-        comparison.onlyAtServer().forEach(version -> differing.add(GivenKeys.key(version.key())));
+        comparison.onlyAtServer().forEach(version -> differing.add(WireKeys.key(version.key())));
         comparison.entries().forEach(entry -> entry.twin().ifPresent(twin -> classify(entry, twin)));
         if (!differing.isEmpty() && !replace) {
             throw CopyException.refused(Phrase.of(
@@ -122,7 +124,7 @@ final class EtcdImport {
     private void classify(Comparison.Entry entry, StoredKey twin) {
         boolean hasSameLease = entry.lease() < 0 ? twin.lease() != 0 : twin.lease() == entry.lease();
         if (!entry.isEqual() || !hasSameLease) {
-            differing.add(GivenKeys.key(twin.key()));
+            differing.add(WireKeys.key(twin.key()));
         } else if (twin.revision() > revision && entry.lease() >= 0) {
             present.add(entry.key());
             presentLeases.add(entry.lease());
@@ -149,7 +151,7 @@ final class EtcdImport {
             copyLeasesWithoutKeys();
             leases.renewAll();
             return compact();
-        } catch (LongboatException | EtcdException e) {
+        } catch (LongboatException | InvalidRequestException | EtcdException e) {
             throw stopped(CopyException.of(e), missing.size());
         }
     }
@@ -194,7 +196,9 @@ final class EtcdImport {
 
     /// Returns the put that copies a key; empty when its lease has ended meanwhile.
     private Optional<Operation.Put> put(dev.longboat.etcdproto.KeyValue original) {
-        return leases.copy(original.getLease()).map(ServerStore.put(original.getKey(), original.getValue())::living);
+        Operation.Put put = Operation.put(
+                WireKeys.key(original.getKey()), Value.wrap(original.getValue().toByteArray()));
+        return leases.copy(original.getLease()).map(put::living);
     }
 
     private void send(Operation.Put put, Session session, Queue<CompletableFuture<?>> unanswered) {
@@ -227,7 +231,7 @@ final class EtcdImport {
     }
 
     private long compact() {
-        long newest = new ServerStore(call.client()).newestRevision(sides.prefix());
+        long newest = ServerStore.newestRevision(call, sides.prefix());
         sides.server().compact(newest);
         return newest;
     }

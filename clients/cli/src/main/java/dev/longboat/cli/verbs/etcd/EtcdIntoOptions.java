@@ -3,17 +3,13 @@ package dev.longboat.cli.verbs.etcd;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.longboat.api.HistoryQuery;
-import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.RangeQuery;
 import dev.longboat.api.View;
-import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
-import dev.longboat.cli.source.GivenKeys;
 import dev.longboat.cli.source.KeySource;
-import dev.longboat.cli.verbs.options.GapNotice;
 import dev.longboat.client.LongboatException;
 import dev.longboat.client.internal.WriteBackCalls;
 import dev.longboat.etcdproto.TxnRequest;
@@ -27,6 +23,8 @@ import dev.longboat.etcdproto.internal.copy.CopyHistory;
 import dev.longboat.etcdproto.internal.copy.EtcdEditor;
 import dev.longboat.etcdproto.internal.copy.EtcdSource;
 import dev.longboat.etcdproto.internal.copy.StandIns;
+import dev.longboat.etcdproto.internal.copy.StoredKey;
+import dev.longboat.etcdproto.internal.copy.WireKeys;
 import dev.longboat.kube.CopyGap;
 import dev.longboat.kube.CopyState;
 import dev.longboat.kube.EtcdObjects;
@@ -115,38 +113,20 @@ public final class EtcdIntoOptions {
     }
 
     private static StandIns standIns(KeySource source) {
-        StandIns.History history = (key, before) -> changes(source, key, before);
-        List<StandIns.Gap> gaps;
-        try (Stream<KeyValue> stored = source.range(RangeQuery.prefix(CopyGap.FOLDER))) {
-            gaps = stored.flatMap(pair -> CopyGap.decode(GapNotice.version(pair)).stream())
-                    .map(CopyGap::revisions)
-                    .toList();
-        }
-        try (Stream<KeyValue> records = source.range(RangeQuery.prefix(StandIns.FOLDER))) {
+        try (Stream<KeyValue> gaps = source.range(RangeQuery.prefix(CopyGap.FOLDER));
+                Stream<KeyValue> losses = source.range(RangeQuery.prefix(StandIns.FOLDER))) {
             return new StandIns(
-                    gaps,
-                    records.flatMap(it -> StandIns.decode(
-                                    it.version().revision(),
-                                    ShownText.lossy(it.value().bytes())))
+                    gaps.flatMap(pair -> CopyGap.decode(StoredKey.of(pair)).stream())
+                            .map(CopyGap::revisions)
                             .toList(),
-                    history);
+                    losses.map(StoredKey::of).flatMap(StandIns::decode).toList(),
+                    (key, before) -> changes(source, key, before));
         }
     }
 
     private static List<StandIns.Change> changes(KeySource source, ByteString key, long before) {
-        return source
-                .history(new HistoryQuery(GivenKeys.key(key), View.NEWEST, before, HISTORY_PAGE, true))
-                .events()
-                .stream()
-                .map(event -> switch (event) {
-                    case KeyEvent.Put(KeyValue pair) ->
-                        new StandIns.Change(
-                                event.revision(),
-                                pair.version().createRevision(),
-                                pair.version().ordinal());
-                    case KeyEvent.Deleted gone -> new StandIns.Change(gone.revision(), 0, gone.ordinal());
-                })
-                .toList();
+        HistoryQuery query = new HistoryQuery(WireKeys.key(key), View.NEWEST, before, HISTORY_PAGE, true);
+        return source.history(query).events().stream().map(StandIns.Change::of).toList();
     }
 
     /// Says what a failure of etcd means, and returns its exit code.

@@ -2,7 +2,6 @@ package dev.longboat.cli.verbs.etcd;
 
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.ShownText;
-import dev.longboat.cli.source.GivenKeys;
 import dev.longboat.etcdproto.KVGrpc;
 import dev.longboat.etcdproto.LeaseGrantRequest;
 import dev.longboat.etcdproto.LeaseGrpc;
@@ -12,6 +11,7 @@ import dev.longboat.etcdproto.RequestOp;
 import dev.longboat.etcdproto.TxnRequest;
 import dev.longboat.etcdproto.internal.connection.EtcdConnection;
 import dev.longboat.etcdproto.internal.connection.EtcdException;
+import dev.longboat.etcdproto.internal.copy.WireKeys;
 import java.time.Duration;
 import java.util.List;
 
@@ -40,7 +40,7 @@ final class EtcdTarget implements CopiedLeases.Destination {
             if (puts.size() == 1) {
                 throw CopyException.refused(Phrase.of(
                         "'%s' has %d bytes; raise etcd's --max-request-bytes, or delete the key",
-                        ShownText.of(GivenKeys.key(puts.getFirst().getKey())),
+                        ShownText.of(WireKeys.key(puts.getFirst().getKey())),
                         puts.getFirst().getSerializedSize()));
             }
             put(puts.subList(0, puts.size() / 2));

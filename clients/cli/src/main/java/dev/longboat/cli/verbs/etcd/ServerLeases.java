@@ -45,6 +45,8 @@ record ServerLeases(LongboatClient server) implements CopiedLeases.Origin, Copie
 
     @Override
     public void renew(long lease) {
-        server.renew(lease).orElseThrow(() -> KeyLease.missing(lease));
+        if (server.renew(lease).isEmpty()) {
+            throw KeyLease.missing(lease);
+        }
     }
 }

@@ -6,9 +6,10 @@ import dev.longboat.api.RangeQuery;
 import dev.longboat.api.View;
 import dev.longboat.cli.source.GivenKeys;
 import dev.longboat.cli.source.etcd.EtcdSnapshot;
-import dev.longboat.cli.verbs.options.SourceRecords;
 import dev.longboat.etcdproto.KeyValue;
 import dev.longboat.etcdproto.internal.copy.EtcdKeys;
+import dev.longboat.etcdproto.internal.copy.StoredKey;
+import dev.longboat.etcdproto.internal.copy.WireKeys;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -47,19 +48,20 @@ final class SnapshotKeys implements EtcdKeys {
     @Override
     public List<KeyValue> readSpan(ByteString first, ByteString last, long revision) {
 
-        return range(RangeQuery.of(GivenKeys.through(GivenKeys.key(first), GivenKeys.key(last))), revision)
+        return range(RangeQuery.of(GivenKeys.through(WireKeys.key(first), WireKeys.key(last))), revision)
                 .toList();
     }
 
     private Stream<KeyValue> range(RangeQuery query, long revision) {
         return snapshot.range(query.in(View.at(revision)))
-                .map(pair -> KeyValue.newBuilder()
-                        .setKey(GivenKeys.wire(pair.key()))
-                        .setCreateRevision(pair.version().createRevision())
-                        .setModRevision(pair.version().revision())
-                        .setVersion(pair.version().version())
-                        .setLease(pair.version().lease())
-                        .setValue(SourceRecords.value(pair))
+                .map(StoredKey::listed)
+                .map(it -> KeyValue.newBuilder()
+                        .setKey(it.key())
+                        .setCreateRevision(it.createRevision())
+                        .setModRevision(it.revision())
+                        .setVersion(it.version())
+                        .setLease(it.lease())
+                        .setValue(it.value())
                         .build());
     }
 

@@ -5,11 +5,10 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.RangeQuery;
 import dev.longboat.api.View;
-import dev.longboat.cli.source.GivenKeys;
 import dev.longboat.cli.source.KeySource;
-import dev.longboat.cli.verbs.options.SourceRecords;
 import dev.longboat.etcdproto.internal.copy.CopyHistory;
 import dev.longboat.etcdproto.internal.copy.StoredKey;
+import dev.longboat.etcdproto.internal.copy.WireKeys;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,18 +20,18 @@ import java.util.stream.Stream;
 record SourceVersions(KeySource source) implements CopyHistory.Versions {
     @Override
     public Optional<StoredKey> get(ByteString key, long revision) {
-        RangeQuery only = RangeQuery.of(KeyRange.only(GivenKeys.key(key))).in(View.at(revision));
+        RangeQuery only = RangeQuery.of(KeyRange.only(WireKeys.key(key))).in(View.at(revision));
         try (Stream<KeyValue> found = source.range(only)) {
-            return found.toList().stream().findFirst().map(SourceRecords::stored);
+            return found.toList().stream().findFirst().map(StoredKey::listed);
         }
     }
 
     @Override
     public Map<ByteString, StoredKey> getAll(List<ByteString> keys, long revision) {
-        return source.getAll(keys.stream().map(GivenKeys::key).toList(), View.at(revision)).stream()
+        return source.getAll(keys.stream().map(WireKeys::key).toList(), View.at(revision)).stream()
                 .flatMap(pair -> pair.value().isLoaded()
-                        ? Stream.of(SourceRecords.stored(pair))
-                        : get(GivenKeys.wire(pair.key()), revision).stream())
+                        ? Stream.of(StoredKey.of(pair))
+                        : get(WireKeys.wire(pair.key()), revision).stream())
                 .collect(Collectors.toMap(StoredKey::key, it -> it));
     }
 }

@@ -5,9 +5,9 @@ import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.output.StatusLine;
 import dev.longboat.cli.run.Call;
-import dev.longboat.cli.source.GivenKeys;
 import dev.longboat.etcdproto.internal.connection.Sentence;
 import dev.longboat.etcdproto.internal.copy.CopyLog;
+import dev.longboat.etcdproto.internal.copy.WireKeys;
 
 /// Tells the user how a copy is going, in their language. Confined to the main thread.
 record TerminalLog(Call call) implements CopyLog {
@@ -15,7 +15,7 @@ record TerminalLog(Call call) implements CopyLog {
         return new Phrase(
                 sentence.english(),
                 sentence.arguments().stream()
-                        .map(it -> it instanceof ByteString key ? ShownText.of(GivenKeys.key(key)) : it)
+                        .map(it -> it instanceof ByteString key ? ShownText.of(WireKeys.key(key)) : it)
                         .toList());
     }
 

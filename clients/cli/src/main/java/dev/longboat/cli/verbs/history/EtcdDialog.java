@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Revert;
+import dev.longboat.api.RevertPreview;
 import dev.longboat.api.Reverted;
 import dev.longboat.api.Undo;
 import dev.longboat.api.Undone;
@@ -16,16 +17,14 @@ import dev.longboat.cli.process.ShutdownGuard;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Confirmation;
 import dev.longboat.cli.run.SweepStoppedException;
-import dev.longboat.cli.source.GivenKeys;
 import dev.longboat.cli.verbs.etcd.EtcdIntoOptions;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.RevertPreview;
 import dev.longboat.client.internal.WriteBackCalls;
 import dev.longboat.etcdproto.internal.connection.EtcdException;
 import dev.longboat.etcdproto.internal.copy.CopiedKeys;
-import dev.longboat.etcdproto.internal.copy.CopiedKeys.Interval;
 import dev.longboat.etcdproto.internal.copy.EtcdRevert;
 import dev.longboat.etcdproto.internal.copy.EtcdRevert.Candidate;
+import dev.longboat.etcdproto.internal.copy.WireKeys;
 import dev.longboat.kube.Storage;
 import dev.longboat.proto.internal.RecordingState;
 import java.io.IOException;
@@ -105,22 +104,18 @@ record EtcdDialog(Call call, int limit, boolean dryRun, boolean isConfirmed) {
             return ExitCode.REFUSED;
         }
         CopiedKeys keys = new CopiedKeys(ByteString.copyFrom(prefix.get()));
-        ByteString first = ByteString.copyFrom(range.first());
-        Interval asked = range.isPrefix()
-                ? Interval.ofPrefix(first)
-                : new Interval(first, range.end().map(ByteString::copyFrom).orElse(ByteString.EMPTY));
-        if (!keys.spans(asked)) {
+        if (!keys.spans(range)) {
             call.say(
                     "only the keys that begin with '%s' are copied from etcd; all others are left alone",
                     ShownText.of(prefix.get()));
         }
-        if (keys.within(asked).isEmpty()) {
+        if (keys.within(range).isEmpty()) {
             call.say("refused: none of these keys is copied from etcd");
             return ExitCode.REFUSED;
         }
         server(call).requireCurrent(prefix.get());
         try {
-            EtcdPlan plan = new EtcdPlan(call, EtcdIntoOptions.editor(server(call)), keys, keys.within(asked), isUndo);
+            EtcdPlan plan = new EtcdPlan(call, EtcdIntoOptions.editor(server(call)), keys, keys.within(range), isUndo);
             return planner.fill(plan) ? offer(plan, prefix.get()) : ExitCode.REFUSED;
         } catch (EtcdException e) {
             return EtcdIntoOptions.report(call, e);
@@ -169,7 +164,7 @@ record EtcdDialog(Call call, int limit, boolean dryRun, boolean isConfirmed) {
             call.say(
                     "warning: it is unknown whether these keys had leases, and they come back without any: %d (%s)",
                     revert.leasesUnknown().size(),
-                    names(revert.leasesUnknown().stream().map(GivenKeys::key).toList()));
+                    names(revert.leasesUnknown().stream().map(WireKeys::key).toList()));
         }
         if (revert.touches(Storage.USUAL_PREFIX)) {
             call.say("warning: this writes objects of Kubernetes as plain bytes; lbclient kube undo knows their rules");
@@ -207,7 +202,7 @@ record EtcdDialog(Call call, int limit, boolean dryRun, boolean isConfirmed) {
         plan.inEtcd()
                 .left()
                 .forEach((key, why) ->
-                        groups.computeIfAbsent(why, _ -> new ArrayList<>()).add(GivenKeys.key(key)));
+                        groups.computeIfAbsent(why, _ -> new ArrayList<>()).add(WireKeys.key(key)));
         groups.forEach((why, keys) -> {
             switch (why) {
                 case CHANGED ->
@@ -237,7 +232,7 @@ record EtcdDialog(Call call, int limit, boolean dryRun, boolean isConfirmed) {
         long deleted = keys.stream().filter(Candidate::isDelete).count();
         Undone passed = plan.passedOver();
         List<Key> inEtcd =
-                plan.inEtcd().left().keySet().stream().map(GivenKeys::key).toList();
+                plan.inEtcd().left().keySet().stream().map(WireKeys::key).toList();
         return new Reverted(
                 0,
                 created,

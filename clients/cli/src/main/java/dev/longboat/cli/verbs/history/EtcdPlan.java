@@ -5,27 +5,26 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.RangeQuery;
 import dev.longboat.api.Revert;
+import dev.longboat.api.RevertPreview;
 import dev.longboat.api.Reverted;
 import dev.longboat.api.Revisions;
 import dev.longboat.api.Undo;
+import dev.longboat.api.UndoPreview;
 import dev.longboat.api.Undone;
 import dev.longboat.api.View;
 import dev.longboat.cli.run.Call;
-import dev.longboat.cli.source.GivenKeys;
 import dev.longboat.cli.source.KeySource;
 import dev.longboat.cli.source.ServerSource;
 import dev.longboat.cli.verbs.etcd.EtcdIntoOptions;
-import dev.longboat.client.RevertPreview;
-import dev.longboat.client.UndoPreview;
 import dev.longboat.etcdproto.internal.connection.EtcdException;
 import dev.longboat.etcdproto.internal.copy.Checkpoint;
 import dev.longboat.etcdproto.internal.copy.CopiedKeys;
-import dev.longboat.etcdproto.internal.copy.CopiedKeys.Interval;
 import dev.longboat.etcdproto.internal.copy.CopyHistory;
 import dev.longboat.etcdproto.internal.copy.CopyStatus;
 import dev.longboat.etcdproto.internal.copy.EtcdEditor;
 import dev.longboat.etcdproto.internal.copy.EtcdRevert;
 import dev.longboat.etcdproto.internal.copy.EtcdRevert.Candidate;
+import dev.longboat.etcdproto.internal.copy.WireKeys;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -44,7 +43,7 @@ final class EtcdPlan {
     private static final int PAGE_KEYS = 1000;
 
     private final Call call;
-    private final List<Interval> intervals;
+    private final List<KeyRange> ranges;
     private final CopyHistory history;
     private final EtcdRevert revert;
     private final boolean isUndo;
@@ -56,15 +55,15 @@ final class EtcdPlan {
     private long left;
     private long unchanged;
 
-    /// @param intervals the copied keys among those that were named
-    EtcdPlan(Call call, EtcdEditor etcd, CopiedKeys keys, List<Interval> intervals, boolean isUndo) {
+    /// @param ranges the copied keys among those that were named
+    EtcdPlan(Call call, EtcdEditor etcd, CopiedKeys keys, List<KeyRange> ranges, boolean isUndo) {
         this.call = call;
-        this.intervals = intervals;
+        this.ranges = ranges;
         this.isUndo = isUndo;
         List<CopiedKeys> copies = call.backup().isEmpty() ? List.of(keys) : copiesIn(call.source());
         this.isCopy = !copies.isEmpty();
         CopiedKeys copied = copies.stream()
-                .filter(it -> intervals.stream().allMatch(it::spans))
+                .filter(it -> ranges.stream().allMatch(it::spans))
                 .findFirst()
                 .orElse(keys);
         this.history = EtcdIntoOptions.history(call.source(), copied);
@@ -79,13 +78,9 @@ final class EtcdPlan {
         try (Stream<KeyValue> checkpoints = backup.range(RangeQuery.prefix(CopyStatus.CHECKPOINTS.toStringUtf8()))) {
             return checkpoints
                     .sorted(Comparator.comparingLong(it -> -it.version().revision()))
-                    .map(it -> new CopiedKeys(CopyStatus.prefixOf(GivenKeys.wire(it.key()))))
+                    .map(it -> new CopiedKeys(CopyStatus.prefixOf(WireKeys.wire(it.key()))))
                     .toList();
         }
-    }
-
-    private static KeyRange range(Interval keys) {
-        return GivenKeys.between(keys.from().toByteArray(), keys.to().toByteArray());
     }
 
     EtcdRevert inEtcd() {
@@ -102,15 +97,14 @@ final class EtcdPlan {
     /// @param revision that of the call's source at the time
     void checkTime(Instant time, long revision) {
         if (isCopy) {
-            List<KeyRange> keys = intervals.stream()
-                    .flatMap(it -> call.kept(range(it)).stream())
-                    .toList();
+            List<KeyRange> keys =
+                    ranges.stream().flatMap(it -> call.kept(it).stream()).toList();
             new TimeCheck(call, history.keys().prefix(), keys, time).run(revision);
         }
     }
 
     void addUndo(Revisions asked) {
-        Revisions whole = Revisions.parse(history.wholeTransactions(asked.toString()));
+        Revisions whole = history.wholeTransactions(asked);
         if (!whole.equals(asked)) {
             call.say("a transaction of etcd has taken several revisions here, so this is about %s", whole.toString());
         }
@@ -125,8 +119,8 @@ final class EtcdPlan {
         long moment = isCopy ? history.wholeMoment(asked.revision()) : asked.revision();
         Function<KeyRange, Revert> within = keys -> new Revert(keys, moment, asked.keepsNewer(), 0);
         if (call.backup().isPresent()) {
-            for (Interval keys : intervals) {
-                addFromBackup(within.apply(range(keys)), onlyMissing);
+            for (KeyRange keys : ranges) {
+                addFromBackup(within.apply(keys), onlyMissing);
             }
         } else {
             addPages(
@@ -138,9 +132,9 @@ final class EtcdPlan {
 
     /// Whether the source has any of the keys at a revision.
     boolean hadKeys(long revision) {
-        return intervals.stream().anyMatch(keys -> {
+        return ranges.stream().anyMatch(keys -> {
             try (Stream<KeyValue> then = call.source()
-                    .range(RangeQuery.of(range(keys)).in(View.at(revision)).withoutValues())) {
+                    .range(RangeQuery.of(keys).in(View.at(revision)).withoutValues())) {
                 return then.anyMatch(pair -> pair.version().lease() == 0);
             }
         });
@@ -154,8 +148,8 @@ final class EtcdPlan {
 
     /// @param oldest no key goes back further, and an older revision may be trimmed
     private void addPages(Function<KeyRange, UndoPreview> pages, long oldest, boolean onlyMissing) {
-        for (Interval keys : intervals) {
-            UndoPreview page = pages.apply(range(keys));
+        for (KeyRange keys : ranges) {
+            UndoPreview page = pages.apply(keys);
             count(page.counts());
             while (!page.items().isEmpty()) {
                 List<Candidate> wanted = page.items().stream()
@@ -168,8 +162,7 @@ final class EtcdPlan {
                     break;
                 }
                 long expected = page.counts().keys() - page.items().size();
-                page = pages.apply(
-                        range(keys.after(GivenKeys.wire(page.items().getLast().key()))));
+                page = pages.apply(keys.after(page.items().getLast().key()));
                 if (isUndo) { // A key that is written between two pages drops out of the later one.
                     left += Math.max(0, expected - page.counts().keys());
                     leftKeys.addAll(page.counts().leftKeys());
@@ -182,7 +175,7 @@ final class EtcdPlan {
         long revision = item.after()
                 .map(it -> Math.max(oldest, it.version().revision()))
                 .orElse(0L);
-        return new Candidate(GivenKeys.wire(item.key()), item.now().isPresent(), revision);
+        return new Candidate(WireKeys.wire(item.key()), item.now().isPresent(), revision);
     }
 
     private void addFromBackup(Revert part, boolean onlyMissing) throws IOException {
@@ -193,7 +186,7 @@ final class EtcdPlan {
             while (wanted.size() < counts.keys()) {
                 RevertPlan.Step step = plan.nextStep();
                 wanted.add(new Candidate(
-                        GivenKeys.wire(step.key()), step.revision() != 0, step.isDelete() ? 0 : part.revision()));
+                        WireKeys.wire(step.key()), step.revision() != 0, step.isDelete() ? 0 : part.revision()));
             }
             revert.plan(wanted, part.revision());
         }
@@ -209,7 +202,7 @@ final class EtcdPlan {
     List<RevertPreview.Item> items(int limit) {
         List<RevertPreview.Item> items = new ArrayList<>();
         revert.planned().stream().limit(Math.min(limit, PAGE_KEYS)).forEach(it -> {
-            Key key = GivenKeys.key(it.key());
+            Key key = WireKeys.key(it.key());
             Optional<KeyValue> now = it.exists() ? call.client().get(key) : Optional.empty();
             Optional<KeyValue> after =
                     it.isDelete() ? Optional.empty() : call.source().get(key, View.at(it.revision()));

@@ -55,7 +55,7 @@ final class RevertWriter {
     /// Returns what was written so far. The keys that it has left alone are those of other writers.
     /// It names a revision only if that is all of it, so that no script takes back just a part.
     Reverted written() {
-        return tally.reverted(revisions.count() == 1 ? revisions.fromNewest(0) : 0);
+        return tally.reverted(revisions.count() == 1 ? revisions.last() : 0);
     }
 
     void write(RevertPlan plan, long steps) throws IOException {

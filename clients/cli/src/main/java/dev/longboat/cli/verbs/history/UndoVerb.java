@@ -2,6 +2,7 @@ package dev.longboat.cli.verbs.history;
 
 import dev.longboat.api.Revisions;
 import dev.longboat.api.Undo;
+import dev.longboat.api.UndoPreview;
 import dev.longboat.api.Undone;
 import dev.longboat.api.internal.UndoBatch;
 import dev.longboat.cli.output.Facts;
@@ -15,7 +16,6 @@ import dev.longboat.cli.verbs.options.GapNotice;
 import dev.longboat.cli.verbs.options.RevisionRanges;
 import dev.longboat.cli.verbs.options.SkipOption;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.UndoPreview;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -75,13 +75,13 @@ public final class UndoVerb implements Verb {
         if (limit < 0) {
             throw new UsageException("--limit: a limit is never negative: %d", limit);
         }
-        RevisionRanges asked = RevisionRanges.parse("REVISION", revisions);
-        Undo undo = Undo.of(Revisions.parse(asked.toString())).within(call.prefix(prefix));
-        new GapNotice(call).across(undo.keys(), asked.fromNewest(asked.count() - 1) - 1, asked.fromNewest(0));
-        return skip.takeBack(call, undo.keys(), undo.revisions().first() - 1, it -> takeBack(it, asked, undo));
+        Revisions asked = RevisionRanges.parse("REVISION", revisions);
+        Undo undo = Undo.of(asked).within(call.prefix(prefix));
+        new GapNotice(call).across(undo.keys(), asked.first() - 1, asked.last());
+        return skip.takeBack(call, undo.keys(), asked.first() - 1, it -> takeBack(it, undo));
     }
 
-    private ExitCode takeBack(Call call, RevisionRanges asked, Undo undo) throws IOException {
+    private ExitCode takeBack(Call call, Undo undo) throws IOException {
         if (inEtcd) {
             return new EtcdDialog(call, limit, dryRun, yes).undo(undo);
         }
@@ -89,9 +89,11 @@ public final class UndoVerb implements Verb {
             if (dryRun) {
                 return preview(call, undo);
             }
-            boolean isOneWhole =
-                    asked.count() == 1 && prefix.isEmpty() && call.skipped().isEmpty();
-            return report(call, undo, isOneWhole ? call.client().undo(asked.fromNewest(0)) : inBatches(call, undo));
+            Revisions asked = undo.revisions();
+            boolean isOneWhole = asked.first() == asked.last()
+                    && prefix.isEmpty()
+                    && call.skipped().isEmpty();
+            return report(call, undo, isOneWhole ? call.client().undo(asked.last()) : inBatches(call, undo));
         } catch (LongboatException e) {
             if (SkipOption.avoids(e)) {
                 call.say(

@@ -190,7 +190,7 @@ final class FileImport {
         if (revisions.count() > 1) {
             facts.text("revisions", revisions.toString());
         } else if (revisions.count() == 1) {
-            facts.change(revisions.fromNewest(0));
+            facts.change(revisions.last());
         }
         call.report().facts(facts);
         tellLeftovers();

@@ -4,7 +4,6 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
-import dev.longboat.api.RangeCursor;
 import dev.longboat.api.RangeQuery;
 import dev.longboat.api.View;
 import dev.longboat.cli.contexts.Target;
@@ -18,6 +17,7 @@ import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.GlobalOptions;
 import dev.longboat.cli.run.Verb;
+import dev.longboat.cli.source.ServerSource;
 import dev.longboat.cli.verbs.options.BackupOptions;
 import dev.longboat.cli.verbs.options.FreshnessOption;
 import dev.longboat.cli.verbs.options.ListOptions;
@@ -139,12 +139,7 @@ public final class GetVerb implements Verb {
         if (fresh.isNewest()) {
             return call.client().stat().revision();
         }
-        RangeQuery first =
-                RangeQuery.of(KeyRange.only(call.key(keys.getFirst()))).withoutValues();
-        try (RangeCursor pairs = call.client().range(first)) {
-            boolean _ = pairs.hasNext();
-            return pairs.revision();
-        }
+        return new ServerSource(call.client()).revisionOf(RangeQuery.of(KeyRange.only(call.key(keys.getFirst()))));
     }
 
     private ExitCode one(Call call, Key asked) throws IOException {

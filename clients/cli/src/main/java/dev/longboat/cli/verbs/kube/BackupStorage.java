@@ -77,7 +77,7 @@ final class BackupStorage extends SourceStorage {
 
     @Override
     public void forEachLastChange(String folder, Predicate<String> isWanted, Consumer<Version> visitor) {
-        try (Stream<Version> changes = lastChanges(KeyRange.prefix(prefix + folder))) {
+        try (Stream<Version> changes = lastChanges(KeyRange.prefix(absolute(folder)))) {
             changes.filter(last -> isWanted.test(last.key())).forEach(visitor);
         }
     }

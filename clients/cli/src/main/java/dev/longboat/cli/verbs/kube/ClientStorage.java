@@ -1,14 +1,8 @@
 package dev.longboat.cli.verbs.kube;
 
-import dev.longboat.api.Condition;
-import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
-import dev.longboat.api.Operation;
-import dev.longboat.api.RangeCursor;
 import dev.longboat.api.RangeQuery;
-import dev.longboat.api.Transaction;
-import dev.longboat.api.Value;
 import dev.longboat.api.View;
 import dev.longboat.api.Watch;
 import dev.longboat.api.WatchEvent;
@@ -23,11 +17,9 @@ import dev.longboat.kube.Storage;
 import dev.longboat.kube.Target;
 import dev.longboat.kube.Version;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -38,10 +30,12 @@ final class ClientStorage extends SourceStorage implements Target {
     static final String TRIMMED = "REVISION_TRIMMED";
 
     private final LongboatClient client;
+    private final ServerSource server;
 
     ClientStorage(LongboatClient client, String prefix) {
         super(new ServerSource(client), prefix);
         this.client = client;
+        this.server = new ServerSource(client);
     }
 
     @Override
@@ -92,7 +86,7 @@ final class ClientStorage extends SourceStorage implements Target {
     @Override
     public boolean mayRead(String folder) {
         try {
-            probe(KeyRange.prefix(prefix + folder), 0);
+            probe(KeyRange.prefix(absolute(folder)), 0);
             return true;
         } catch (LongboatException.NotPermitted _) {
             return false;
@@ -101,16 +95,12 @@ final class ClientStorage extends SourceStorage implements Target {
 
     /// Reads at most one key, and returns the revision of that read.
     private long probe(KeyRange keys, long revision) {
-        try (RangeCursor first = client.range(
-                RangeQuery.of(keys).in(View.at(revision)).withoutValues().limit(1))) {
-            first.forEachRemaining(_ -> {});
-            return first.revision();
-        }
+        return server.revisionOf(RangeQuery.of(keys).in(View.at(revision)).limit(1));
     }
 
     @Override
     public void forEachLastChange(String folder, Predicate<String> isWanted, Consumer<Version> visitor) {
-        FolderQuery query = FolderQuery.of(prefix + folder).includingDeleted();
+        FolderQuery query = FolderQuery.of(absolute(folder)).includingDeleted();
         FolderPage page;
         do {
             page = client.survey().folder(query);
@@ -155,22 +145,14 @@ final class ClientStorage extends SourceStorage implements Target {
         return version(
                 pair.value().isLoaded()
                         ? pair
-                        : new ServerSource(client)
-                                .get(pair.key(), View.at(revision))
-                                .orElse(pair));
+                        : server.get(pair.key(), View.at(revision)).orElse(pair));
     }
 
     @Override
     public List<Version> current(List<String> keys) {
-        var reads = keys.stream().map(key -> client.async().get(key(key))).toList();
-        try {
-            return reads.stream()
-                    .flatMap(read -> read.join().stream())
-                    .map(this::version)
-                    .toList();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof LongboatException failure ? failure : e;
-        }
+        return server.getEach(keys.stream().map(this::key).toList(), View.NEWEST).stream()
+                .map(this::version)
+                .toList();
     }
 
     @Override
@@ -180,15 +162,6 @@ final class ClientStorage extends SourceStorage implements Target {
 
     @Override
     public Target.Outcome commit(List<Write> writes) {
-        List<Condition> conditions = new ArrayList<>();
-        List<Operation> puts = new ArrayList<>();
-        for (Write write : writes) {
-            Key key = key(write.key());
-            conditions.add(Condition.on(key).revision(Condition.Is.EQUAL, write.expectedRevision()));
-            puts.add(Operation.put(key, Value.wrap(write.value())));
-        }
-        return client.commit(new Transaction(conditions, puts, List.of())).succeeded()
-                ? Target.Outcome.COMMITTED
-                : Target.Outcome.CONFLICT;
+        return Target.commitIn(writes, this::key, client::commit);
     }
 }

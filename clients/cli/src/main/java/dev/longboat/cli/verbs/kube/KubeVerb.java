@@ -219,7 +219,7 @@ public final class KubeVerb implements Verb {
         return backup.read(
                 call,
                 action == Action.diff ? new ViewOptions() : past,
-                List.of(KeyRange.prefix(server.prefix())),
+                List.of(KeyRange.prefix(server.absolute(""))),
                 reading -> run(reading, server));
     }
 

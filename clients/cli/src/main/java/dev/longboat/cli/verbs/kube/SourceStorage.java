@@ -7,7 +7,6 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
-import dev.longboat.api.KeyVersion;
 import dev.longboat.api.PrefixHorizon;
 import dev.longboat.api.RangeQuery;
 import dev.longboat.api.View;
@@ -40,7 +39,7 @@ abstract class SourceStorage implements Storage {
 
     @Override
     public List<String> forgottenAt(long revision) {
-        return source.forgottenAt(KeyRange.prefix(prefix), revision).stream()
+        return source.forgottenAt(KeyRange.prefix(absolute("")), revision).stream()
                 .map(it -> new String(it.prefix().bytes(), UTF_8))
                 .toList();
     }
@@ -56,7 +55,7 @@ abstract class SourceStorage implements Storage {
     @Override
     public void forEachWrite(
             String from, String to, long after, long until, BiConsumer<Optional<Version>, Version> visitor) {
-        source.keptAt(GivenKeys.between(key(from).bytes(), key(to).bytes()), after)
+        source.keptAt(GivenKeys.between(absolute(from), absolute(to)), after)
                 .forEach(part -> forEachWriteIn(part, after, until, visitor));
     }
 
@@ -65,7 +64,7 @@ abstract class SourceStorage implements Storage {
     @Override
     public boolean hasKeyWithoutLease(String folder) {
         try (Stream<KeyValue> keys =
-                source.range(RangeQuery.prefix(prefix + folder).withoutValues())) {
+                source.range(RangeQuery.of(KeyRange.prefix(absolute(folder))).withoutValues())) {
             return keys.anyMatch(pair -> pair.version().lease() == 0);
         }
     }
@@ -77,7 +76,7 @@ abstract class SourceStorage implements Storage {
 
     @Override
     public Stream<Version> range(String folder, long revision, boolean withValues) {
-        RangeQuery query = RangeQuery.prefix(prefix + folder).in(View.at(revision));
+        RangeQuery query = RangeQuery.of(KeyRange.prefix(absolute(folder))).in(View.at(revision));
         return source.without(source.forgottenAt(query.selector(), revision))
                 .range(withValues ? query : query.withoutValues())
                 .filter(pair -> pair.key().isText())
@@ -103,29 +102,19 @@ abstract class SourceStorage implements Storage {
     }
 
     Key key(String relative) {
-        return GivenKeys.key((prefix + relative).getBytes(UTF_8));
+        return GivenKeys.key(absolute(relative));
     }
 
     String relative(Key key) {
-        return new String(key.bytes(), UTF_8).substring(prefix.length());
+        return Version.relative(prefix, key);
     }
 
     Version change(KeyEvent event) {
-        return switch (event) {
-            case KeyEvent.Put(KeyValue pair) -> version(pair);
-            case KeyEvent.Deleted gone ->
-                Version.delete(relative(gone.key()), gone.revision(), gone.ordinal(), gone.stampMs());
-        };
+        return Version.of(
+                prefix, event, pair -> pair.value().isLoaded() ? pair.value().bytes() : new byte[0]);
     }
 
     Version version(KeyValue pair) {
-        KeyVersion it = pair.version();
-        return new Version(
-                relative(it.key()),
-                it.revision(),
-                it.createRevision(),
-                it.ordinal(),
-                it.stampMs(),
-                pair.value().isLoaded() ? pair.value().bytes() : new byte[0]);
+        return change(new KeyEvent.Put(pair));
     }
 }

@@ -3,14 +3,13 @@ package dev.longboat.cli.verbs.options;
 import com.google.protobuf.ByteString;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
-import dev.longboat.api.KeyVersion;
 import dev.longboat.api.RangeQuery;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.run.Call;
 import dev.longboat.client.LongboatException;
 import dev.longboat.etcdproto.internal.copy.Outage;
+import dev.longboat.etcdproto.internal.copy.StoredKey;
 import dev.longboat.kube.CopyGap;
-import dev.longboat.kube.Version;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -74,23 +73,11 @@ public record GapNotice(Call call) {
     /// A read must not fail for its warning, as when it may be stale and there is no leader.
     private List<CopyGap> gaps() {
         try (Stream<KeyValue> all = call.source().range(RangeQuery.prefix(CopyGap.FOLDER))) {
-            return all.filter(pair -> pair.value().isLoaded())
-                    .map(GapNotice::version)
+            return all.map(StoredKey::listed)
                     .flatMap(it -> CopyGap.decode(it).stream())
                     .toList();
         } catch (LongboatException _) {
             return List.of();
         }
-    }
-
-    public static Version version(KeyValue pair) {
-        KeyVersion it = pair.version();
-        return new Version(
-                ShownText.lossy(it.key().bytes()),
-                it.revision(),
-                it.createRevision(),
-                it.ordinal(),
-                it.stampMs(),
-                pair.value().bytes());
     }
 }

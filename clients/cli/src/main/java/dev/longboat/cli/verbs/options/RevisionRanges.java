@@ -1,5 +1,7 @@
 package dev.longboat.cli.verbs.options;
 
+import dev.longboat.api.Revisions;
+import dev.longboat.api.Revisions.Span;
 import dev.longboat.cli.process.UsageException;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,27 +9,21 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// Revisions in ascending order, written as `7` or `7-9,12`. Confined to the main thread.
+/// The revisions that a verb has made so far, in ascending order and written as `7` or `7-9,12`.
+/// Unlike [Revisions], there may be none. Confined to the main thread.
 public final class RevisionRanges {
     /// A revision may be written `r33`, as the console does.
     private static final Pattern RANGE = Pattern.compile("r?([+-]?\\d{1,18})(?:-r?(\\d{1,18}))?");
 
-    private final List<Range> ranges = new ArrayList<>();
-
-    private record Range(long first, long last) {
-        @Override
-        public String toString() {
-            return first == last ? Long.toString(first) : first + "-" + last;
-        }
-    }
+    private final List<Span> ranges = new ArrayList<>();
 
     public RevisionRanges() {}
 
-    /// Returns the revisions that a text names.
+    /// Returns the revisions that a text names, or refuses it in the user's language.
     ///
     /// @param place the parameter with the text
-    public static RevisionRanges parse(String place, String text) {
-        RevisionRanges revisions = new RevisionRanges();
+    public static Revisions parse(String place, String text) {
+        List<Span> spans = new ArrayList<>();
         long previous = 0;
         for (String part : text.split(",", -1)) {
             Matcher range = RANGE.matcher(part);
@@ -41,16 +37,16 @@ public final class RevisionRanges {
             } else if (first <= previous || last < first) {
                 throw new UsageException("%s: write the revisions in ascending order, such as 7-9,12", place);
             }
-            revisions.ranges.add(new Range(first, last));
+            spans.add(new Span(first, last));
             previous = last;
         }
-        return revisions;
+        return new Revisions(spans);
     }
 
     /// Adds a revision that is above all others.
     public void add(long revision) {
         boolean follows = !ranges.isEmpty() && ranges.getLast().last() + 1 == revision;
-        ranges.add(new Range(follows ? ranges.removeLast().first() : revision, revision));
+        ranges.add(new Span(follows ? ranges.removeLast().first() : revision, revision));
     }
 
     public long count() {
@@ -59,20 +55,13 @@ public final class RevisionRanges {
                 .sum();
     }
 
-    /// Returns a revision by its index, where 0 is that of the newest.
-    public long fromNewest(long index) {
-        long left = index;
-        for (Range range : ranges.reversed()) {
-            if (range.last() - left >= range.first()) {
-                return range.last() - left;
-            }
-            left -= range.last() - range.first() + 1;
-        }
-        throw new IndexOutOfBoundsException(index);
+    /// Returns the newest revision. There must be one.
+    public long last() {
+        return ranges.getLast().last();
     }
 
     @Override
     public String toString() {
-        return ranges.stream().map(Range::toString).collect(Collectors.joining(","));
+        return ranges.stream().map(Span::toString).collect(Collectors.joining(","));
     }
 }

@@ -1,8 +1,13 @@
 package dev.longboat.etcdproto.internal.copy;
 
 import com.google.protobuf.ByteString;
+import dev.longboat.api.Key;
+import dev.longboat.api.Watch;
+import dev.longboat.api.WatchBatch;
+import dev.longboat.api.WatchEvent;
 import dev.longboat.etcdproto.internal.connection.EtcdException;
 import dev.longboat.etcdproto.internal.connection.Sentence;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -13,15 +18,18 @@ import org.jspecify.annotations.Nullable;
 /// revision that changes a copied key, and does not put the [Checkpoint], is not the import's. The
 /// watch begins in the past, so it covers the time in which no import ran. Safe for concurrent use.
 public final class CopyGuard implements AutoCloseable {
+    /// After so long without an event, it notes how far the watch has come.
+    private static final Duration POLL = Duration.ofSeconds(1);
+
     private final Sides sides;
-    private final CopyStore.Feed watch;
+    private final Watch watch;
     private long checked;
     private @Nullable RuntimeException failure;
 
     private CopyGuard(Sides sides, long checked) {
         this.sides = sides;
         this.checked = checked;
-        this.watch = sides.server().watch(ByteString.EMPTY, checked + 1);
+        this.watch = sides.server().watch(ByteString.EMPTY, checked);
     }
 
     /// Begins to check the server's revisions after this one.
@@ -42,9 +50,9 @@ public final class CopyGuard implements AutoCloseable {
     private void run() {
         try {
             while (true) {
-                CopyStore.Changes batch = watch.next().get();
-                foreign(sides, batch.changes()).findFirst().ifPresent(change -> {
-                    throw changed(change.key());
+                WatchBatch batch = watch.next(POLL);
+                foreign(sides, batch.events()).findFirst().ifPresent(change -> {
+                    throw changed(WireKeys.wire(change.key()));
                 });
                 reached(batch.revision());
             }
@@ -54,19 +62,22 @@ public final class CopyGuard implements AutoCloseable {
     }
 
     /// Returns those changes of some whole revisions that no import has made.
-    static Stream<CopyStore.Change> foreign(Sides sides, List<CopyStore.Change> events) {
-        ByteString checkpoint = Checkpoint.key(sides);
+    static Stream<WatchEvent> foreign(Sides sides, List<WatchEvent> events) {
+        Key checkpoint = WireKeys.key(Checkpoint.key(sides));
         Set<Long> own = events.stream()
-                .filter(event -> event.isPut() && event.key().equals(checkpoint))
-                .map(CopyStore.Change::revision)
+                .filter(event -> event instanceof WatchEvent.Put && event.key().equals(checkpoint))
+                .map(WatchEvent::revision)
                 .collect(Collectors.toSet());
         return events.stream()
-                .filter(event -> !own.contains(event.revision()) && sides.covers(event.key()) && !mayBeExpiry(event));
+                .filter(event -> !own.contains(event.revision())
+                        && sides.covers(WireKeys.wire(event.key()))
+                        && !mayBeExpiry(event));
     }
 
     /// Keys have leases only after a cutover that broke off, and then all are compared anyway.
-    private static boolean mayBeExpiry(CopyStore.Change event) {
-        return !event.isPut() && event.hadLease();
+    private static boolean mayBeExpiry(WatchEvent event) {
+        return event instanceof WatchEvent.Deleted
+                && event.previous().filter(it -> it.version().lease() != 0).isPresent();
     }
 
     private synchronized void reached(long revision) {
@@ -100,6 +111,6 @@ public final class CopyGuard implements AutoCloseable {
 
     @Override
     public void close() {
-        watch.close().run();
+        watch.close();
     }
 }

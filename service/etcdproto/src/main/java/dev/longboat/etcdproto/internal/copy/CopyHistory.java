@@ -1,6 +1,7 @@
 package dev.longboat.etcdproto.internal.copy;
 
 import com.google.protobuf.ByteString;
+import dev.longboat.api.Revisions;
 import dev.longboat.etcdproto.internal.connection.EtcdException;
 import dev.longboat.etcdproto.internal.connection.Sentence;
 import java.util.List;
@@ -77,21 +78,18 @@ public record CopyHistory(CopiedKeys keys, Versions versions, StandIns standIns)
 
     /// Widens revisions to whole transactions of etcd, of which a large one takes several here.
     /// Fails like [#wholeMoment].
-    ///
-    /// @param revisions valid and in ascending order, as in `7-9,12`; so is the result
-    public String wholeTransactions(String revisions) {
+    public Revisions wholeTransactions(Revisions revisions) {
         NavigableMap<Long, Long> spans = new TreeMap<>();
-        for (String span : revisions.split(",", -1)) {
-            String[] ends = span.split("-", -1);
-            long last = Long.parseLong(ends[ends.length - 1]);
+        for (Revisions.Span span : revisions.spans()) {
+            long last = span.last();
             while (checkpoint(last).filter(it -> it.events() > 0).isPresent()) {
                 last++;
             }
-            long first = wholeMoment(Long.parseLong(ends[0]) - 1) + 1;
+            long first = wholeMoment(span.first() - 1) + 1;
             spans.put(!spans.isEmpty() && first <= spans.lastEntry().getValue() ? spans.lastKey() : first, last);
         }
-        return spans.entrySet().stream()
-                .map(it -> it.getKey() + (it.getKey().equals(it.getValue()) ? "" : "-" + it.getValue()))
-                .collect(Collectors.joining(","));
+        return new Revisions(spans.entrySet().stream()
+                .map(it -> new Revisions.Span(it.getKey(), it.getValue()))
+                .toList());
     }
 }

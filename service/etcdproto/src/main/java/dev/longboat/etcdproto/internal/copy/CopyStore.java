@@ -1,15 +1,27 @@
 package dev.longboat.etcdproto.internal.copy;
 
 import com.google.protobuf.ByteString;
+import dev.longboat.api.Commit;
+import dev.longboat.api.Condition;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.NewValue;
+import dev.longboat.api.Operation;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.Transaction;
+import dev.longboat.api.Value;
+import dev.longboat.api.View;
+import dev.longboat.api.Watch;
+import dev.longboat.api.WatchQuery;
+import dev.longboat.concurrent.TypedStore;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// The store that holds a copy: a server as its client sees it, or the engine. Failures are those
-/// of the one or the other. Safe for concurrent use.
+/// The store that holds a copy, with what the copy needs beyond a [TypedStore]: commits in order,
+/// and the administration of revisions. It is a server as its client sees it, or the engine, and
+/// failures are those of the one or the other. Safe for concurrent use.
 public interface CopyStore {
     /// A put, or a delete if it has no value. Immutable.
     record Write(ByteString key, Optional<ByteString> value, long lease) {
@@ -20,36 +32,31 @@ public interface CopyStore {
         static Write delete(ByteString key) {
             return new Write(key, Optional.empty(), 0);
         }
-    }
 
-    /// A condition of a transaction. The numbers of an absent key are 0. Immutable.
-    sealed interface Expected {
-        record Revision(ByteString key, long revision) implements Expected {}
-
-        record Version(ByteString key, long version) implements Expected {}
-
-        record Text(ByteString key, String text) implements Expected {}
+        private Operation on(Key target) {
+            return value.isEmpty()
+                    ? Operation.delete(target)
+                    : new Operation.Put(target, NewValue.of(value.get().toByteArray()), lease);
+        }
     }
 
     /// Commits transactions in the order of the calls. Confined to one thread.
     interface Writer extends AutoCloseable {
-        /// Returns the revision of the commit; empty if a condition does not hold.
-        CompletableFuture<OptionalLong> commit(List<Expected> conditions, List<Write> writes);
+        CompletableFuture<Commit> commit(Transaction transaction);
 
         @Override
         default void close() {}
     }
 
-    /// A put or a delete that has happened. Immutable.
-    record Change(ByteString key, long revision, boolean isPut, boolean hadLease) {}
+    TypedStore store();
 
-    /// All further changes up to a revision. Immutable.
-    record Changes(List<Change> changes, long revision) {}
+    /// Returns a key of etcd as one of this store.
+    Key key(ByteString wire);
 
-    /// A watch of a prefix. Safe for concurrent use by one reader and whoever closes it.
-    ///
-    /// @param next waits for changes, and throws once the watch is closed
-    record Feed(Supplier<Changes> next, Runnable close) {}
+    default Transaction transaction(List<Condition> conditions, List<Write> writes) {
+        return new Transaction(
+                conditions, writes.stream().map(it -> it.on(key(it.key()))).toList(), List.of());
+    }
 
     default Optional<StoredKey> get(ByteString key) {
         return get(key, 0);
@@ -65,11 +72,24 @@ public interface CopyStore {
     long firstReadable(ByteString key, long revision);
 
     /// Returns the keys with a prefix at a revision, or 0 for the newest. It must be closed.
-    Stream<StoredKey> range(ByteString prefix, long revision, boolean withValues);
+    default Stream<StoredKey> range(ByteString prefix, long revision, boolean withValues) {
+        RangeQuery query = RangeQuery.of(KeyRange.prefix(prefix.toByteArray())).in(View.at(revision));
+        return store().range(withValues ? query : query.withoutValues()).stream()
+                .map(pair -> StoredKey.of(pair, withValues && isAtHand(pair.value())));
+    }
+
+    /// Whether a listed value can be read without another request.
+    boolean isAtHand(Value value);
 
     Writer writer();
 
-    Feed watch(ByteString prefix, long fromRevision);
+    /// Watches a prefix after a revision. The events have their previous versions, and no values.
+    default Watch watch(ByteString prefix, long after) {
+        return store().watch(WatchQuery.of(KeyRange.prefix(prefix.toByteArray()))
+                .from(after + 1)
+                .withPrevious()
+                .withoutValues());
+    }
 
     /// Returns a recent revision.
     long revision();

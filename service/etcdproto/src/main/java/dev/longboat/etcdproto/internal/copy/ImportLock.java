@@ -1,6 +1,8 @@
 package dev.longboat.etcdproto.internal.copy;
 
 import com.google.protobuf.ByteString;
+import dev.longboat.api.Commit;
+import dev.longboat.api.Condition;
 import dev.longboat.etcdproto.internal.connection.EtcdException;
 import java.util.List;
 import java.util.Optional;
@@ -66,13 +68,20 @@ public final class ImportLock {
 
     /// Takes the lock from whoever took it at a revision.
     long takeFrom(long revision) {
-        return put(List.of(new CopyStore.Expected.Revision(key, revision)));
+        return put(List.of(wasTakenAt(revision)));
     }
 
-    private long put(List<CopyStore.Expected> conditions) {
-        token = sides.commit(conditions, new CopyStore.Write(key, Optional.of(name), lease))
-                .orElseThrow(EtcdException.Fenced::new);
+    private long put(List<Condition> conditions) {
+        token = revisionOf(sides.commit(conditions, new CopyStore.Write(key, Optional.of(name), lease)));
         return token;
+    }
+
+    /// Returns the revision of a commit of the holder, which is fenced if a condition has not held.
+    static long revisionOf(Commit commit) {
+        if (!commit.succeeded()) {
+            throw new EtcdException.Fenced();
+        }
+        return commit.revision();
     }
 
     static boolean keepsRecords(StoredKey holder) {
@@ -85,8 +94,12 @@ public final class ImportLock {
         return stampMs - Math.clamp(stampMs, beforeMs, Math.max(beforeMs, afterMs));
     }
 
-    CopyStore.Expected isHeld() {
-        return new CopyStore.Expected.Revision(key, token);
+    Condition isHeld() {
+        return wasTakenAt(token);
+    }
+
+    private Condition wasTakenAt(long revision) {
+        return Condition.on(sides.server().key(key)).revision(Condition.Is.EQUAL, revision);
     }
 
     /// Returns what another import holds the lock for; empty if none does.

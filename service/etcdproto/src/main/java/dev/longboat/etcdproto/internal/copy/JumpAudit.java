@@ -1,6 +1,9 @@
 package dev.longboat.etcdproto.internal.copy;
 
 import com.google.protobuf.ByteString;
+import dev.longboat.api.Watch;
+import dev.longboat.api.WatchBatch;
+import dev.longboat.api.WatchEvent;
 import dev.longboat.etcdproto.internal.connection.EtcdException;
 import dev.longboat.etcdproto.internal.copy.Checkpoint.Stage;
 import java.time.Duration;
@@ -20,6 +23,9 @@ import java.util.stream.Stream;
 /// checkpoints but kept their keys, which shows in etcd having had the same values.
 final class JumpAudit {
     private static final Duration SILENCE_MAX = Duration.ofSeconds(2);
+
+    /// How long a scan waits for an event, since its last revisions may have none.
+    private static final Duration POLL = Duration.ofMillis(20);
 
     private final Sides sides;
     private final Jumps jumps;
@@ -58,7 +64,7 @@ final class JumpAudit {
         }
         last.requireSource(sides);
         boolean isScanned = hasHistoryFor(() -> scan(ByteString.EMPTY, last.checked(), newest, changes -> {
-            CopyGuard.foreign(sides, changes).forEach(it -> suspects.put(it.key(), it.revision()));
+            CopyGuard.foreign(sides, changes).forEach(it -> suspects.put(WireKeys.wire(it.key()), it.revision()));
             return true;
         }));
         if (!isScanned) {
@@ -91,15 +97,12 @@ final class JumpAudit {
     }
 
     /// Shows a visitor the changes of a prefix after a revision, for as long as it returns true.
-    private void scan(ByteString prefix, long after, long until, Predicate<List<CopyStore.Change>> visitor) {
-        CopyStore.Feed feed = sides.server().watch(prefix, after + 1);
-        try {
+    private void scan(ByteString prefix, long after, long until, Predicate<List<WatchEvent>> visitor) {
+        try (Watch watch = sides.server().watch(prefix, after)) {
             for (long reached = after; reached < until; ) {
-                CopyStore.Changes batch = feed.next().get();
-                reached = visitor.test(batch.changes()) ? batch.revision() : until;
+                WatchBatch batch = watch.next(POLL);
+                reached = visitor.test(batch.events()) ? batch.revision() : until;
             }
-        } finally {
-            feed.close().run();
         }
     }
 
@@ -115,8 +118,8 @@ final class JumpAudit {
         Checkpoint then = Checkpoint.parse(putBack.text()).orElseThrow(() -> CopyGuard.changed(checkpointKey));
         scan(checkpointKey, then.checked(), putBack.revision(), changes -> {
             Optional<Long> moment = changes.stream()
-                    .filter(it -> it.key().equals(checkpointKey))
-                    .map(CopyStore.Change::revision)
+                    .filter(it -> WireKeys.wire(it.key()).equals(checkpointKey))
+                    .map(WatchEvent::revision)
                     .filter(at -> sides.server()
                             .get(checkpointKey, at)
                             .flatMap(Checkpoint::decode)

@@ -1,11 +1,12 @@
 package dev.longboat.etcdproto.internal.copy;
 
 import com.google.protobuf.ByteString;
+import dev.longboat.api.Commit;
+import dev.longboat.api.Condition;
 import dev.longboat.etcdproto.KeyValue;
 import dev.longboat.etcdproto.internal.connection.EtcdException;
 import dev.longboat.etcdproto.internal.connection.Sentence;
 import dev.longboat.etcdproto.internal.copy.Checkpoint.Stage;
-import dev.longboat.etcdproto.internal.copy.CopyStore.Expected;
 import dev.longboat.etcdproto.internal.copy.CopyStore.Write;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,7 +51,7 @@ public final class LiveCopy implements AutoCloseable {
     /// Stands for the earliest time of writes that are no changes of etcd.
     private static final long UNDATED = Long.MAX_VALUE;
 
-    private record Answer(OptionalLong revision, long atMs) {}
+    private record Answer(Commit commit, long atMs) {}
 
     /// @param earliestMs when etcd can have made its changes at the earliest
     private record Sent(CompletableFuture<Answer> answer, long bytes, long earliestMs) {}
@@ -349,7 +350,7 @@ public final class LiveCopy implements AutoCloseable {
     void leave(long etcdRevision) {
         boolean wasInterrupted = Thread.interrupted();
         try {
-            session.commit(List.of(lock.isHeld()), List.of(outages.current(etcdRevision)))
+            send(List.of(lock.isHeld()), List.of(outages.current(etcdRevision)))
                     .get(LEAVE_MAX.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException | RuntimeException _) {
             // The outage then begins at the last heartbeat.
@@ -446,7 +447,7 @@ public final class LiveCopy implements AutoCloseable {
 
     /// Sends the changes since the last commit as one revision, and does not wait for it.
     void commit() {
-        List<Expected> conditions = conditions();
+        List<Condition> conditions = conditions();
         checkpoint = checkpoint.next(guard.checked());
         String encoded = checkpoint.encode();
         changes.put(checkpointKey, Write.put(checkpointKey, encoded));
@@ -465,15 +466,17 @@ public final class LiveCopy implements AutoCloseable {
         }
     }
 
-    private CompletableFuture<Answer> send(List<Expected> conditions, List<Write> writes) {
-        return session.commit(conditions, writes).thenApply(revision -> new Answer(revision, outages.nowMs()));
+    private CompletableFuture<Answer> send(List<Condition> conditions, List<Write> writes) {
+        return session.commit(sides.server().transaction(conditions, writes))
+                .thenApply(commit -> new Answer(commit, outages.nowMs()));
     }
 
-    private List<Expected> conditions() {
-        Expected version = new Expected.Version(checkpointKey, checkpoint.version());
+    private List<Condition> conditions() {
+        Condition.Subject stored = Condition.on(sides.server().key(checkpointKey));
+        Condition version = stored.version(Condition.Is.EQUAL, checkpoint.version());
         return sent == null
                 ? List.of(lock.isHeld(), version)
-                : List.of(lock.isHeld(), version, new Expected.Text(checkpointKey, sent));
+                : List.of(lock.isHeld(), version, stored.text(Condition.Is.EQUAL, sent));
     }
 
     /// Waits for all commits, and makes sure that the copy is still this process's. Writes nothing.
@@ -504,7 +507,7 @@ public final class LiveCopy implements AutoCloseable {
         Sent first = inFlight.remove();
         inFlightBytes -= first.bytes();
         Answer answer = Sides.await(first.answer());
-        long revision = answer.revision().orElseThrow(EtcdException.Fenced::new);
+        long revision = ImportLock.revisionOf(answer.commit());
         outages.committed(first.earliestMs(), serverRevision, revision, answer.atMs());
         serverRevision = revision;
     }

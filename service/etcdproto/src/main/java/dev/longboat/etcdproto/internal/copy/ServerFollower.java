@@ -151,8 +151,8 @@ public final class ServerFollower {
             if (!status.isAt(Stage.FINISHED)
                     && !status.isStopped()
                     && !status.trouble().equals(Optional.of(trouble))) {
-                var _ = Sides.await(writer.commit(
-                        List.of(), List.of(CopyStore.Write.put(Sides.stateKey(CopyStatus.TROUBLE, prefix), trouble))));
+                CopyStore.Write note = CopyStore.Write.put(Sides.stateKey(CopyStatus.TROUBLE, prefix), trouble);
+                var _ = Sides.await(writer.commit(store.transaction(List.of(), List.of(note))));
             }
         } catch (RuntimeException _) {
             // The store itself is in trouble. The missing heartbeats show that the copy lags.

@@ -1,12 +1,13 @@
 package dev.longboat.etcdproto.internal.copy;
 
 import com.google.protobuf.ByteString;
+import dev.longboat.api.Commit;
+import dev.longboat.api.Condition;
 import dev.longboat.etcdproto.KeyValue;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
@@ -36,10 +37,10 @@ public record Sides(CopyLog log, EtcdKeys etcd, CopyStore server, ByteString pre
         return (EtcdSource) etcd;
     }
 
-    /// Commits one write, and returns its revision; empty if a condition does not hold.
-    OptionalLong commit(List<CopyStore.Expected> conditions, CopyStore.Write write) {
+    /// Commits one write if some conditions hold.
+    Commit commit(List<Condition> conditions, CopyStore.Write write) {
         try (CopyStore.Writer writer = server.writer()) {
-            return await(writer.commit(conditions, List.of(write)));
+            return await(writer.commit(server.transaction(conditions, List.of(write))));
         }
     }
 

@@ -1,7 +1,9 @@
 package dev.longboat.etcdproto.internal.copy;
 
 import com.google.protobuf.ByteString;
-import dev.longboat.etcdproto.internal.copy.CopiedKeys.Interval;
+import dev.longboat.api.KeyEvent;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.KeyValue;
 import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
@@ -35,10 +37,21 @@ public record StandIns(List<Gap> gaps, List<Loss> losses, History history) {
     /// Keys that may have lost versions before a revision. Immutable.
     ///
     /// @param isOfNewest whether the newest version of that time is likely to be among them
-    public record Loss(long revision, Interval keys, boolean isOfNewest) {}
+    public record Loss(long revision, KeyRange keys, boolean isOfNewest) {}
 
     /// A put, or a delete, whose create revision is 0. Immutable.
     public record Change(long revision, long createRevision, long ordinal) {
+        public static Change of(KeyEvent event) {
+            return switch (event) {
+                case KeyEvent.Put(KeyValue pair) ->
+                    new Change(
+                            event.revision(),
+                            pair.version().createRevision(),
+                            pair.version().ordinal());
+                case KeyEvent.Deleted gone -> new Change(gone.revision(), 0, gone.ordinal());
+            };
+        }
+
         private boolean isDelete() {
             return createRevision == 0;
         }
@@ -62,18 +75,22 @@ public record StandIns(List<Gap> gaps, List<Loss> losses, History history) {
     }
 
     /// Returns the losses in a key of the [#FOLDER].
-    public static Stream<Loss> decode(long revision, String value) {
-        return value.lines()
+    public static Stream<Loss> decode(StoredKey stored) {
+        return stored.text()
+                .lines()
                 .map(LINE::matcher)
                 .filter(Matcher::matches)
                 .map(line -> new Loss(
-                        revision,
-                        new Interval(bound(line.group(2)), bound(line.group(3))),
+                        stored.revision(),
+                        range(line.group(2), line.group(3)),
                         line.group(1).equals("newest")));
     }
 
-    private static ByteString bound(String hex) {
-        return ByteString.copyFrom(HexFormat.of().parseHex(hex));
+    private static KeyRange range(String fromHex, String toHex) {
+        byte[] from = HexFormat.of().parseHex(fromHex);
+        return toHex.isEmpty()
+                ? KeyRange.from(from)
+                : KeyRange.between(from, HexFormat.of().parseHex(toHex));
     }
 
     /// Whether the value or the absence of a key at a revision may be a stand-in.
@@ -81,7 +98,9 @@ public record StandIns(List<Gap> gaps, List<Loss> losses, History history) {
     /// @param isExact whether that very revision is meant. Otherwise it is the moment before the
     ///     key's next change or, for an absent key, before any of its later creations
     public boolean has(ByteString key, long moment, boolean isExact) {
-        List<Loss> own = losses.stream().filter(it -> it.keys().contains(key)).toList();
+        List<Loss> own = losses.stream()
+                .filter(it -> it.keys().contains(WireKeys.key(key)))
+                .toList();
         if (own.isEmpty() && repairs().noneMatch(it -> moment < it.until())) {
             return false;
         }
@@ -108,7 +127,7 @@ public record StandIns(List<Gap> gaps, List<Loss> losses, History history) {
     /// Whether a salvage after a revision may have lost what a key was then.
     boolean mayBeLost(ByteString key, long revision) {
         return losses.stream()
-                        .anyMatch(it -> revision < it.revision() && it.keys().contains(key))
+                        .anyMatch(it -> revision < it.revision() && it.keys().contains(WireKeys.key(key)))
                 && has(key, revision, true);
     }
 

@@ -1,6 +1,7 @@
 package dev.longboat.etcdproto.internal.copy;
 
 import com.google.protobuf.ByteString;
+import dev.longboat.api.KeyRange;
 import dev.longboat.etcdproto.internal.connection.EtcdException;
 import dev.longboat.etcdproto.internal.connection.Sentence;
 import java.time.Instant;
@@ -92,11 +93,11 @@ public final class TimeDoubt {
     }
 
     private static boolean mayHaveLostOutages(CopyRecords records, long revision) {
-        CopiedKeys.Interval outages = CopiedKeys.Interval.ofPrefix(ByteString.copyFromUtf8(Outage.FOLDER));
+
         return records.folder(StandIns.FOLDER).stream()
                 .filter(it -> it.revision() > revision)
-                .flatMap(it -> StandIns.decode(it.revision(), it.text()))
-                .anyMatch(loss -> loss.keys().overlaps(outages));
+                .flatMap(StandIns::decode)
+                .anyMatch(loss -> loss.keys().overlaps(KeyRange.prefix(Outage.FOLDER)));
     }
 
     /// The last revision that is known to be before the time.

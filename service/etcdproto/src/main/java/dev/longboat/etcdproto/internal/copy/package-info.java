@@ -6,6 +6,9 @@
 /// [LeaseRecords]. The thread `import-guard` of the [CopyGuard] notices other writers. If the store
 /// was restored or salvaged, which [Jumps] finds out, a [JumpAudit] and a [JumpRepair] come first.
 ///
+/// Conditions, watches and ranges are those of `dev.longboat.api`. Keys and values are bytes as in
+/// etcd's messages: [WireKeys] and [StoredKey] convert them.
+///
 /// An [EtcdRevert] writes the past back to etcd. A [TimeDoubt] keeps it from a time that the copy
 /// cannot turn into a revision.
 @NullMarked

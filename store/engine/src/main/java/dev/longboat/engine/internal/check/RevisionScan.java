@@ -32,11 +32,6 @@ public final class RevisionScan implements FrameVisitor {
         this.end = end;
     }
 
-    /// Reads all entries of the sealed segments.
-    public static RevisionScan of(Disk disk, UUID store, ManifestState state) throws IOException {
-        return of(disk, store, state, Optional.empty());
-    }
-
     /// Reads the entries of the sealed segments that an earlier scan has not read.
     ///
     /// @param earlier a scan of the same open store, all of whose entries are committed

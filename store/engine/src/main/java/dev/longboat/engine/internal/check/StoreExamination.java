@@ -12,6 +12,7 @@ import dev.longboat.engine.internal.lsm.ValueCheck;
 import dev.longboat.journal.JournalReader;
 import dev.longboat.manifest.Manifest;
 import dev.longboat.manifest.ManifestFile;
+import dev.longboat.manifest.ManifestRemains;
 import dev.longboat.manifest.ManifestState;
 import dev.longboat.rows.KeyList;
 import dev.longboat.rows.StoredKeys;
@@ -110,7 +111,7 @@ public final class StoreExamination {
             progress.accept("IDENTITY  store " + identity.get().store());
             return Optional.of(identity.get().store());
         } catch (DamagedFileException e) {
-            Optional<UUID> store = storeByManifest();
+            Optional<UUID> store = ManifestRemains.storeOf(disk);
             String known = store.map(id -> "; the manifest says that it is store " + id)
                     .orElse("");
             damage(
@@ -120,15 +121,6 @@ public final class StoreExamination {
                     "no key is concerned, but no build opens the store without it" + known
                             + ": bring back IDENTITY alone from a backup of the same store, or " + RESTORE);
             return store;
-        }
-    }
-
-    private Optional<UUID> storeByManifest() throws IOException {
-        try {
-            long newest = Manifest.newest(disk);
-            return newest == 0 ? Optional.empty() : ManifestFile.storeOf(disk, ManifestFile.nameOf(newest));
-        } catch (DamagedFileException _) {
-            return Optional.empty();
         }
     }
 

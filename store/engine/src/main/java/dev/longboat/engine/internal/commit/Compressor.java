@@ -1,16 +1,13 @@
 package dev.longboat.engine.internal.commit;
 
 import dev.longboat.api.NewValue;
-import dev.longboat.api.Operation;
 import dev.longboat.api.StoreSettings;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.ValueCompression;
 import dev.longboat.engine.internal.lsm.CompressedValue;
 import dev.longboat.rows.Compressions;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -71,35 +68,8 @@ public final class Compressor {
     Transaction compress(Transaction transaction, int longest, Copies copies) {
         return chosen().isEmpty()
                 ? transaction
-                : transaction.doing(
-                        compress(transaction.then(), longest, copies),
-                        compress(transaction.otherwise(), longest, copies));
-    }
-
-    private List<Operation> compress(List<Operation> operations, int longest, Copies copies) {
-        List<Operation> compressed = new ArrayList<>(operations.size());
-        for (Operation operation : operations) {
-            compressed.add(
-                    switch (operation) {
-                        case Operation.Write put
-                        when put.value() instanceof NewValue.Bytes value && value.bytes().length <= longest ->
-                            put.with(compress(value, copies));
-                        case Operation.Nested nested ->
-                            new Operation.Nested(compress(nested.transaction(), longest, copies));
-                        case Operation.Write _,
-                                Operation.Delete _,
-                                Operation.Purge _,
-                                Operation.Erase _,
-                                Operation.Trim _,
-                                Operation.TrimBefore _,
-                                Operation.Grant _,
-                                Operation.Revoke _,
-                                Operation.Get _,
-                                Operation.Range _,
-                                Operation.Count _ -> operation;
-                    });
-        }
-        return compressed;
+                : NewValues.replace(
+                        transaction, value -> value.bytes().length <= longest ? compress(value, copies) : value);
     }
 
     private NewValue compress(NewValue.Bytes value, Copies copies) {

@@ -177,35 +177,6 @@ public record LargeValues(
     /// @param uploaded the replacements of the long values, in the order in which [#collect] finds
     ///     them
     private static Transaction replace(Transaction transaction, int longest, Iterator<NewValue> uploaded) {
-        return transaction.doing(
-                replace(transaction.then(), longest, uploaded), replace(transaction.otherwise(), longest, uploaded));
-    }
-
-    private static List<Operation> replace(List<Operation> operations, int longest, Iterator<NewValue> uploaded) {
-        List<Operation> replaced = new ArrayList<>(operations.size());
-        for (Operation operation : operations) {
-            replaced.add(
-                    switch (operation) {
-                        case Operation.Write put when isLong(put, longest) -> put.with(uploaded.next());
-                        case Operation.Nested nested ->
-                            new Operation.Nested(replace(nested.transaction(), longest, uploaded));
-                        case Operation.Write _,
-                                Operation.Delete _,
-                                Operation.Purge _,
-                                Operation.Erase _,
-                                Operation.Trim _,
-                                Operation.TrimBefore _,
-                                Operation.Grant _,
-                                Operation.Revoke _,
-                                Operation.Get _,
-                                Operation.Range _,
-                                Operation.Count _ -> operation;
-                    });
-        }
-        return replaced;
-    }
-
-    private static boolean isLong(Operation.Write put, int longest) {
-        return put.value() instanceof NewValue.Bytes value && value.bytes().length > longest;
+        return NewValues.replace(transaction, value -> value.bytes().length > longest ? uploaded.next() : value);
     }
 }

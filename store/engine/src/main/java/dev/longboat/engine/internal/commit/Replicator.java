@@ -2,7 +2,6 @@ package dev.longboat.engine.internal.commit;
 
 import dev.longboat.engine.internal.lsm.EntryLog;
 import dev.longboat.engine.internal.read.ReadBarrier;
-import dev.longboat.engine.internal.shared.Features;
 import java.io.IOException;
 import java.util.List;
 import java.util.OptionalLong;
@@ -55,10 +54,5 @@ public interface Replicator extends ReadBarrier {
     /// How many leases all nodes have room for, if this one has room for so many.
     default int leasesHeldMax(int hereMax) {
         return hereMax;
-    }
-
-    /// The features that every node has announced.
-    default Features announcedByAll() {
-        return Features.SUPPORTED;
     }
 }

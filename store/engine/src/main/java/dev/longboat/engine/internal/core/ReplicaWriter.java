@@ -23,7 +23,6 @@ import dev.longboat.engine.internal.lsm.AppliedState;
 import dev.longboat.engine.internal.lsm.EntryLog;
 import dev.longboat.engine.internal.repair.OpenImages;
 import dev.longboat.engine.internal.shared.Caller;
-import dev.longboat.engine.internal.shared.Features;
 import dev.longboat.engine.internal.shared.Slip;
 import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.engine.internal.wire.TransactionCodec;
@@ -531,11 +530,6 @@ public final class ReplicaWriter implements Writer, Replicator, Leader {
     @Override
     public int leasesHeldMax(int hereMax) {
         return Math.min(hereMax, host.othersLeasesHeldMax());
-    }
-
-    @Override
-    public Features announcedByAll() {
-        return host.announcedByAll();
     }
 
     /// A leader does the work on the calling thread, so that an interrupt can end it.

@@ -137,6 +137,18 @@ public sealed interface Request<T> {
         Proposal proposal(Caller caller, CompletableFuture<T> done);
     }
 
+    /// A request in a batch whose answer only says that it is done.
+    sealed interface WithoutResult extends Batched<Void> {
+        @Override
+        default void pack(Void result, Packer target) {}
+
+        @Override
+        @SuppressWarnings("NullAway") // Null is the only Void.
+        default Void unpack(Unpacker source, OpenStore here) {
+            return null;
+        }
+    }
+
     /// A request that waits for the store, and so needs a thread of its own.
     sealed interface Work<T> extends Request<T> {
         T run(StoreCore store);
@@ -196,7 +208,7 @@ public sealed interface Request<T> {
     }
 
     /// Makes a revision the oldest readable one.
-    record Trim(long revision) implements Batched<Void> {
+    record Trim(long revision) implements WithoutResult {
         @Override
         public Proposal proposal(Caller caller, CompletableFuture<Void> done) {
             return new Proposal.Trim(revision, caller, 0, done);
@@ -206,19 +218,10 @@ public sealed interface Request<T> {
         public void pack(Packer target) {
             target.put(TRIM).put(revision);
         }
-
-        @Override
-        public void pack(Void result, Packer target) {}
-
-        @Override
-        @SuppressWarnings("NullAway") // Null is the only Void.
-        public Void unpack(Unpacker source, OpenStore here) {
-            return null;
-        }
     }
 
     /// Moves the revision ahead.
-    record Advance(long revision) implements Batched<Void> {
+    record Advance(long revision) implements WithoutResult {
         @Override
         public Proposal proposal(Caller caller, CompletableFuture<Void> done) {
             return new Proposal.Advance(revision, caller, 0, done);
@@ -228,19 +231,10 @@ public sealed interface Request<T> {
         public void pack(Packer target) {
             target.put(ADVANCE).put(revision);
         }
-
-        @Override
-        public void pack(Void result, Packer target) {}
-
-        @Override
-        @SuppressWarnings("NullAway") // Null is the only Void.
-        public Void unpack(Unpacker source, OpenStore here) {
-            return null;
-        }
     }
 
     /// Changes the trim state.
-    record ChangeTrim(TrimChange change) implements Batched<Void> {
+    record ChangeTrim(TrimChange change) implements WithoutResult {
         @Override
         public Proposal proposal(Caller caller, CompletableFuture<Void> done) {
             return new Proposal.ChangeTrim(change, caller, 0, done);
@@ -265,15 +259,6 @@ public sealed interface Request<T> {
                     target.put(CONFIGURE_TRIM).put(bytes.flip());
                 }
             }
-        }
-
-        @Override
-        public void pack(Void result, Packer target) {}
-
-        @Override
-        @SuppressWarnings("NullAway") // Null is the only Void.
-        public Void unpack(Unpacker source, OpenStore here) {
-            return null;
         }
     }
 

@@ -11,7 +11,6 @@ import dev.longboat.api.Operation;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.Transaction;
-import dev.longboat.api.TrimSettings;
 import dev.longboat.api.Undo;
 import dev.longboat.api.Undone;
 import dev.longboat.api.View;
@@ -245,7 +244,7 @@ public final class StoreCore {
 
     /// Raises the [#compactedRevision()], as the `Compact` of etcd does. This takes no revision,
     /// and changes no read. The store trims what is below it when that is older than
-    /// [TrimSettings#compactedHistory], but keeps the revision just before it. When space is
+    /// `TrimSettings.compactedHistory`, but keeps the revision just before it. When space is
     /// short, it trims earlier, and at last that revision too.
     ///
     /// The future fails with a [RevisionException] when the revision is above the newest one, or

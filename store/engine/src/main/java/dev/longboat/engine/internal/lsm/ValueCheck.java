@@ -21,7 +21,6 @@ public final class ValueCheck {
     private final Predicate<Pointer> concerned;
     private ByteBuffer buffer = ByteBuffer.allocate(64 << 10);
     private long values;
-    private long bytes;
 
     /// The source from which values are read.
     @FunctionalInterface
@@ -49,11 +48,6 @@ public final class ValueCheck {
     /// The number of values that were read. Values in rows do not count.
     public long values() {
         return values;
-    }
-
-    /// The number of bytes that were read.
-    long bytes() {
-        return bytes;
     }
 
     /// Reads the value of every row.
@@ -111,6 +105,5 @@ public final class ValueCheck {
             buffer = ByteBuffer.allocate(Math.max(pointer.length(), 2 * buffer.capacity()));
         }
         source.read(pointer, buffer.clear().limit(pointer.length()));
-        bytes += pointer.length();
     }
 }

@@ -1,10 +1,10 @@
 package dev.longboat.engine.internal.read;
 
+import dev.longboat.disk.Crc32c;
 import dev.longboat.engine.internal.space.ScratchFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.util.zip.CRC32C;
 
 /// The changes of some neighbouring revisions, in no order, in a temporary file. They are written
 /// in chunks, and each chunk points to the one before it. So a bucket of any size takes the same
@@ -91,7 +91,7 @@ final class Bucket {
             return;
         }
         try {
-            newest = new Chunk(file.append(buffer.flip()), length, crc32c(buffer.array(), length));
+            newest = new Chunk(file.append(buffer.flip()), length, Crc32c.of(buffer.array(), length));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -103,7 +103,7 @@ final class Bucket {
         ByteBuffer bytes = ByteBuffer.allocate(chunk.length());
         try {
             file.read(bytes, chunk.offset());
-            if (crc32c(bytes.array(), chunk.length()) != chunk.crc32c()) {
+            if (Crc32c.of(bytes.array(), chunk.length()) != chunk.crc32c()) {
                 throw new IOException("a temporary file is damaged at byte " + chunk.offset());
             }
         } catch (IOException e) {
@@ -121,11 +121,5 @@ final class Bucket {
             }
         }
         return before;
-    }
-
-    private static int crc32c(byte[] bytes, int length) {
-        CRC32C sum = new CRC32C();
-        sum.update(bytes, 0, length);
-        return (int) sum.getValue();
     }
 }

@@ -5,7 +5,6 @@ import dev.longboat.api.Condition;
 import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyValue;
-import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
 import dev.longboat.api.Order;
@@ -317,7 +316,7 @@ public final class Proposer {
         return switch (condition) {
             case Condition.Numeric number -> {
                 long actual =
-                        found.map(live -> field(live.version(), number.field())).orElse(0L);
+                        found.map(live -> number.field().of(live.version())).orElse(0L);
                 yield number.is().holds(Long.compare(actual, number.operand()));
             }
             case Condition.Content content ->
@@ -359,16 +358,5 @@ public final class Proposer {
             offset += length;
         }
         return offset - operand.length;
-    }
-
-    private static long field(KeyVersion version, Condition.Field field) {
-        return switch (field) {
-            case CREATE_REVISION -> version.createRevision();
-            case REVISION -> version.revision();
-            case VERSION -> version.version();
-            case ORDINAL -> version.ordinal();
-            case STAMP -> version.stampMs();
-            case LEASE -> version.lease();
-        };
     }
 }

@@ -1,7 +1,5 @@
-package dev.longboat.client;
+package dev.longboat.api;
 
-import dev.longboat.api.Undo;
-import dev.longboat.api.Undone;
 import java.util.List;
 
 /// What an [Undo] would do. Immutable.
