@@ -190,11 +190,12 @@ final class FollowerTracker {
 
     /// Whether all voters have answered in this term, or have had the time for it.
     boolean areKnown() {
-        return sender.millis() - begunMillis >= MessageSender.SILENCE_MILLIS || doAllVotersAnswer();
+        return sender.millis() - begunMillis >= MessageSender.SILENCE_MILLIS
+                || log.lastMembership().members().voters().stream().allMatch(this::answers);
     }
 
-    boolean doAllVotersAnswer() {
-        return log.lastMembership().members().voters().stream().allMatch(this::answers);
+    boolean haveAllVotersCaughtUp() {
+        return sender.others(log.lastMembership().members().voters()).stream().allMatch(this::hasCaughtUp);
     }
 
     /// Whether another voter could be elected, and could then commit. Either the voters that lack

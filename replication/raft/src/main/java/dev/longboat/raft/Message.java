@@ -89,7 +89,7 @@ sealed interface Message {
     record Repair(RepairMessage content) implements Message {}
 
     /// Tells a voter that the process of this term's leader has ended, as the sender sees it. A
-    /// leader says it of itself while it refuses puts and misses a voter; see [StallElection].
+    /// leader says it of itself while it refuses puts and a voter lags; see [StallElection].
     ///
     /// @param last the last entry of the sender
     record LeaderGone(int term, EntryId last) implements Message {}

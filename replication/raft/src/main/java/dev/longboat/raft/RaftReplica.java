@@ -268,10 +268,8 @@ final class RaftReplica implements Closeable {
                 stallElection.count(from, vote);
             }
             case Message.RaftRpc other -> raft.handle(from, other);
-            case Message.LeaderGone gone -> {
-                earlyElection.take(from, gone);
-                stallElection.note(from, gone);
-            }
+            case Message.LeaderGone gone when raft.leader().equals(Optional.of(from)) -> stallElection.note(from, gone);
+            case Message.LeaderGone gone -> earlyElection.take(from, gone);
             case Message.SyncTimeRequest _ -> slowDiskCheck.answer(from);
             case Message.SyncTimeReply reply -> slowDiskCheck.take(from, reply);
             case Message.PartRequest wanted -> sendPart(from, wanted);

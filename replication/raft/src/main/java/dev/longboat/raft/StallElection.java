@@ -99,7 +99,7 @@ final class StallElection {
         if (raft.leadsIn(raft.term())) {
             follow(sender.self());
             patience.restart();
-            if ((refusesWrites || replica.isPressed()) && !raft.followers().doAllVotersAnswer()) {
+            if ((refusesWrites || replica.isPressed()) && !raft.followers().haveAllVotersCaughtUp()) {
                 tellVoters(new Message.LeaderGone(raft.term(), log.last()));
             }
             return;

@@ -128,12 +128,13 @@ final class Machine implements NodeRunner, Clock {
         }
     }
 
-    /// Whether the disk says that the node may have lost an entry through damage, and none of these
-    /// machines is known to have it.
+    /// Whether the disk says that the node may have lost an entry through damage, and all of these
+    /// machines are known to lack it.
     boolean mayHaveLostAnEntry(List<Machine> lenders) {
         Predicate<EntryId> isLost = owed -> lenders.stream()
-                .flatMap(lender -> lender.node().stream())
-                .allMatch(up -> up.lastEntry().isBefore(owed));
+                .allMatch(lender -> lender.node()
+                        .filter(up -> up.lastEntry().isBefore(owed))
+                        .isPresent());
         return nodeFile()
                 .filter(file -> file.isMarked() || file.owed().filter(isLost).isPresent())
                 .isPresent();

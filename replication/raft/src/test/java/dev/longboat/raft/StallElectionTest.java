@@ -80,6 +80,21 @@ final class StallElectionTest {
         trio.store(other).put("new", "value");
     }
 
+    /// The leader cannot hand over, because only its successor could bring the third node back.
+    @Test
+    void fullLeaderThatCannotLendASnapshot_isReplacedByTheVoterThatCan() {
+        leaveBehind(one);
+        trio.lose(envelope -> envelope.from().equals(leader) && envelope.message() instanceof Message.SnapshotReply);
+        trio.cutOnly();
+        Damage.leaveFree(trio.disk(leader), 4 << 10);
+        var _ = trio.putAsync(leader, "refused", "x".repeat(3000));
+
+        trio.pass(Duration.ofSeconds(25));
+
+        assertThat(trio.leader()).isIn(one, other);
+        trio.store(one).put("new", "value");
+    }
+
     /// The third node asks for votes, but would never learn of one.
     @Test
     void leaderThatNobodyCanReplace_goesOnToServeReads() {
