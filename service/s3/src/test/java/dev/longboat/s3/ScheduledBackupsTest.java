@@ -293,15 +293,14 @@ final class ScheduledBackupsTest {
     }
 
     @Test
-    void manualBackup_warnsOfAPathThatLooksLikeABucket() {
+    void manualBackup_refusesAPathThatLooksLikeABucket() {
         try (Store store = open()) {
             store.backup(directory.resolve("at-14:03/s3"));
-            assertThat(logged).noneMatch(line -> line.contains("looks like"));
-            store.backup(directory.resolve("s3://backups/prod"));
-            store.checkpoint(directory.resolve("GS://backups"));
-            assertThat(logged)
-                    .filteredOn(line -> line.matches("WARNING .* looks like a bucket.*"))
-                    .hasSize(2);
+            assertThatThrownBy(() -> store.backup(directory.resolve("s3://backups/prod")))
+                    .hasMessageContaining("looks like a bucket");
+            assertThatThrownBy(() -> store.checkpoint(directory.resolve("GS://backups")))
+                    .hasMessageContaining("looks like a bucket");
+            assertThat(directory.resolve("s3:")).doesNotExist();
         }
     }
 }

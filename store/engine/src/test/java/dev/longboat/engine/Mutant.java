@@ -195,7 +195,17 @@ enum Mutant {
 
     /// Returns a loader of the rooms of the store, with these mistakes in them.
     static MutantLoader loader(Mutation... mutations) {
-        Set<String> rooms = Set.of("journal", "table", "api", "rows", "manifest", "backup", "upgrade", "engine");
+        Set<String> rooms = Set.of(
+                "journal",
+                "table",
+                "api",
+                "rows",
+                "manifest",
+                "backup",
+                "upgrade",
+                "optimistic",
+                "concurrent",
+                "engine");
         return new MutantLoader(rooms, MutantParts.class, mutations);
     }
 }
