@@ -64,6 +64,13 @@ abstract class ClientContract extends TypedStoreContract {
     }
 
     @Test
+    void keysOfALease_areRefusedInsideATransaction() {
+        long lease = store().put(prefix() + "a", "", HOUR).lease();
+        assertThat(catchRuntimeException(() -> store().atomically(() -> store().lease(lease, Optional.empty(), 1))))
+                .isInstanceOf(IllegalStateException.class);
+    }
+
+    @Test
     void closeOfAClient_reportsItsLocksAsLost_andThenReleasesThemAndItsJobs() throws InterruptedException {
         LongboatClient other = LongboatClient.connect(endpoints());
         JobQueue<String> queue = store().queue("closing/", Codec.TEXT);

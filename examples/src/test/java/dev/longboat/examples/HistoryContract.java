@@ -20,7 +20,6 @@ import dev.longboat.api.Transaction;
 import dev.longboat.api.Undo;
 import dev.longboat.api.Undone;
 import dev.longboat.api.View;
-import dev.longboat.api.Watch;
 import dev.longboat.api.WatchQuery;
 import java.time.Instant;
 import java.util.List;
@@ -80,16 +79,14 @@ abstract class HistoryContract extends LeaseContract {
 
         until(() -> catchThrowable(() -> store().count(past)) != null); // Another node may lag.
         assertFails(Kind.FORGOTTEN, () -> store().get(Key.of(prefix + "a"), View.at(old)));
-        assertFails(Kind.FORGOTTEN, () -> shown(store().range(past)));
+        assertFails(Kind.FORGOTTEN, () -> store().range(past).close());
         assertFails(Kind.FORGOTTEN, () -> store().count(past));
         assertFails(Kind.FORGOTTEN, () -> store().revisionAt(Instant.EPOCH));
         assertFails(Kind.FORGOTTEN, () -> store().undo(undone));
         assertFails(Kind.FORGOTTEN, () -> store().revert(KeyRange.prefix(prefix), old));
-        assertFails(Kind.FORGOTTEN, () -> {
-            try (Watch watch = store().watch(WatchQuery.prefix(prefix).from(old))) {
-                watch.next(HANG);
-            }
-        });
+        assertFails(
+                Kind.FORGOTTEN,
+                () -> store().watch(WatchQuery.prefix(prefix).from(old)).close());
         assertThat(shown(store().get(Key.of(prefix + "a"), View.at(horizon)))).isEqualTo("a=3");
     }
 

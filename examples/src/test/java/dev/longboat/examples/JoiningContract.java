@@ -42,6 +42,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.DynamicTest;
@@ -308,6 +309,11 @@ abstract class JoiningContract extends TransactionContract {
                 conflicts(
                         "getStream",
                         p -> store().getStream(Key.of(p + "z"), View.NEWEST, OutputStream.nullOutputStream())),
+                conflicts("history", p -> store().history(HistoryQuery.of(p + "z"))),
+                conflicts("history of an own write", p -> {
+                    store().put(p + "z", "own");
+                    return store().history(HistoryQuery.of(p + "z"));
+                }),
                 conflicts("count", p -> store().count(RangeQuery.prefix(p))),
                 conflicts("delete", p -> store().delete(p + "z")),
                 conflicts("sweep", p -> store().sweep(KeyRange.prefix(p), new Sweep.Delete())),
@@ -376,6 +382,10 @@ abstract class JoiningContract extends TransactionContract {
             questions.add(store().transactAndReport(inner -> inner.increment(prefix + "d"))::revision);
             assertThat(questions)
                     .allSatisfy(ask -> assertThatIllegalStateException().isThrownBy(ask));
+            assertThat(List.of(put, store().putAll(List.of()), store().transactAndReport(_ -> 0)))
+                    .allSatisfy(result -> assertThat(result.toString())
+                            .contains("pending")
+                            .doesNotContain(Long.toString(Long.MIN_VALUE)));
             return put;
         });
 
@@ -404,7 +414,7 @@ abstract class JoiningContract extends TransactionContract {
             assertThat(streamed(key, past)).isEqualTo("1");
             assertThat(shown(store().range(RangeQuery.prefix(prefix).in(past)))).isEqualTo("a=1");
             assertThat(texts(prefix).asOf(past.revision())).isEqualTo(Map.of("a", "1"));
-            assertThat(store().history(HistoryQuery.of(key)).events()).hasSize(2);
+            assertThat(store().history(HistoryQuery.of(key).in(past)).events()).hasSize(1);
             assertThat(store().revisionAt(Instant.now().plus(HOUR))).isEqualTo(past.revision() + 1);
             elsewhere(() -> store().put(prefix + "b", "rival")).join();
             assertThat(store().count(RangeQuery.prefix(prefix).in(past))).isOne();
@@ -456,6 +466,89 @@ abstract class JoiningContract extends TransactionContract {
         assertThat(contents(prefix)).isEqualTo("a=1");
         assertThat(store().commit(guarded).succeeded()).isFalse();
         assertThat(lock.isHeldAfter(HANG)).isFalse();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void lockAndLeaseThatAreClosedAfterAWrite_lastUntilTheTransactionEnds(Opener opener) throws InterruptedException {
+        for (String end : List.of("commit", "rerun", "exception")) {
+            String prefix = prefix();
+            FencedLock lock = store().lock(prefix + "lock");
+            KeptLease kept = store().keepLease(HOUR);
+            store().put(Operation.put(prefix + "kept", "").living(kept.lifetime()));
+            AtomicInteger runs = new AtomicInteger();
+
+            Throwable thrown = catchThrowable(() -> inside(opener, () -> {
+                try (lock;
+                        kept) {
+                    assertThat(lock.isHeld()).isTrue();
+                    store().put(prefix + "guarded", shown(store().get(prefix + "guarded")));
+                }
+                assertThat(elsewhere(() -> contents(prefix)).join()).contains("kept=", "lock=");
+                if (end.equals("exception")) {
+                    throw new ArithmeticException();
+                } else if (end.equals("rerun") && runs.incrementAndGet() == 1) {
+                    elsewhere(() -> store().put(prefix + "guarded", "rival")).join();
+                }
+            }));
+
+            assertThat(thrown instanceof ArithmeticException ? null : thrown).isNull();
+            assertThat(contents(prefix))
+                    .isEqualTo(Map.of("commit", "guarded=none", "rerun", "guarded=guarded=rival", "exception", "")
+                            .get(end));
+        }
+    }
+
+    @Test
+    void history_isReadAtTheRevisionOfItsTransaction() {
+        String key = filled("a") + "a";
+        store().atomically(() -> {
+            long revision = store().revision();
+            elsewhere(() -> store().put(key, "rival")).join();
+            assertThat(store().history(HistoryQuery.of(key)).events())
+                    .singleElement()
+                    .satisfies(event -> assertThat(event.revision()).isEqualTo(revision));
+        });
+    }
+
+    @Test
+    void arrayThatIsReusedAfterAJoinedWrite_doesNotChangeIt() {
+        String prefix = prefix();
+        byte[] buffer = {'0'};
+        Value shared = Value.wrap(buffer);
+        store().transact(tx -> {
+            List<Consumer<Key>> ways = List.of(
+                    key -> store().put(key, buffer),
+                    key -> store().putAll(List.of(Operation.put(key, shared))),
+                    key -> store().commit(Transaction.of(Operation.put(key, shared))),
+                    key -> store().putIfAbsent(Operation.put(key, shared)),
+                    key -> store().update(key, _ -> shared),
+                    key -> tx.put(Operation.put(key, shared)));
+            for (Consumer<Key> way : ways) {
+                way.accept(Key.of(prefix + (char) buffer[0]));
+                buffer[0]++;
+            }
+        });
+        assertThat(contents(prefix)).isEqualTo("0=0 1=1 2=2 3=3 4=4 5=5");
+    }
+
+    @Test
+    void countOfTooManyKeys_isRefusedWithAdviceThatWorks() {
+        String prefix = prefix();
+        for (int batch = 0; batch < 3; batch++) {
+            store().putAll(IntStream.range(batch * 8_400, (batch + 1) * 8_400)
+                    .mapToObj(i -> Operation.put(prefix + i, ""))
+                    .toList());
+        }
+        RangeQuery all = RangeQuery.prefix(prefix);
+        String total = prefix() + "total";
+
+        assertThatThrownBy(() -> store().atomically(() -> store().increment(total, store().count(all))))
+                .hasMessageContaining("count in View.at(store.revision())");
+        assertThat(store().atomically(
+                                () -> store().increment(total, store().count(all.in(View.at(store().revision()))))))
+                .isEqualTo(25_200);
+        store().sweep(KeyRange.prefix(prefix), new Sweep.Delete());
     }
 
     @Test

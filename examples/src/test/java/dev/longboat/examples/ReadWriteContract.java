@@ -121,6 +121,20 @@ abstract class ReadWriteContract extends StoreFixture {
     }
 
     @Test
+    void cursorThatWasClosedHalfway_doesNotLookComplete() {
+        RangeCursor cursor = store().prefix(filled("a", "b", "c"));
+        assertThat(shown(cursor.next())).isEqualTo("a=1");
+        cursor.close();
+        assertFails(Kind.CLOSED, cursor::hasNext);
+    }
+
+    @Test
+    void rangeInTheFuture_isRefusedByTheCallItself() {
+        RangeQuery future = RangeQuery.prefix(prefix()).in(View.at(store().revision() + 1_000_000));
+        assertFails(Kind.INVALID, () -> store().range(future).close());
+    }
+
+    @Test
     void cursor_staysAtItsRevision_andSaysWhetherThereIsMore() {
         String prefix = filled("a", "b");
         for (int limit = 0; limit <= 2; limit++) {

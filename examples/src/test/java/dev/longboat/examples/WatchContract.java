@@ -11,6 +11,9 @@ import dev.longboat.api.Watch;
 import dev.longboat.api.WatchBatch;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.concurrent.TypedStore;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// What a watch reports, and how its waits end.
 abstract class WatchContract extends HistoryContract {
@@ -78,6 +82,28 @@ abstract class WatchContract extends HistoryContract {
             assertThat(eventsUpTo(deleted, deletes)).containsExactly("no a");
             assertThat(eventsUpTo(last, future)).containsExactly("b=4");
         }
+    }
+
+    @Test
+    void watchFromTheFuture_hasComeAsFarAsTheStore() {
+        String prefix = filled("a");
+        long now = store().revision();
+        try (Watch watch = store().watch(WatchQuery.prefix(prefix).from(now + 1_000_000))) {
+            assertThat(watch.revision()).isEqualTo(now);
+            assertThat(watch.next(Duration.ZERO)).isEqualTo(new WatchBatch(List.of(), now));
+        }
+    }
+
+    @Test
+    void watchThatHasFailed_keepsThrowing_untilItIsClosed(@TempDir Path directory) throws IOException {
+        Watch watch;
+        try (TypedStore other = openAnother(directory)) {
+            watch = other.watch(WatchQuery.prefix(prefix()));
+        }
+        assertFails(Kind.CLOSED, () -> watch.next(HANG));
+        assertFails(Kind.CLOSED, watch::hasNext);
+        watch.close();
+        assertThat(watch.hasNext()).isFalse();
     }
 
     @Test

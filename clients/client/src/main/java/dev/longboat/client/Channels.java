@@ -72,7 +72,7 @@ final class Channels {
             Multiplexing multiplexing) {
         NettyChannelBuilder builder = builder(where, options, threads);
         CompletableFuture<ManagedChannel> built = new CompletableFuture<>();
-        builder.intercept(new Reconnection(built::join));
+        builder.intercept(new Reconnection(built::join, RetryPolicy.of(options)));
         if (multiplexing != Multiplexing.NEVER) {
             Multiplexer multiplexer = new Multiplexer(multiplexing == Multiplexing.ALWAYS, Multiplexer.LIFETIME);
             builder.intercept(multiplexer);

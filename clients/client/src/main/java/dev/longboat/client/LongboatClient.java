@@ -333,16 +333,16 @@ public final class LongboatClient extends AbstractStore {
         return commit(transaction);
     }
 
-    /// Watches keys, and reports every change that is made after this method has returned. For that
-    /// it waits for the server, unless the query names a revision. The caller must close the watch.
-    /// If it cannot begin, the first call of [Watch#hasNext()] throws the reason.
+    /// Watches keys from the query's revision on, or else from the return of this call. It waits
+    /// for the server, and throws if the watch cannot begin. The caller must close the watch.
     @Override
     public Watch watch(WatchQuery query) {
         return ServerWatch.begin(calls, query, null);
     }
 
     /// Like [#watch], but waits for a server through any outage, also at its beginning. It still
-    /// fails if history or rights are lost, its thread is interrupted, or the client is closed.
+    /// fails if history or rights are lost, its thread is interrupted, or the client is closed. If
+    /// the query names a revision, this returns at once, and reading the watch throws any refusal.
     public Watch watchForever(WatchQuery query) {
         return watchForever(query, unused -> {});
     }
@@ -353,7 +353,7 @@ public final class LongboatClient extends AbstractStore {
     }
 
     @Override
-    public HistoryPage history(HistoryQuery query) {
+    protected HistoryPage historyAlone(HistoryQuery query) {
         return calls.run(HistoryCalls.history(calls, query));
     }
 
@@ -503,8 +503,11 @@ public final class LongboatClient extends AbstractStore {
     /// Returns the state of a lease with a page of its keys; empty if there is no such lease.
     ///
     /// @param keysAfter only keys after this one are returned; empty to start at the first
-    /// @param keysLimit the most keys to return, up to 1,000; 0 returns none
+    /// @param keysLimit the most keys to return, up to 1,000; only 0 works inside a transaction
     public Optional<LeaseKeys> lease(long id, Optional<Key> keysAfter, int keysLimit) {
+        if (keysLimit != 0) {
+            calls.refuseInTransaction("a list of the keys of a lease");
+        }
         return LeaseCalls.ifAlive(calls, LeaseCalls.get(id, keysAfter, keysLimit));
     }
 

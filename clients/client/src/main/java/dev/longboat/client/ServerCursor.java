@@ -57,16 +57,11 @@ final class ServerCursor implements RangeCursor, ForgottenCursors.Cursor {
         this.patience = calls.deadline();
     }
 
-    /// Opens a cursor, and waits for the first answer, so that it shows no later write. If that
-    /// fails, reading the cursor throws the reason.
+    /// Opens a cursor, and waits for the first answer, so that it shows no later write.
     static ServerCursor begin(CallDriver calls, RangeQuery query) {
         ServerCursor cursor = new ServerCursor(calls, query);
-        try {
-            while (cursor.revision == 0 && cursor.end == null) {
-                cursor.advance();
-            }
-        } catch (LongboatException failure) {
-            cursor.broken = failure;
+        while (cursor.revision == 0 && cursor.end == null) {
+            cursor.advance();
         }
         return cursor;
     }
@@ -82,14 +77,16 @@ final class ServerCursor implements RangeCursor, ForgottenCursors.Cursor {
 
     /// Returns whether there is another pair. Waits until this is known.
     ///
-    /// @throws LongboatException if the range failed and could not be resumed; so does every later
-    ///     call
+    /// @throws LongboatException if the range failed and could not be resumed, or was closed before
+    ///     its end; so does every later call
     /// @throws IllegalStateException on the thread that completes futures, which must not wait
     @Override
     public boolean hasNext() {
         Delivery.refuseToWait();
         if (broken != null) {
             throw broken;
+        } else if (closed && !hasEnded() && (query.limit() == 0 || delivered < query.limit())) {
+            throw Failures.local(Code.CANCELLED, "the cursor is closed", Effect.READ, true);
         }
         while (next == null && !closed) {
             next = assembler.poll();
@@ -166,7 +163,6 @@ final class ServerCursor implements RangeCursor, ForgottenCursors.Cursor {
             patience = calls.deadline();
         }
         if (!calls.pauseBeforeRetry(failure, attempt, patience)) {
-            closed = true;
             broken = failure;
             throw failure;
         }
@@ -211,15 +207,16 @@ final class ServerCursor implements RangeCursor, ForgottenCursors.Cursor {
 
     @Override
     public long revision() {
-        if (revision == 0 && broken != null) {
-            throw broken;
-        }
         return revision;
+    }
+
+    private boolean hasEnded() {
+        return end != null && next == null && assembler.isEmpty();
     }
 
     @Override
     public boolean more() {
-        if (end == null || next != null || !assembler.isEmpty()) {
+        if (end == null || !hasEnded()) {
             throw new IllegalStateException("the range has not ended yet, after " + delivered + " pairs");
         }
         return end.getMore();
@@ -240,6 +237,5 @@ final class ServerCursor implements RangeCursor, ForgottenCursors.Cursor {
             answers.abandon("closed by its reader", null);
         }
         closed = true;
-        next = null;
     }
 }

@@ -64,8 +64,8 @@ final class ServerWatch implements Watch {
     /// When a broken stream is replaced; null while there is one that works.
     private @Nullable Deadline reopening;
 
-    /// Why the watch could not begin, until [#hasNext] has thrown it.
-    private volatile @Nullable LongboatException refusal;
+    /// Why the watch has given up; null if it has not.
+    private @Nullable LongboatException broken;
 
     ServerWatch(CallDriver calls, WatchQuery query, @Nullable Consumer<LongboatException> outages) {
         this.outages = outages;
@@ -77,8 +77,8 @@ final class ServerWatch implements Watch {
         this.patience = calls.deadline();
     }
 
-    /// Opens a watch. One from now on waits for its first batch, by which the server says which
-    /// revision is "now" (K7).
+    /// Opens a watch, and waits for the first answer, by which the server accepts it and says which
+    /// revision is "now" (K7). Only one that outlasts outages and names its revision does not wait.
     static Watch begin(CallDriver calls, WatchQuery query, @Nullable Consumer<LongboatException> outages) {
         calls.refuseInTransaction("a watch");
         if (calls.isClosed()) {
@@ -86,12 +86,12 @@ final class ServerWatch implements Watch {
         }
         ServerWatch watch = new ServerWatch(calls, query, outages);
         try {
-            while (query.fromRevision() == 0 && !watch.begun) {
+            while ((outages == null || query.fromRevision() == 0) && !watch.begun) {
                 watch.advance(Long.MAX_VALUE);
             }
         } catch (LongboatException failure) {
             watch.close();
-            watch.refusal = failure;
+            throw failure;
         }
         return watch;
     }
@@ -115,23 +115,22 @@ final class ServerWatch implements Watch {
     ///   Only a watch that resumes notices this. A new one may begin in the future, and just waits.
     ///
     /// @return false if the watch is closed
-    /// @throws LongboatException if the watch failed and could not be resumed
+    /// @throws LongboatException if the watch failed and could not be resumed; so does every later
+    ///     call, until the watch is closed
     /// @throws IllegalStateException on the thread that completes futures, which must not wait
     @Override
     public boolean hasNext() {
-        throwRefusal();
+        checkUsable();
         while (next == null && !closed) {
             advance(Long.MAX_VALUE);
         }
         return next != null && !closed;
     }
 
-    private void throwRefusal() {
+    private void checkUsable() {
         Delivery.refuseToWait();
-        LongboatException refused = refusal;
-        if (refused != null) {
-            refusal = null;
-            throw refused;
+        if (broken != null && !closed) {
+            throw broken;
         }
     }
 
@@ -147,7 +146,7 @@ final class ServerWatch implements Watch {
 
     @Override
     public WatchBatch next(Duration timeout) {
-        throwRefusal();
+        checkUsable();
         Deadline end = Deadline.after(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS);
         boolean hasTime = true;
         while (!closed && !hasEvents() && hasTime) {
@@ -169,9 +168,10 @@ final class ServerWatch implements Watch {
         return next != null && !next.events().isEmpty();
     }
 
+    /// A watch that begins in the future has come only as far as the store.
     @Override
     public long revision() {
-        return Math.max(0, hasEvents() ? returned : revision);
+        return Math.max(0, Math.min(hasEvents() ? returned : revision, begun ? heard : revision));
     }
 
     /// Waits for an answer, or for the time to connect again, but no longer than `waitMs`.
@@ -216,7 +216,7 @@ final class ServerWatch implements Watch {
         long told = Math.max(revision, response.getRevision());
         if (!whole.isEmpty() || told > revision || response.getEventsCount() == 0) {
             returned = revision;
-            next = new WatchBatch(whole, told);
+            next = new WatchBatch(whole, heard);
         }
         revision = told;
     }
@@ -265,7 +265,8 @@ final class ServerWatch implements Watch {
     private void resume(LongboatException failure) {
         long delayMs = calls.delayMs(attempt);
         if (!(outages == null ? mayResume(failure, delayMs) : Failures.mayRepeat(failure))) {
-            close();
+            answers.abandon("given up", null);
+            broken = failure;
             throw failure;
         }
         reopening = Deadline.after(delayMs, TimeUnit.MILLISECONDS);
@@ -305,7 +306,6 @@ final class ServerWatch implements Watch {
     @Override
     public void close() {
         closed = true;
-        refusal = null;
         answers.abandon("closed by its reader", null);
     }
 }

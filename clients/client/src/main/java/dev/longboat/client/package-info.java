@@ -49,8 +49,8 @@
 ///   leaves the session for a call of its own only if it has certainly had no effect.
 /// - K18. In a cluster, a put, delete or transaction whose answer is lost gets that answer from
 ///   another node, or is sent again once a node has said that it will never be applied.
-/// - K19. A call waits for a connection that is being made, up to its deadline, and reports no
-///   failure of an attempt that had ended before the call began.
+/// - K19. A call waits for a connection that is being made, up to its deadline. After a failed one,
+///   calls force a new attempt, but at most one in a short interval for each channel.
 /// - K20. Inside a transaction, a call that writes keys or reads the newest ones is part of it, or
 ///   is refused before anything is sent.
 @NullMarked

@@ -158,10 +158,10 @@ final class AbandonedStreamsTest {
         server.answer("");
         hasty.stat(); // Once connected, even a call that is given up at once reaches the server.
         server.hangAfter();
-        assertThatThrownBy(hasty.prefix("")::next).hasMessage("the range stood still for 1 ms");
+        assertThatThrownBy(() -> hasty.prefix("")).hasMessage("the range stood still for 1 ms");
         server.awaitGivenUp();
         server.hangAfter();
-        assertThatThrownBy(hasty.watch(WatchQuery.key("k"))::next).hasMessage("the watch said nothing for 1 ms");
+        assertThatThrownBy(() -> hasty.watch(WatchQuery.key("k"))).hasMessage("the watch said nothing for 1 ms");
         server.awaitGivenUp();
     }
 

@@ -143,9 +143,10 @@ final class InTransactionTest {
             assertThat(client.stat().keys()).isEqualTo(1);
             assertThat(client.renew(kept.lease().id())).contains(HOUR);
             kept.close();
-            assertThat(client.lease(kept.lease().id())).isEmpty();
+            assertThat(client.lease(kept.lease().id())).isPresent();
         });
 
+        assertThat(client.lease(kept.lease().id())).isEmpty();
         assertThat(client.get(KEY).map(KeyValue::value)).contains(Value.of("new"));
     }
 }

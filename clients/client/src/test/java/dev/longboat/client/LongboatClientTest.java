@@ -318,7 +318,7 @@ class LongboatClientTest {
         ClientOptions options = TestClients.OPTIONS.windowBytes(0x123456);
         try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 LongboatClient other = LongboatClient.connect("127.0.0.1:" + port.getLocalPort(), options);
-                Watch _ = other.watch(WatchQuery.prefix("").from(1));
+                Watch _ = other.watchForever(WatchQuery.prefix("").from(1));
                 InputStream sent = port.accept().getInputStream()) {
             sent.skipNBytes(24);
             int settingsBytes = sent.readNBytes(9)[2];

@@ -226,10 +226,7 @@ final class RangeCursorTest {
         fill("a");
         Fault lost = new Fault.Refuse(Faults.lost());
         server.order(lost, lost, lost, lost, lost);
-        try (RangeCursor cursor = client.prefix("")) {
-            assertThatThrownBy(cursor::hasNext).isInstanceOf(LongboatException.Unavailable.class);
-            assertThatThrownBy(cursor::hasNext).isInstanceOf(LongboatException.Unavailable.class);
-        }
+        assertThatThrownBy(() -> client.prefix("")).isInstanceOf(LongboatException.Unavailable.class);
     }
 
     @Test
@@ -253,9 +250,8 @@ final class RangeCursorTest {
     void silentRange_endsAtTheIdleDeadline() {
         server.order(new Fault.Hang());
         ClientOptions hasty = Faults.quick().idleDeadline(Duration.ofMillis(100));
-        try (LongboatClient impatient = LongboatClient.connect(server.endpoint(), hasty);
-                RangeCursor cursor = impatient.prefix("")) {
-            assertThatThrownBy(cursor::hasNext).isInstanceOf(LongboatException.DeadlineExceeded.class);
+        try (LongboatClient impatient = LongboatClient.connect(server.endpoint(), hasty)) {
+            assertThatThrownBy(() -> impatient.prefix("")).isInstanceOf(LongboatException.DeadlineExceeded.class);
         }
     }
 
@@ -265,7 +261,7 @@ final class RangeCursorTest {
         RangeCursor cursor = client.prefix("");
         cursor.next();
         cursor.close();
-        assertThat(cursor.hasNext()).isFalse();
+        assertThatThrownBy(cursor::hasNext).hasMessage("the cursor is closed");
     }
 
     @Test

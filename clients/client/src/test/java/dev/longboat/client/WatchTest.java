@@ -130,9 +130,7 @@ class WatchTest {
             assertThat(told(watch, 1)).containsExactly("2 a=2");
         }
         server.stop();
-        try (Watch watch = client.watch(WatchQuery.prefix("").from(1))) {
-            assertThatThrownBy(watch::hasNext).isInstanceOf(LongboatException.class);
-        }
+        assertThatThrownBy(() -> client.watch(WatchQuery.prefix("").from(1))).isInstanceOf(LongboatException.class);
     }
 
     @Test
@@ -142,7 +140,7 @@ class WatchTest {
                 ErrorReason.REVISION_TRIMMED,
                 "revision 1 has been trimmed, the oldest readable is 7",
                 Map.of("revision", "1", "oldest", "7"))));
-        try (Watch watch = client.watch(WatchQuery.prefix("").from(1))) {
+        try (Watch watch = client.watchForever(WatchQuery.prefix("").from(1))) {
             assertThatThrownBy(watch::hasNext)
                     .isInstanceOf(LongboatException.class)
                     .hasMessageContaining("the oldest readable is 7");
@@ -167,7 +165,7 @@ class WatchTest {
                     .isInstanceOfSatisfying(
                             LongboatException.InvalidRequest.class,
                             e -> assertThat(e.reason()).isEqualTo("REVISION_LOST"));
-            assertThat(watch.hasNext()).isFalse();
+            assertThatThrownBy(watch::hasNext).hasMessageContaining("has been lost");
         }
     }
 
@@ -212,12 +210,11 @@ class WatchTest {
     }
 
     @Test
-    void watchThatIsRefused_throwsWhenItIsRead_alsoIfItWouldWaitForever() {
+    void watchThatIsRefused_throwsAtOnce_alsoIfItWouldWaitForever() {
         server.order(new Fault.Refuse(Faults.denied()), new Fault.Refuse(Faults.denied()));
-        for (Watch watch : List.of(client.watch(WatchQuery.key("a")), client.watchForever(WatchQuery.key("a")))) {
-            assertThatThrownBy(watch::hasNext).isInstanceOf(LongboatException.NotPermitted.class);
-            assertThat(watch.hasNext()).isFalse();
-        }
+        WatchQuery query = WatchQuery.key("a");
+        assertThatThrownBy(() -> client.watch(query)).isInstanceOf(LongboatException.NotPermitted.class);
+        assertThatThrownBy(() -> client.watchForever(query)).isInstanceOf(LongboatException.NotPermitted.class);
     }
 
     @Test
@@ -254,13 +251,13 @@ class WatchTest {
     @Test
     void watchForever_endsByAnInterrupt_andWithItsClient() {
         server.stop();
-        Watch interrupted = client.watchForever(
-                WatchQuery.key("a"), unused -> Thread.currentThread().interrupt());
+        assertThatThrownBy(() -> client.watchForever(
+                        WatchQuery.key("a"), unused -> Thread.currentThread().interrupt()))
+                .isInstanceOf(LongboatException.Cancelled.class);
         assertThat(Thread.interrupted()).isTrue();
-        assertThatThrownBy(interrupted::hasNext).isInstanceOf(LongboatException.Cancelled.class);
 
-        Watch orphan = client.watchForever(WatchQuery.key("a"), unused -> client.close());
-        assertThatThrownBy(orphan::hasNext).isInstanceOf(LongboatException.Cancelled.class);
+        assertThatThrownBy(() -> client.watchForever(WatchQuery.key("a"), unused -> client.close()))
+                .isInstanceOf(LongboatException.Cancelled.class);
     }
 
     @Test

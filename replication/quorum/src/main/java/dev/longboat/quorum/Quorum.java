@@ -276,7 +276,7 @@ public final class Quorum extends AbstractStore {
     }
 
     @Override
-    public HistoryPage history(HistoryQuery query) {
+    protected HistoryPage historyAlone(HistoryQuery query) {
         return stores.call(store -> {
             HistoryPage page = store.history(query);
             List<KeyEvent> events = page.events().stream()

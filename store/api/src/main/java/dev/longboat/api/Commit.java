@@ -27,4 +27,10 @@ public record Commit(long revision, boolean changed, boolean succeeded, List<Ope
         }
         return revision;
     }
+
+    @Override
+    public String toString() {
+        return "Commit[revision=" + (revision == KeyVersion.PENDING ? "pending" : revision) + ", changed=" + changed
+                + ", succeeded=" + succeeded + ", results=" + results + "]";
+    }
 }

@@ -32,7 +32,8 @@ public interface KeptLease extends AutoCloseable {
     boolean hasEnded();
 
     /// Revokes the lease, so that its keys end. If the store cannot be told, this throws, and the
-    /// lease ends after its time to live.
+    /// lease ends after its time to live. Inside a transaction that has written, it is revoked when
+    /// the transaction ends, in whichever way.
     @Override
     void close();
 }

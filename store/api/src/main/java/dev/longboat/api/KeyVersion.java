@@ -90,6 +90,16 @@ public record KeyVersion(
         return stampMs;
     }
 
+    @Override
+    public String toString() {
+        String commit = isPending()
+                ? "pending"
+                : "revision=" + revision + ", subRevision=" + subRevision + ", createRevision=" + createRevision
+                        + ", version=" + version + ", ordinal=" + ordinal + ", stampMs=" + stampMs;
+        return "KeyVersion[key=" + key + ", " + commit + ", lease=" + (isLeaseKnown() ? lease : "pending") + ", author="
+                + author + ", valueBytes=" + valueBytes + "]";
+    }
+
     private void requireCommitted() {
         if (isPending()) {
             throw uncommitted();

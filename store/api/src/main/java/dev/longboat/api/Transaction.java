@@ -89,6 +89,9 @@ public record Transaction(
     /// Returns this transaction for a caller who will read the values that it replaces or removes.
     /// A server sends them only then. In an embedded store, they take space until the results are
     /// garbage. A full store calls the garbage collector to find that out.
+    ///
+    /// A server takes 128 conditions and operations in such a transaction. Each delete of a range
+    /// counts as three, because the client adds two reads of the range to get its pairs.
     public Transaction keepingPrevious() {
         return new Transaction(conditions, then, otherwise, true, author, leaseRights);
     }

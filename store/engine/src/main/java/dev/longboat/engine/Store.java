@@ -422,8 +422,7 @@ public final class Store extends AbstractStore {
     /// Changes the [#trimSettings()]. This takes no revision, and is durable when it returns. Keys
     /// that have been dropped stay so.
     ///
-    /// @throws dev.longboat.api.InvalidRequestException when a site is to drop deleted keys, and
-    ///     until every node of a cluster has announced that it knows these settings
+    /// @throws dev.longboat.api.InvalidRequestException when a site is to drop deleted keys
     public void configureTrimming(TrimSettings settings) {
         transactor.refuseInTransaction("a change of the settings");
         intake.change(new TrimChange.Configure(settings));
@@ -442,8 +441,7 @@ public final class Store extends AbstractStore {
     /// For a day after each `Compact` of the etcd API, rules forget only what is below its
     /// revision.
     ///
-    /// @throws InvalidRequestException when [RetentionRule#checked] refuses the rules, at a site,
-    ///     and until every node of a cluster has announced that it knows rules
+    /// @throws InvalidRequestException when [RetentionRule#checked] refuses the rules, or at a site
     public void configureRetentionRules(List<RetentionRule> rules) {
         transactor.refuseInTransaction("a change of the settings");
         StoreRules.configure(this, rules);
@@ -499,7 +497,7 @@ public final class Store extends AbstractStore {
     }
 
     @Override
-    public HistoryPage history(HistoryQuery query) {
+    protected HistoryPage historyAlone(HistoryQuery query) {
         int limit = query.limit() == 0 ? HISTORY_EVENTS_MAX : Math.min(query.limit(), HISTORY_EVENTS_MAX);
         try (Snapshot snapshot = snapshotAlone(query.view())) {
             long before = query.beforeRevision() == 0 ? Long.MAX_VALUE : query.beforeRevision();
@@ -585,10 +583,7 @@ public final class Store extends AbstractStore {
         return Math.max(1, parts.state().reach().horizon());
     }
 
-    /// Returns the revision that was the newest at the beginning of the second in which `time`
-    /// lies. Use it to read the store as it was at a time. If the store keeps only a limited number
-    /// of versions, it knows times more than a day ago to the minute, and times more than two
-    /// months ago to the hour. May block on disk.
+    /// {@inheritDoc} May block on disk.
     ///
     /// @throws RevisionException when that revision has been trimmed, or lost by a restore
     @Override

@@ -42,8 +42,8 @@ public interface FencedLock extends AutoCloseable {
     /// Releases the lock, and never that of a later holder. If the store cannot be told, this
     /// throws, and the lock is free after its time to live.
     ///
-    /// Inside a transaction it releases at once, and no exception takes that back. Only if the lock
-    /// guards that transaction, by [#requireHeld] or [#condition], it is released when that ends.
+    /// Inside a transaction that has written, or that the lock guards by [#requireHeld] or
+    /// [#condition], it is released when the transaction ends, in whichever way; otherwise at once.
     @Override
     void close();
 }

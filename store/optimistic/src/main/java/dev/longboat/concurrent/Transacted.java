@@ -22,4 +22,9 @@ public record Transacted<T>(T result, long revision) {
         }
         return revision;
     }
+
+    @Override
+    public String toString() {
+        return "Transacted[result=" + result + ", revision=" + (revision == PENDING ? "pending" : revision) + "]";
+    }
 }

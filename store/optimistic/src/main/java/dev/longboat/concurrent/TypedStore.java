@@ -54,8 +54,9 @@ import java.util.function.Supplier;
 /// **Transactions.** While a thread runs the function of [#transact(TransactionFunction)] or
 /// [#atomically(Supplier)], its reads and writes through this store and its maps and queues are
 /// part of that transaction. The result of such a write has no revision yet, and throws if asked
-/// for one. Reads of the past, renewals and the release of a lock or a kept lease stay outside, and
-/// work. Calls that cannot be part of it throw an `IllegalStateException`; their comments say so.
+/// for one. Reads of the past and renewals stay outside, and work. A lock or a kept lease that is
+/// closed after a write is released when the transaction ends. Calls that cannot be part of it
+/// throw an `IllegalStateException`; their comments say so.
 public interface TypedStore extends AutoCloseable {
     // Reads
 
@@ -324,7 +325,8 @@ public interface TypedStore extends AutoCloseable {
     /// @throws StoreException of the kind `FORGOTTEN` if that revision can no longer be read
     long revisionAt(Instant time);
 
-    /// Returns one page of a key's history, newest event first.
+    /// Returns one page of a key's history, newest event first. Inside a transaction, a query
+    /// without a revision reads the key at the transaction's revision, and lacks its own writes.
     HistoryPage history(HistoryQuery query);
 
     /// Watches keys from the query's revision on, or else from the return of this call. The caller

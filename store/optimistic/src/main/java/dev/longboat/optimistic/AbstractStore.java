@@ -1,6 +1,8 @@
 package dev.longboat.optimistic;
 
 import dev.longboat.api.Commit;
+import dev.longboat.api.HistoryPage;
+import dev.longboat.api.HistoryQuery;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
@@ -47,6 +49,8 @@ public abstract class AbstractStore implements TypedStore {
     protected abstract RangeCursor rangeAlone(RangeQuery query);
 
     protected abstract long countAlone(RangeQuery query);
+
+    protected abstract HistoryPage historyAlone(HistoryQuery query);
 
     protected abstract long revisionAlone();
 
@@ -120,6 +124,14 @@ public abstract class AbstractStore implements TypedStore {
     public final long count(RangeQuery query) {
         Attempt attempt = joined(query.view());
         return attempt == null ? countAlone(query) : attempt.count(Span.of(query.selector()));
+    }
+
+    @Override
+    public final HistoryPage history(HistoryQuery query) {
+        Attempt attempt = joined(query.view());
+        return attempt == null
+                ? historyAlone(query)
+                : attempt.history(query.key().stored(), view -> historyAlone(query.in(view)));
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.longboat.optimistic;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.Value;
+import dev.longboat.api.View;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -67,12 +68,20 @@ public final class Attempt {
     Optional<KeyValue> get(byte[] key) {
         checkUsable();
         Write own = buffered(key);
-        if (own != null) {
-            return shown(own);
-        }
+        return own == null ? stored(key) : shown(own);
+    }
+
+    private Optional<KeyValue> stored(byte[] key) {
         Optional<KeyValue> found = read(() -> backend.get(key));
         reads.add(key, found.map(pair -> pair.version().revision()).orElse(0L));
         return found;
+    }
+
+    /// Reads a history at the attempt's revision. Its key counts as read, even after an own write.
+    <T> T history(byte[] key, Function<View, T> reading) {
+        var unused = writes.containsKey(key) ? stored(key) : get(key);
+        View view = View.at(revision());
+        return read(() -> reading.apply(view));
     }
 
     /// Returns the keys of a span, overlaid with the writes so far. Only what is taken from the

@@ -68,7 +68,7 @@ final class JoinedCalls implements TransactionContext {
             if (!Objects.equals(before, attempt.writes().get(key.stored()))) {
                 throw new IllegalStateException("the function that updates " + key + " has itself changed that key");
             }
-            attempt.replace(key.stored(), old, value);
+            attempt.replace(key.stored(), old, value.clone());
             return Value.of(value);
         });
     }

@@ -131,17 +131,28 @@ final class LeaseDriver {
             }
         }
 
-        /// Like [#close], for a caller who can do nothing about a failure.
+        /// Like [#revoke], for a caller who can do nothing about a failure.
         void abandon() {
             try {
-                close();
+                revoke();
             } catch (RuntimeException e) {
                 // It is no longer renewed, and so ends by itself.
             }
         }
 
+        /// The lease outlives the writes that the thread's transaction has made under it.
         @Override
         public void close() {
+            Attempt attempt = port.transactor().current();
+            if (attempt == null || attempt.writes().isEmpty()) {
+                revoke();
+            } else {
+                attempt.atEnd(this::abandon);
+            }
+        }
+
+        /// Ends the lease at once, also inside a transaction.
+        void revoke() {
             closing.lock();
             try {
                 port.transactor().outside(() -> {

@@ -41,7 +41,7 @@ final class LockDriver implements FencedLock {
 
     private final CountDownLatch ended = new CountDownLatch(1);
 
-    /// The attempt that has closed the lock, and whose transaction it still guards.
+    /// The attempt that has closed the lock, whose release waits for the end of the transaction.
     private volatile @Nullable Attempt closer;
 
     LockDriver(
@@ -55,7 +55,6 @@ final class LockDriver implements FencedLock {
     }
 
     void start() {
-
         watcher.start();
         var unused = lease.lost().thenAccept(reason -> lose("is lost: " + reason.getMessage()));
     }
@@ -75,7 +74,12 @@ final class LockDriver implements FencedLock {
 
     @Override
     public boolean isHeld() {
-        return end.get() == null && closer == null && lease.isHeld();
+        return end.get() == null && !isClosedByThisAttempt() && lease.isHeld();
+    }
+
+    /// A function that runs again finds the lock held, as its first run did.
+    private boolean isClosedByThisAttempt() {
+        return closer != null && Objects.equals(closer, port.transactor().current());
     }
 
     @Override
@@ -90,7 +94,7 @@ final class LockDriver implements FencedLock {
 
     @Override
     public void requireHeld() {
-        if (closer != null && Objects.equals(closer, port.transactor().current())) {
+        if (isClosedByThisAttempt()) {
             throw new LockLostException("the lock " + name + " is closed");
         }
         if (end.get() == null && !port.transact(attempt -> attempt.holds(key, token, lease.id()))) {
@@ -163,16 +167,18 @@ final class LockDriver implements FencedLock {
         return isFirst;
     }
 
-    /// A release before the commit of a transaction that the lock guards would make that fail.
+    /// A release before the commit would fail a fence, or let the next holder miss the writes.
     @Override
     public void close() {
         Attempt attempt = port.transactor().current();
-        if (attempt != null && end.get() == null && attempt.isFencedBy(key)) {
+        if (attempt != null
+                && end.get() == null
+                && (attempt.isFencedBy(key) || !attempt.writes().isEmpty())) {
             closer = attempt;
             attempt.atEnd(() -> release(lease::abandon));
         } else {
             port.transactor().beforeUse();
-            release(lease::close);
+            release(lease::revoke);
         }
     }
 

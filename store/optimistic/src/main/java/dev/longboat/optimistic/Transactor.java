@@ -246,7 +246,9 @@ public final class Transactor {
                 throw port.failure(
                         StorePort.Reason.TOO_LARGE,
                         "a transaction that writes may read at most " + ReadSet.CHECKS_MAX
-                                + " keys and ranges: give its ranges a limit, and do the work in several");
+                                + " keys and ranges: give its ranges a limit, and do the work in several. A count reads"
+                                + " all its keys: keep a counter, or count in View.at(store.revision()), which the"
+                                + " commit does not check");
             }
         }
 

@@ -18,10 +18,12 @@ public sealed interface Write {
     /// @param lease the lease of the key; 0 for none, or for a new one if there is a time to live
     /// @param ttlMillis the time to live of a new lease; 0 if none is granted
     record Put(byte[] key, byte[] value, long lease, long ttlMillis) implements Write {
+        /// Copies the value, because the caller may reuse its array before the commit.
+        ///
         /// @throws IllegalArgumentException if the value comes from an upload
         static Put of(Operation.Put put) {
             if (put.value() instanceof NewValue.Bytes(byte[] bytes)) {
-                return new Put(put.key().stored(), bytes, put.lease(), put.ttlMillis());
+                return new Put(put.key().stored(), bytes.clone(), put.lease(), put.ttlMillis());
             }
             throw new IllegalArgumentException(
                     "the value of " + put.key() + " is an upload, which only a commit outside a transaction takes");

@@ -335,7 +335,7 @@ final class MemoryPort implements StorePort {
         }
 
         @Override
-        public HistoryPage history(HistoryQuery query) {
+        protected HistoryPage historyAlone(HistoryQuery query) {
             throw new UnsupportedOperationException();
         }
 

@@ -248,8 +248,7 @@ public final class StoreCore {
     /// short, it trims earlier, and at last that revision too.
     ///
     /// The future fails with a [RevisionException] when the revision is above the newest one, or
-    /// not above the compacted one, and with an `InvalidRequestException` until every node of a
-    /// cluster has announced that it knows compacted revisions.
+    /// not above the compacted one.
     public CompletableFuture<Void> compactAsync(long revision, Caller caller) {
         transactor.refuseInTransaction("a trim");
         return intake.changeAsync(new TrimChange.Compact(revision), caller);
