@@ -65,6 +65,7 @@ abstract class HistoryContract extends LeaseContract {
         KeyVersion put = store().put(prefix() + "a", "");
 
         assertThat(store().revisionAt(Instant.now().plus(HOUR))).isEqualTo(put.revision());
+        assertThat(store().revisionAt(Instant.MAX)).isEqualTo(put.revision());
     }
 
     @Test
@@ -82,6 +83,7 @@ abstract class HistoryContract extends LeaseContract {
         assertFails(Kind.FORGOTTEN, () -> store().range(past).close());
         assertFails(Kind.FORGOTTEN, () -> store().count(past));
         assertFails(Kind.FORGOTTEN, () -> store().revisionAt(Instant.EPOCH));
+        assertFails(Kind.FORGOTTEN, () -> store().revisionAt(Instant.MIN));
         assertFails(Kind.FORGOTTEN, () -> store().undo(undone));
         assertFails(Kind.FORGOTTEN, () -> store().revert(KeyRange.prefix(prefix), old));
         assertFails(
@@ -152,6 +154,14 @@ abstract class HistoryContract extends LeaseContract {
                 .isZero();
         store().undo(reverted.revision());
         assertThat(contents(prefix)).isEqualTo("a=9 c=3 d=9");
+    }
+
+    @Test
+    void revert_toNoRevision_isRefused() {
+        KeyRange keys = KeyRange.prefix(filled("a"));
+
+        assertFails(Kind.INVALID, () -> store().revert(keys, 0));
+        assertFails(Kind.INVALID, () -> store().revert(keys, -1));
     }
 
     @Test

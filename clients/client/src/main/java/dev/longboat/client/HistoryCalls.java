@@ -21,8 +21,10 @@ import dev.longboat.proto.v1.LongboatGrpc;
 import dev.longboat.proto.v1.SweepRequest;
 import dev.longboat.proto.v1.TrimToRequest;
 import dev.longboat.proto.v1.TrimToResponse;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /// Builds the calls that read or remove old versions. Immutable.
 final class HistoryCalls {
@@ -57,10 +59,11 @@ final class HistoryCalls {
     }
 
     static UnaryCall<?, ?, Long> revisionAt(Instant time) {
+        long millis = Math.max(0, TimeUnit.MILLISECONDS.convert(Duration.between(Instant.EPOCH, time)));
         return new UnaryCall<>(
                 LongboatGrpc.getFindRevisionMethod(),
                 Effect.READ,
-                FindRevisionRequest.newBuilder().setTimeMs(time.toEpochMilli()).build(),
+                FindRevisionRequest.newBuilder().setTimeMs(millis).build(),
                 FindRevisionResponse::getRevision);
     }
 

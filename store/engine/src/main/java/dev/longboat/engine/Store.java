@@ -332,13 +332,18 @@ public final class Store extends AbstractStore {
     /// it was, or if its old value is damaged. Others may write meanwhile.
     ///
     /// @param author who does it, as in [Transaction#author]
-    /// @throws dev.longboat.api.InvalidRequestException when a key has changed after
+    /// @throws InvalidRequestException when a key has changed after
     ///     [Revert#unchangedSince], or when the changes do not fit into memory. With the default
     ///     [StoreOptions.Builder#memoryBytes], 100,000 keys of 50 bytes fit
     /// @throws ResourceExhaustedException when some of the keys were changed each time before this
     ///     was done, or when there is no room on the disk
     /// @throws RevisionException when one of the revisions cannot be read
     public Reverted revert(Revert revert, String author) {
+        if (revert.revision() < 1) {
+            throw new InvalidRequestException(
+                    InvalidRequestException.Reason.NUMBER_OUT_OF_RANGE,
+                    "a revert goes back to a revision from 1, not to " + revert.revision());
+        }
         return parts.leader().perform(new Request.RevertRange(revert, core.afterOwn("a revert", author)), core);
     }
 
