@@ -89,8 +89,6 @@ tests:
     input_series:
       - {series: 'longboat_budget_held_bytes{job="longboat", instance="bad"}', values: 90x20}
       - {series: 'longboat_budget_limit_bytes{job="longboat", instance="bad"}', values: 100x20}
-      - {series: 'longboat_budget_held_bytes{job="longboat", instance="bad", budget="writes"}', values: 90x20}
-      - {series: 'longboat_budget_limit_bytes{job="longboat", instance="bad", budget="writes"}', values: 100x20}
       - {series: 'longboat_budget_held_bytes{job="longboat", instance="good"}', values: 70x20}
       - {series: 'longboat_budget_limit_bytes{job="longboat", instance="good"}', values: 100x20}
       - {series: 'jvm_gc_pause_seconds_sum{job="longboat", instance="bad", cause="a"}', values: 0+8x20}

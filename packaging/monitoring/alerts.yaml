@@ -77,7 +77,7 @@ groups:
           description: "`lbclient slow` says where their time goes."
 
       - alert: LongboatOverloaded
-        expr: longboat_budget_held_bytes{budget=""} / longboat_budget_limit_bytes{budget=""} > 0.8
+        expr: longboat_budget_held_bytes / longboat_budget_limit_bytes > 0.8
         for: 5m
         labels: {severity: warning}
         annotations:
