@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -83,7 +84,8 @@ final class SerializableClusterTest {
 
         static void race(LongboatClient client, String name) {
             Consumer<String> meet = barrier -> {
-                client.put(barrier + name, "");
+                // On this thread, the put would join the transaction.
+                CompletableFuture.runAsync(() -> client.put(barrier + name, "")).join();
                 await().atMost(HANG).until(() -> client.count(RangeQuery.prefix(barrier)) == 2);
             };
             client.transact(tx -> {

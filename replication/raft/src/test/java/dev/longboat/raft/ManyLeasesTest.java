@@ -6,6 +6,7 @@ import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.engine.internal.lsm.Leases;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -19,7 +20,9 @@ import org.junit.jupiter.api.Test;
 final class ManyLeasesTest {
     private static final int LEASES = 5000;
     private static final int AT_ONCE = 20;
-    private static final Duration TTL = Duration.ofMinutes(1);
+
+    /// Longer leases keep the time that they have left.
+    private static final Duration TTL = Leases.SHORT_TTL_MAX;
 
     private final Trio trio = new Trio(NodeOptions.of(StoreOptions.tiny()));
 
@@ -32,9 +35,9 @@ final class ManyLeasesTest {
 
     @Test
     @Tag("ci")
-    void newLeader_givesAllLeasesTheirWholeTime_withoutLookingAtEach() {
+    void newLeader_givesAllShortLeasesTheirWholeTime_withoutLookingAtEach() {
         grantAll(trio.store(trio.leader()));
-        trio.pass(TTL.dividedBy(2));
+        trio.pass(TTL.dividedBy(4));
         NodeId next = trio.followers().getFirst();
         Store store = trio.store(next);
         long before = trio.clockReadings();

@@ -385,8 +385,9 @@ final class ReformWithoutSpaceTest {
                 trio.cutOnly(others.get(2));
             }
             List<NodeId> candidates = new ArrayList<>();
-            trio.lose(
-                    envelope -> envelope.message() instanceof Message.RequestVote && !candidates.add(envelope.from()));
+            trio.lose(envelope -> envelope.message() instanceof Message.RequestVote request
+                    && !request.isTrial()
+                    && !candidates.add(envelope.from()));
 
             var _ = trio.store(leader).putAsync(Key.of("large"), Values.of("1x2000000"));
             trio.pass(Duration.ofSeconds(45));
