@@ -209,10 +209,13 @@ final class Rot {
         }
     }
 
-    /// Forgets what a machine has reported of a store that it no longer has.
+    /// Forgets what a machine has reported of a store that it no longer has. One that had to copy
+    /// the damage, and still has it, loses nothing by another copy.
     void exchanged(Machine machine, Optional<Machine> outvoted) {
+        if (reported.getOrDefault(machine, Set.of()).isEmpty()) {
+            withoutChoice.remove(machine);
+        }
         reported.remove(machine);
-        withoutChoice.remove(machine);
         if (victim.isPresent() && outvoted.isPresent()) {
             Set<NodeId> sound = new HashSet<>(simulation.ledger().members().voters());
             List.of(machine, victim.get(), outvoted.get()).forEach(each -> sound.remove(each.id()));
