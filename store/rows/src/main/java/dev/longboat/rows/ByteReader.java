@@ -1,6 +1,5 @@
 package dev.longboat.rows;
 
-import dev.longboat.table.Varint;
 import java.nio.BufferUnderflowException;
 import java.util.Arrays;
 
@@ -29,7 +28,7 @@ final class ByteReader {
         return bytes[position++];
     }
 
-    /// Reads a [Varint].
+    /// Reads a [dev.longboat.table.Varint].
     long varint() {
         long value = 0;
         for (int shift = 0; shift < Long.SIZE; shift += 7) {
