@@ -6,7 +6,6 @@ import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.engine.internal.lsm.Leases;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -22,7 +21,7 @@ final class ManyLeasesTest {
     private static final int AT_ONCE = 20;
 
     /// Longer leases keep the time that they have left.
-    private static final Duration TTL = Leases.SHORT_TTL_MAX;
+    private static final Duration TTL = Duration.ofSeconds(10);
 
     private final Trio trio = new Trio(NodeOptions.of(StoreOptions.tiny()));
 

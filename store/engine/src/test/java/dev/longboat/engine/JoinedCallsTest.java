@@ -173,15 +173,15 @@ final class JoinedCallsTest {
         FencedLock lock = store.lock("lock");
         KeptLease kept = store.keepLease(HOUR);
         store.atomically(() -> {
+            lock.close();
+            kept.close();
+            assertThat(elsewhere(() -> store.get("lock"))).isEmpty();
             store.put("a", "2");
             assertThat(store.get(A, View.at(first)).orElseThrow().value().text())
                     .isEqualTo("1");
             assertThat(store.history(HistoryQuery.of(A)).events()).hasSize(1);
             assertThat(store.renew(A)).contains(HOUR);
             store.put("holder", text("lock"));
-            lock.close();
-            kept.close();
-            assertThat(elsewhere(() -> store.get("lock"))).isEmpty();
         });
         assertThat(text("a")).isEqualTo("2");
         assertThat(store.lease(kept.lease().id())).isEmpty();
