@@ -3,7 +3,9 @@ package dev.longboat.raft;
 import io.microraft.RaftNode;
 import io.microraft.RaftNodeStatus;
 import io.microraft.executor.RaftNodeExecutor;
+import io.microraft.impl.RaftNodeImpl;
 import io.microraft.impl.task.LeaderElectionTimeoutTask;
+import io.microraft.impl.task.PreVoteTask;
 import io.microraft.impl.task.RaftNodeStatusAwareTask;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
@@ -62,21 +64,35 @@ final class MicroRaftScheduler implements RaftNodeExecutor, InstantSource {
 
     @Override
     public void schedule(Runnable task, long delay, TimeUnit unit) {
-        long spread = task instanceof LeaderElectionTimeoutTask ? Math.floorMod(sender.draw(), SPREAD_MILLIS) : 0;
+        long spread = 0;
+        if (task instanceof LeaderElectionTimeoutTask) {
+            timers.removeIf(earlier -> earlier.task() instanceof LeaderElectionTimeoutTask);
+            spread = Math.floorMod(sender.draw(), SPREAD_MILLIS);
+        }
         timers.add(new Timer(sender.millis() + unit.toMillis(delay) / HASTE + spread, task));
     }
 
     /// Makes the tasks ready whose time has come.
     ///
     /// @param mayStandAgain false to make a candidate wait longer
-    void advance(boolean mayStandAgain) {
+    void advance(RaftNodeImpl node, boolean mayStandAgain) {
         while (millisToNext() == 0) {
             Runnable task = timers.remove().task();
-            if (task instanceof LeaderElectionTimeoutTask && !mayStandAgain) {
-                schedule(task, 1, TimeUnit.SECONDS);
-            } else {
+            if (!(task instanceof LeaderElectionTimeoutTask)) {
                 ready.addLast(task);
+            } else if (mayStandAgain) {
+                ready.addLast(() -> returnToPreVote(node));
+            } else {
+                schedule(task, 1, TimeUnit.SECONDS);
             }
+        }
+    }
+
+    /// Ends an election that has timed out. The node keeps its term and its vote.
+    private void returnToPreVote(RaftNodeImpl node) {
+        if (node.state().candidateState() != null) {
+            node.toFollower(node.state().term());
+            ready.addLast(new PreVoteTask(node, node.state().term()));
         }
     }
 

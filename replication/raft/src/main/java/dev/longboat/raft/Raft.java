@@ -52,15 +52,17 @@ import org.jspecify.annotations.Nullable;
 ///   and again. Each waits up to half a second longer, at random.
 /// - A node may stand for election just after it has voted, and so depose the winner. It waits 750
 ///   ms.
+/// - A candidate whose election times out stands again without a pre-vote. One that reaches no
+///   majority would keep its voters waiting for ever, so it goes back to the pre-vote.
 ///
 /// That needs these internals of the library, so review both lists for another version:
 ///
 /// - This class uses `RaftNodeImpl`, `RaftState` and `LeaderState` to flush the leader's entries
 ///   when nothing is sent, and to hold back a candidate without disk space. It takes a plain
 ///   `RaftException` with a cause for a failure, and not for a refusal.
-/// - [MicroRaftScheduler] recognises `LeaderElectionTimeoutTask`. It calls the protected
-///   `RaftNodeStatusAwareTask.doRun`, because `run` swallows failures, and so must itself hold
-///   tasks back before the node has started and after it has ended.
+/// - [MicroRaftScheduler] replaces `LeaderElectionTimeoutTask` with a `PreVoteTask`. It calls the
+///   protected `RaftNodeStatusAwareTask.doRun`, because `run` swallows failures, and so must itself
+///   hold tasks back before the node has started and after it has ended.
 /// - [MicroRaftStorage] applies changes of members through `InternalCommitAware`.
 /// - [MicroRaftAdapter] uses `DefaultRaftModelFactory`, and changes members by an
 ///   `UpdateRaftGroupMembersOp` with endpoint 0, in place of `changeMembership`.
@@ -190,7 +192,7 @@ final class Raft implements Transport {
 
     /// Does what has become due.
     void advance() throws IOException {
-        scheduler.advance(node.state().candidateState() == null || mayPromise());
+        scheduler.advance(node, node.state().candidateState() == null || mayPromise());
         run();
     }
 

@@ -47,6 +47,10 @@ final class Auditor {
     /// The machines that have been sent a part or a snapshot since their entries were last read.
     private final Set<Machine> supplied = new HashSet<>();
 
+    /// The nodes that have lost their log and have asked the voters, with the most recent log that
+    /// they were told of. An entry beyond it was never committed, and no disk has it.
+    private final Map<NodeId, EntryId> surviving = new HashMap<>();
+
     /// A node in a term.
     private record Seat(NodeId node, long term) {}
 
@@ -77,7 +81,7 @@ final class Auditor {
         switch (envelope.message()) {
             case Message.RequestVote trial
             when trial.isTrial() -> {
-                long promised = confirmed.getOrDefault(new Seat(from, trial.term() - 1), 0L);
+                long promised = owed(new Seat(from, trial.term() - 1));
                 world.require(
                         trial.last().index() >= promised || restored.contains(from),
                         () -> from + " has lost entry " + promised + ", which it had confirmed");
@@ -100,7 +104,11 @@ final class Auditor {
                         hasWhole(machine, answer.index()),
                         () -> from + " confirms an entry that it has not received whole");
                 confirmed.merge(new Seat(from, answer.term()), answer.index(), Math::max);
+                if (answer.index() >= confirmed.getOrDefault(new Seat(from, answer.term()), 0L)) {
+                    surviving.remove(from);
+                }
             }
+            case Message.Repair(RepairMessage.LogEndRequest _) -> surviving.putIfAbsent(from, EntryId.NONE);
             case Message.RolledBack _ -> {
                 world.require(
                         restored.contains(from) || aware.contains(from),
@@ -110,6 +118,15 @@ final class Auditor {
             case Message.PartReply _ -> world.note("parts", from);
             default -> {}
         }
+    }
+
+    /// The index that a node must still have of what it has confirmed in a term.
+    private long owed(Seat seat) {
+        long promised = confirmed.getOrDefault(seat, 0L);
+        EntryId last = surviving.get(seat.node());
+        return last == null
+                ? promised
+                : Math.min(promised, Math.max(last.index(), simulation.ledger().index()));
     }
 
     /// Reads the uncommitted entries up to an index from a copy of the machine's disk, if they may
@@ -162,6 +179,8 @@ final class Auditor {
         } else if (envelope.message() instanceof Message.PartReply
                 || envelope.message() instanceof Message.SnapshotReply) {
             supplied.add(receiver);
+        } else if (envelope.message() instanceof Message.Repair(RepairMessage.LogEndReply reply)) {
+            surviving.computeIfPresent(receiver.id(), (_, last) -> last.isBefore(reply.last()) ? reply.last() : last);
         } else if (envelope.message() instanceof Message.RollbackProbe) {
             aware.remove(receiver.id());
             receiver.node().filter(Node::isSetBack).ifPresent(node -> aware.add(node.id()));

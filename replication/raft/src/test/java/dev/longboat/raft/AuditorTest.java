@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The [Auditor] tells a broken promise from a history that only looks like one.
@@ -70,6 +71,23 @@ final class AuditorTest {
         member.kill();
 
         assertThat(catchThrowable(() -> world.pass(0)) == null).isEqualTo(isDamaged);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 22, false", "true, 22, true", "true, 23, false"})
+    void lossOfAnUncommittedEntry_isExcused_onlyIfNoVoterThatWasAskedHasIt(
+            boolean hasAsked, long elsewhere, boolean isExcused) {
+        append(one, List.of());
+        auditor.sent(one, envelope(one, leader, new Message.AppendReply(1, ECHO, 23, WriteCapacity.PUTS)));
+        if (hasAsked) {
+            auditor.sent(one, envelope(one, leader, new Message.Repair(new RepairMessage.LogEndRequest(7))));
+        }
+        Message end = new Message.Repair(new RepairMessage.LogEndReply(7, new EntryId(1, elsewhere), two.voters()));
+        auditor.arrived(one, envelope(leader, one, end));
+
+        auditor.sent(one, envelope(one, leader, new Message.RequestVote(2, new EntryId(1, 22), true, false)));
+
+        assertThat(catchThrowable(() -> world.pass(0)) == null).isEqualTo(isExcused);
     }
 
     private static SimDisk emptyStore() throws IOException {
