@@ -8,7 +8,6 @@ import dev.longboat.api.KeyValue;
 import dev.longboat.api.Order;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +17,7 @@ import java.util.function.Function;
 /// steps have written is as after the Txn, and the rest is as before. Immutable; the snapshots
 /// belong to the caller.
 ///
-/// @param written the keys of the earlier puts and deletes, which may overlap
+/// @param written the keys of the earlier puts and deletes, in order
 record StepView(GuardedSnapshot before, GuardedSnapshot after, List<KeyRange> written) {
     /// Returns the view of a step that follows no write.
     static StepView of(GuardedSnapshot snapshot) {
@@ -62,9 +61,7 @@ record StepView(GuardedSnapshot before, GuardedSnapshot after, List<KeyRange> wr
         }
         List<Part> parts = new ArrayList<>();
         KeyRange rest = range;
-        for (KeyRange keys : written.stream()
-                .sorted(Comparator.comparing(KeyRange::storedFrom, Arrays::compareUnsigned))
-                .toList()) {
+        for (KeyRange keys : written) {
             rest = split(rest, keys.storedFrom(), before, parts);
             rest = split(rest, keys.storedTo(), after, parts);
         }

@@ -28,7 +28,7 @@ import java.util.function.Supplier;
 
 /// Carries out Put, DeleteRange and Txn. A request that has an exact translation is committed from
 /// the event loop. Any other becomes a [TxnPlan] on the reader pool, and so does a Txn that cannot
-/// write. Safe for concurrent use.
+/// write. A Txn with many steps is checked and answered there too. Safe for concurrent use.
 final class TxnOperations {
     /// How often a plan is made before the request is refused, because others keep changing what it
     /// depends on.
@@ -121,6 +121,14 @@ final class TxnOperations {
     }
 
     void txn(TxnRequest request, Responder responder) {
+        if (TxnRules.count(request, _ -> true, _ -> true) <= TxnOutcome.FEW_STEPS) {
+            begin(request, responder);
+        } else {
+            readers.begin(responder, () -> begin(request, responder));
+        }
+    }
+
+    private void begin(TxnRequest request, Responder responder) {
         TxnRules.check(request, operationsMax);
         TxnTranslation translation = new TxnTranslation(request);
         translation.returned().forEach(responder.store()::requireReading);

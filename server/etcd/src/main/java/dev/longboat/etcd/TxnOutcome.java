@@ -26,6 +26,9 @@ final class TxnOutcome {
     /// The most pairs of a result that are handled on a thread that must not wait.
     private static final int FEW_PAIRS = 16;
 
+    /// The most compares and operations that are handled on such a thread.
+    static final int FEW_STEPS = 512;
+
     static final PairField PREVIOUS = new PairField(PutResponse.PREV_KV_FIELD_NUMBER, false);
     static final PairField DELETED = new PairField(DeleteRangeResponse.PREV_KVS_FIELD_NUMBER, false);
     private static final Reply.Part SUCCEEDED =
@@ -127,6 +130,9 @@ final class TxnOutcome {
     ///
     /// @param returnsPrevious whether it may have previous versions
     boolean isAtHand(boolean returnsPrevious) {
+        if (results.size() + branches.size() > FEW_STEPS) {
+            return false;
+        }
         for (OperationResult result : results) {
             List<KeyValue> pairs = pairs(result, returnsPrevious);
             if (pairs.size() > FEW_PAIRS) {

@@ -53,12 +53,11 @@ final class TxnRereading {
         GuardedSnapshot after = response.keep(store.snapshot(View.at(revision)));
         GuardedSnapshot before = changed ? response.keep(store.snapshot(View.at(revision - 1))) : after;
         Iterator<Integer> counts = deleted.iterator();
-        List<KeyRange> written = new ArrayList<>();
+        WrittenRanges written = new WrittenRanges();
         List<RangeResult> seen = new ArrayList<>();
         for (RequestOp step : steps) {
             KeyRange keys = keys(step);
-            StepView view = new StepView(
-                    before, after, written.stream().filter(keys::overlaps).toList());
+            StepView view = new StepView(before, after, written.overlapping(keys));
             if (step.hasRequestRange()) {
                 seen.add(range(RangeQuery.of(step.getRequestRange()), view, response));
             } else {

@@ -1,22 +1,22 @@
 package dev.longboat.etcd;
 
-import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.calls.Keys;
 import dev.longboat.etcdproto.Compare;
 import dev.longboat.etcdproto.PutRequest;
 import dev.longboat.etcdproto.RequestOp;
 import dev.longboat.etcdproto.TxnRequest;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.function.Predicate;
 
 /// The rules that a request must keep whatever is stored. They apply to both branches of a Txn,
 /// while the engine sees only the one that is taken. Each method throws a
 /// [dev.longboat.calls.RefusedException] with the error that etcd would find first. Holds no state.
 final class TxnRules {
+    /// All nested Txns together may read or compare this many times as many ranges as one list may
+    /// have operations. Each range can be the whole store.
+    private static final int RANGES_FACTOR = 8;
+
     private TxnRules() {}
 
     static void check(PutRequest put) {
@@ -35,6 +35,28 @@ final class TxnRules {
         checkEach(txn, operationsMax);
         checkDuplicates(txn.getSuccessList());
         checkDuplicates(txn.getFailureList());
+        if (count(
+                        txn,
+                        each -> !each.getRangeEnd().isEmpty(),
+                        each -> !each.getRequestRange().getRangeEnd().isEmpty())
+                > (long) RANGES_FACTOR * operationsMax) {
+            throw EtcdError.TOO_MANY_OPERATIONS.refusal();
+        }
+    }
+
+    /// Counts some of the compares and operations, in both branches and in all nested Txns.
+    static int count(TxnRequest txn, Predicate<Compare> compares, Predicate<RequestOp> operations) {
+        int count = 0;
+        for (Compare compare : txn.getCompareList()) {
+            count += compares.test(compare) ? 1 : 0;
+        }
+        for (List<RequestOp> branch : List.of(txn.getSuccessList(), txn.getFailureList())) {
+            for (RequestOp operation : branch) {
+                count += operations.test(operation) ? 1 : 0;
+                count += operation.hasRequestTxn() ? count(operation.getRequestTxn(), compares, operations) : 0;
+            }
+        }
+        return count;
     }
 
     /// A nested Txn may have as many operations as the longest list around it has left over.
@@ -73,45 +95,44 @@ final class TxnRules {
     }
 
     /// What some operations may write. Confined to one thread.
-    private record Writes(Set<Key> puts, List<KeyRange> deletes) {
+    private record Writes(WrittenRanges puts, WrittenRanges deletes) {
+        Writes() {
+            this(new WrittenRanges(), new WrittenRanges());
+        }
+
         /// Refuses a branch in which a key that is put may also be put or deleted by another
         /// operation. Deletes may overlap.
         static Writes of(List<RequestOp> branch) {
-            Writes all = new Writes(new HashSet<>(), new ArrayList<>());
+            Writes all = new Writes();
             for (RequestOp operation : branch) {
                 Writes next = of(operation);
-                if (!Collections.disjoint(all.puts, next.puts)
-                        || all.deletesAny(next.puts)
-                        || next.deletesAny(all.puts)) {
+                if (all.puts.overlaps(next.puts)
+                        || all.deletes.overlaps(next.puts)
+                        || all.puts.overlaps(next.deletes)) {
                     throw EtcdError.DUPLICATE_KEY.refusal();
                 }
-                all.add(next);
+                all = all.joinedWith(next);
             }
             return all;
         }
 
         private static Writes of(RequestOp operation) {
-            return switch (operation.getRequestCase()) {
-                case REQUEST_PUT ->
-                    new Writes(Set.of(Keys.of(operation.getRequestPut().getKey())), List.of());
-                case REQUEST_DELETE_RANGE ->
-                    new Writes(Set.of(), List.of(TxnTranslation.keys(operation.getRequestDeleteRange())));
-                case REQUEST_TXN -> { // Only one of its branches is taken, so they may share keys.
-                    Writes either = of(operation.getRequestTxn().getSuccessList());
-                    either.add(of(operation.getRequestTxn().getFailureList()));
-                    yield either;
-                }
-                case REQUEST_RANGE, REQUEST_NOT_SET -> new Writes(Set.of(), List.of());
-            };
+            if (operation.hasRequestTxn()) { // Only one of its branches is taken, so they may share keys.
+                TxnRequest nested = operation.getRequestTxn();
+                return of(nested.getSuccessList()).joinedWith(of(nested.getFailureList()));
+            }
+            Writes writes = new Writes();
+            if (operation.hasRequestPut()) {
+                writes.puts.add(KeyRange.only(Keys.of(operation.getRequestPut().getKey())));
+            } else if (operation.hasRequestDeleteRange()) {
+                writes.deletes.add(TxnTranslation.keys(operation.getRequestDeleteRange()));
+            }
+            return writes;
         }
 
-        private boolean deletesAny(Set<Key> keys) {
-            return deletes.stream().anyMatch(range -> keys.stream().anyMatch(range::contains));
-        }
-
-        private void add(Writes other) {
-            puts.addAll(other.puts);
-            deletes.addAll(other.deletes);
+        /// Neither may be used afterwards.
+        private Writes joinedWith(Writes other) {
+            return new Writes(puts.joinedWith(other.puts), deletes.joinedWith(other.deletes));
         }
     }
 }

@@ -65,8 +65,13 @@ public final class ReaderPool {
 
     /// Like [#read], for a request that has passed a barrier already.
     public void readConfirmed(Responder responder, Runnable read) {
-        Runnable local = () -> Reading.locally(responder.store(), read);
-        if (!tryExecute(responder.connectionBudget(), () -> run(responder, local, Failures::ofRead))) {
+        begin(responder, () -> Reading.locally(responder.store(), read));
+    }
+
+    /// Like [#read], but passes no barrier. It is for the start of a request that would keep an
+    /// event loop busy.
+    public void begin(Responder responder, Runnable start) {
+        if (!tryExecute(responder.connectionBudget(), () -> run(responder, start, Failures::ofRead))) {
             responder.fail(refusal());
         }
     }

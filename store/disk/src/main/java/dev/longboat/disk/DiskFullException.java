@@ -1,5 +1,7 @@
 package dev.longboat.disk;
 
+import java.io.IOException;
+
 /// Thrown when the disk or the quota has no space for a write. Earlier bytes are as durable as they
 /// were before.
 public final class DiskFullException extends ExhaustedException {
@@ -11,5 +13,12 @@ public final class DiskFullException extends ExhaustedException {
 
     public DiskFullException(String message, Throwable cause) {
         super(message, cause);
+    }
+
+    /// Returns what to throw for the failed sync of a file that is deleted then, so that its bytes
+    /// do not matter. File systems that allocate late, such as NFS, report a full disk only there.
+    public static IOException ofDiscarded(IOException failedSync) {
+        String message = String.valueOf(failedSync.getMessage());
+        return LinuxErrors.isFull(message) ? new DiskFullException(message, failedSync) : failedSync;
     }
 }

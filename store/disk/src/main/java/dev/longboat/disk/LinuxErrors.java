@@ -26,7 +26,7 @@ final class LinuxErrors {
             return cause;
         }
         String reason = reasonOf(cause);
-        if (FULL.stream().anyMatch(reason::contains)) {
+        if (isFull(reason)) {
             return new DiskFullException(file + ": " + action + ": " + reason, cause);
         }
         if (isTooManyFiles(cause)) {
@@ -36,6 +36,10 @@ final class LinuxErrors {
             return cause;
         }
         return new IOException(file + ": " + action + ": " + reason, cause);
+    }
+
+    static boolean isFull(String reason) {
+        return FULL.stream().anyMatch(reason::contains);
     }
 
     /// Whether a file could not be opened because the process, or the machine, has too many open

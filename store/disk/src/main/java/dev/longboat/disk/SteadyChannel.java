@@ -160,7 +160,7 @@ final class SteadyChannel implements Closeable {
     void sync(SyncKind kind) throws IOException {
         boolean interrupted = Thread.interrupted();
         try {
-            if (!openFiles.platform().fsyncIsDurable() || kind == SyncKind.FULL || !forced()) {
+            if (!openFiles.platform().fsyncIsDurable() || !forced(kind)) {
                 anchor().sync(kind);
             }
         } catch (IOException e) {
@@ -173,10 +173,10 @@ final class SteadyChannel implements Closeable {
     }
 
     /// Whether the channel has synced its bytes. Returns false when it was closed before or during
-    /// the sync.
-    private boolean forced() throws IOException {
+    /// the sync. Unlike the anchor on Linux, the channel says why a sync has failed.
+    private boolean forced(SyncKind kind) throws IOException {
         try {
-            channel.force(false);
+            channel.force(kind == SyncKind.FULL);
             return true;
         } catch (ClosedChannelException _) {
             return false;

@@ -334,7 +334,7 @@ public final class Store extends AbstractStore {
     /// @param author who does it, as in [Transaction#author]
     /// @throws InvalidRequestException when a key has changed after
     ///     [Revert#unchangedSince], or when the changes do not fit into memory. With the default
-    ///     [StoreOptions.Builder#memoryBytes], 100,000 keys of 50 bytes fit
+    ///     [StoreOptions.Builder#memoryBytes] and 512 MiB of heap, 100,000 keys of 50 bytes fit
     /// @throws ResourceExhaustedException when some of the keys were changed each time before this
     ///     was done, or when there is no room on the disk
     /// @throws RevisionException when one of the revisions cannot be read

@@ -235,7 +235,9 @@ final class FormatExamplesTest {
         Moment delete = new Moment(0, 1, 1, 1_767_225_600_001L, 7, 0);
         Stored old = new Stored.Framed(new Pointer(1, 1, 4096 + 64 + 16, 300, 0x11223344));
         DraftWriter writer = new DraftWriter(
-                new ValueReader(new SlabCache(0), SlabCache.ENTRY_BYTES_MAX, new Compressions()), 4096, 4096);
+                new ValueReader(new SlabCache(0), SlabCache.ENTRY_BYTES_MAX, new Compressions()),
+                4096,
+                Optional.empty());
         writer.add(Key.of("a").stored(), 0, 2, new Change.Put(put, 2, 3, 0, old));
         writer.add(Key.of("b").stored(), -1, 0, new Change.Delete(delete));
         Draft draft = writer.finish(0x0123456789abcdefL);

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// An entry that is sent from one node to another, with the large values that it puts, and the
 /// draft that it adopts. Immutable.
@@ -47,7 +48,7 @@ record Shipped(long term, long index, byte[] payload, List<Value> values, Draft 
         log.commit(index - 1); // The leader had committed what comes before, or it could not have made the draft.
         TableSet set = node.parts.state().hold();
         try {
-            DraftWriter writer = new DraftWriter(node.parts.values(), node.parts.extentBytes(), Long.MAX_VALUE);
+            DraftWriter writer = new DraftWriter(node.parts.values(), node.parts.extentBytes(), Optional.empty());
             log.append(writer.translated(draft, set));
             append(log);
         } finally {

@@ -3,6 +3,7 @@ package dev.longboat.table;
 import dev.longboat.disk.AlignedBuffers;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
+import dev.longboat.disk.DiskFullException;
 import dev.longboat.disk.SyncKind;
 import java.io.Closeable;
 import java.io.IOException;
@@ -44,7 +45,7 @@ final class FileOutput implements Closeable {
             from += part;
             if (!buffer.hasRemaining()) {
                 drain();
-                file.sync(SyncKind.DATA);
+                sync(SyncKind.DATA);
             }
         }
     }
@@ -58,7 +59,16 @@ final class FileOutput implements Closeable {
     /// Writes the rest of the buffer, and makes the file durable.
     void finish() throws IOException {
         drain();
-        file.sync(SyncKind.FULL);
+        sync(SyncKind.FULL);
+    }
+
+    /// A failed sync is never repeated: the table stays unfinished, and no manifest names it.
+    private void sync(SyncKind kind) throws IOException {
+        try {
+            file.sync(kind);
+        } catch (IOException e) {
+            throw DiskFullException.ofDiscarded(e);
+        }
     }
 
     private void drain() throws IOException {

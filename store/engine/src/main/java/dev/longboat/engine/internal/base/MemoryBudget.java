@@ -18,6 +18,16 @@ public record MemoryBudget(long totalBytes) {
 
     private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
 
+    /// The most heap that the rows in memtables take before writers wait for a flush. A start
+    /// replays all of these rows into one memtable.
+    public static final long UNFLUSHED_BYTES_MAX = HEAP_BYTES / 4;
+
+    /// The most bytes of keys and values that a transaction may gather or compare.
+    public static final long GATHERED_BYTES_MAX = Math.min(32 << 20, HEAP_BYTES / 4);
+
+    /// The most heap for writes whose callers do not wait.
+    static final long QUEUED_BYTES_MAX = Math.min(64 << 20, HEAP_BYTES / 8);
+
     /// Writers wait while the index of live keys evicts, which takes longer the larger it is.
     private static final long LIVE_INDEX_BYTES_MAX = 256L << 20;
 
@@ -59,22 +69,24 @@ public record MemoryBudget(long totalBytes) {
 
     /// How many bytes of heap there are for values that a merge moves to another segment.
     public long movingBytes() {
-        return totalBytes / 16;
+        return Math.min(totalBytes, HEAP_BYTES) / 16;
     }
 
     /// How many bytes the rows of one transaction may take that is worked out beforehand. They all
     /// go into one memtable.
     public long draftBytes() {
-        return SEALED_MAX * memtableShare();
+        return SEALED_MAX * memtableBytes();
+    }
+
+    /// Whether a draft fits. While it is applied, the heap has its rows twice, and its keys twice
+    /// more.
+    public boolean holdsDraft(long rowBytes, long keyBytes) {
+        return rowBytes <= draftBytes() && rowBytes + keyBytes <= SEALED_MAX * (HEAP_BYTES / 16);
     }
 
     /// How many bytes there are for one memtable. Up to [#SEALED_MAX] more may wait to
     /// be flushed.
     public long memtableBytes() {
-        return Math.min(memtableShare(), HEAP_BYTES / 16);
-    }
-
-    private long memtableShare() {
-        return totalBytes / 4 / (1 + SEALED_MAX);
+        return Math.min(totalBytes, HEAP_BYTES) / 4 / (1 + SEALED_MAX);
     }
 }

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 ///
 /// Safe for concurrent use.
 public final class WriteBudget {
-    private static final long BYTES_MAX = 64L << 20;
+    private static final long BYTES_MAX = MemoryBudget.QUEUED_BYTES_MAX;
 
     private final AtomicLong taken = new AtomicLong();
 

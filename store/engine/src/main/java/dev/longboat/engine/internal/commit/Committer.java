@@ -143,6 +143,7 @@ public final class Committer {
                     first.answers().add(new Answer(() -> cover.done().complete(null), cover));
                 }
                 case Proposal.Adopt adopt -> {
+                    limit.awaitRoom(adopt.draft());
                     waiting.remove(first);
                     adopt(adopt, first.answers());
                 }

@@ -1,6 +1,7 @@
 package dev.longboat.engine.internal.commit;
 
 import dev.longboat.api.InvalidRequestException;
+import dev.longboat.engine.internal.base.MemoryBudget;
 import dev.longboat.engine.internal.base.UnreadableException;
 import dev.longboat.engine.internal.lsm.ValueReader;
 import dev.longboat.rows.Change;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -25,19 +27,20 @@ public final class DraftWriter {
     static final int ROW_OVERHEAD_BYTES = 192;
     private final ValueReader values;
     private final int sheetBytes;
-    private final long bytesMax;
+    private final Optional<MemoryBudget> memory;
     private final List<Sheet> sheets = new ArrayList<>();
     private final Set<Integer> segments = new TreeSet<>();
     private ByteBuffer rows = ByteBuffer.allocate(0);
     private long bytes;
+    private long keyBytes;
     private int count;
 
     /// @param sheetBytes the size of a sheet; one with a single row may be larger
-    /// @param bytesMax the most bytes that the rows may take in a memtable
-    public DraftWriter(ValueReader values, int sheetBytes, long bytesMax) {
+    /// @param memory limits the rows; empty for the draft of another node, which must be taken
+    public DraftWriter(ValueReader values, int sheetBytes, Optional<MemoryBudget> memory) {
         this.values = values;
         this.sheetBytes = sheetBytes;
-        this.bytesMax = bytesMax;
+        this.memory = memory;
     }
 
     /// Adds what happens to the next key.
@@ -47,11 +50,12 @@ public final class DraftWriter {
     public void add(byte[] storedKey, int keysDelta, long valueRevision, Change change) throws IOException {
         DraftRow row = DraftRow.of(storedKey, keysDelta, valueRevision, change);
         bytes += storedKey.length + row.payload().remaining() + ROW_OVERHEAD_BYTES;
-        if (bytes > bytesMax) {
+        keyBytes += storedKey.length;
+        if (memory.isPresent() && !memory.get().holdsDraft(bytes, keyBytes)) {
             throw new InvalidRequestException(
                     InvalidRequestException.Reason.TRANSACTION_TOO_LARGE,
-                    "this would change more than " + count + " keys at once, which is all that fits into " + bytesMax
-                            + " bytes of memory: take a smaller range");
+                    "this would change more than " + count + " keys at once, which is all that fits into"
+                            + " memory: take a smaller range, or give the store more memory and heap");
         }
         if (row.bytesMax() > rows.remaining()) {
             endSheet();

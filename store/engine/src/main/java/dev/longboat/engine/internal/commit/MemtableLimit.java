@@ -8,6 +8,8 @@ import dev.longboat.engine.internal.lsm.EntryLog;
 import dev.longboat.engine.internal.lsm.Memtable;
 import dev.longboat.journal.Position;
 import dev.longboat.manifest.Manifest;
+import dev.longboat.rows.Draft;
+import dev.longboat.rows.Sheet;
 import java.io.IOException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -135,7 +137,19 @@ public final class MemtableLimit {
 
     /// Waits until there is room for one more sealed memtable.
     private void awaitRoom() throws DiskFullException {
-        Objects.requireNonNull(background).await(() -> state.sealedCount() < MemoryBudget.SEALED_MAX);
+        Objects.requireNonNull(background).await(() -> state.sealedCount() < MemoryBudget.SEALED_MAX && hasHeap(0));
+    }
+
+    /// Waits until the heap has room for the rows of a draft.
+    void awaitRoom(Draft draft) throws DiskFullException {
+        long bytes = draft.sheets().stream().mapToLong(Sheet::bytes).sum();
+        Objects.requireNonNull(background).await(() -> hasHeap(bytes));
+    }
+
+    /// A draft or a large transaction can make a memtable several times as large as its limit.
+    private boolean hasHeap(long moreBytes) {
+        long sealed = state.sealedBytes();
+        return sealed == 0 || sealed + state.active().bytes() + moreBytes <= MemoryBudget.UNFLUSHED_BYTES_MAX;
     }
 
     /// Seals the memtable, so that no replay needs what was written so far once it has been

@@ -4,6 +4,7 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Revert;
 import dev.longboat.api.View;
+import dev.longboat.engine.internal.base.MemoryBudget;
 import dev.longboat.engine.internal.base.Threads;
 import dev.longboat.engine.internal.lsm.ChangeFeed;
 import dev.longboat.engine.internal.lsm.ReadState;
@@ -20,6 +21,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -107,9 +109,8 @@ public final class RevertAttempt implements AutoCloseable {
     ///
     /// @param name that of the author; empty for nobody
     /// @param id the id of the draft
-    /// @param bytesMax the most bytes that the rows may take in a memtable
-    /// @throws dev.longboat.api.InvalidRequestException when they take more
-    static RevertAttempt of(Parts parts, Plan plan, String name, long id, long bytesMax) throws IOException {
+    /// @throws dev.longboat.api.InvalidRequestException when the rows do not fit into memory
+    static RevertAttempt of(Parts parts, Plan plan, String name, long id, MemoryBudget memory) throws IOException {
         ChangeFeed feed = parts.reads().state().feed();
         List<Watcher> watchers = Stream.concat(
                         plan.keys().stream().map(keys -> new Watcher(keys, plan.matters(), 0, () -> {})),
@@ -126,7 +127,7 @@ public final class RevertAttempt implements AutoCloseable {
                 Thread.onSpinWait();
                 read = parts.reads().begin(View.at(plan.revision()));
             }
-            DraftWriter writer = new DraftWriter(parts.reads().values(), parts.extentBytes(), bytesMax);
+            DraftWriter writer = new DraftWriter(parts.reads().values(), parts.extentBytes(), Optional.of(memory));
             Author author = author(parts, name);
             if (author.isNew()) {
                 writer.add(author.storedKey(), 0, 0, author.row(Moment.NEVER));

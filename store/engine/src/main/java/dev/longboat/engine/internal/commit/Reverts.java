@@ -8,6 +8,7 @@ import dev.longboat.api.Reverted;
 import dev.longboat.api.View;
 import dev.longboat.api.internal.Deleted;
 import dev.longboat.engine.internal.base.Failures;
+import dev.longboat.engine.internal.base.MemoryBudget;
 import dev.longboat.engine.internal.lsm.ReadState;
 import dev.longboat.engine.internal.shared.Cancellation;
 import dev.longboat.engine.internal.txn.KnownValues;
@@ -30,14 +31,13 @@ public final class Reverts {
 
     private final RevertAttempt.Parts parts;
     private final LongSupplier ids;
-    private final long bytesMax;
+    private final MemoryBudget memory;
 
     /// @param ids draws the ids of drafts
-    /// @param bytesMax the most bytes that the rows of a draft may take in a memtable
-    public Reverts(RevertAttempt.Parts parts, LongSupplier ids, long bytesMax) {
+    public Reverts(RevertAttempt.Parts parts, LongSupplier ids, MemoryBudget memory) {
         this.parts = parts;
         this.ids = ids;
-        this.bytesMax = bytesMax;
+        this.memory = memory;
     }
 
     /// Does what `Store.revert(Revert, String)` says.
@@ -72,7 +72,7 @@ public final class Reverts {
 
     /// Returns what takes revisions back.
     public Undoer undoer() {
-        return new Undoer(parts, this, bytesMax);
+        return new Undoer(parts, this, memory.draftBytes());
     }
 
     /// Says what has been done.
@@ -105,7 +105,7 @@ public final class Reverts {
     /// Works out what is to be done. Until the attempt is closed, no other may begin.
     public RevertAttempt attempt(RevertAttempt.Plan plan, String author) {
         try {
-            return RevertAttempt.of(parts, plan, author, ids.getAsLong(), bytesMax);
+            return RevertAttempt.of(parts, plan, author, ids.getAsLong(), memory);
         } catch (IOException e) {
             throw Failures.ofRead(e);
         }

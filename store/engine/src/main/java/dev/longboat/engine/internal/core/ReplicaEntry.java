@@ -226,7 +226,7 @@ public final class ReplicaEntry implements AutoCloseable {
         /// @throws UnreadableException when they cannot be read
         public void translate(OpenStore store) throws IOException {
             if (translation == null) {
-                DraftWriter writer = new DraftWriter(store.values(), store.extentBytes(), Long.MAX_VALUE);
+                DraftWriter writer = new DraftWriter(store.values(), store.extentBytes(), Optional.empty());
                 translation = new Translation(store.state(), store.state().hold(), writer);
             }
             Translation begun = translation;

@@ -89,7 +89,7 @@ public final class StoreCore {
         this.reverts = new Reverts(
                 new RevertAttempt.Parts(parts.reads(), parts.writer(), parts.lessor(), parts.extentBytes()),
                 this::nextUpload,
-                new MemoryBudget(options.memoryBytes()).draftBytes());
+                new MemoryBudget(options.memoryBytes()));
     }
 
     public OpenStore parts() {

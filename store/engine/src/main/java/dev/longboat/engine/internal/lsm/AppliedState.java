@@ -210,6 +210,11 @@ public final class AppliedState {
         return current.sealed().size();
     }
 
+    /// Returns about how much heap the sealed memtables take.
+    public long sealedBytes() {
+        return current.sealed().stream().mapToLong(each -> each.rows().bytes()).sum();
+    }
+
     /// Returns the memtable that takes new rows.
     public Memtable active() {
         return current.active();

@@ -24,19 +24,25 @@ final class PackedKeys {
 
     /// @param storedKeys they must not be changed any more
     PackedKeys(List<byte[]> storedKeys) {
-        long keyBytes = 0;
-        for (byte[] key : storedKeys) {
-            keyBytes += key.length;
-        }
-        this.heapBytes = REVISION_OVERHEAD_BYTES + (long) KEY_OVERHEAD_BYTES * storedKeys.size() + keyBytes;
+        this.heapBytes = heapBytes(storedKeys);
         this.keys = new byte[storedKeys.size()][];
         if (keys.length < KEYS_MIN || heapBytes > Integer.MAX_VALUE) {
             storedKeys.toArray(keys);
         } else {
+            long keyBytes = heapBytes - REVISION_OVERHEAD_BYTES - (long) KEY_OVERHEAD_BYTES * keys.length;
             ByteBuffer all = ByteBuffer.allocate((int) keyBytes + Integer.BYTES * keys.length);
             storedKeys.forEach(key -> all.putInt(key.length).put(key));
             packed = all.array();
         }
+    }
+
+    /// About how much heap these keys would take once they are unpacked.
+    static long heapBytes(List<byte[]> storedKeys) {
+        long bytes = REVISION_OVERHEAD_BYTES;
+        for (byte[] key : storedKeys) {
+            bytes += KEY_OVERHEAD_BYTES + key.length;
+        }
+        return bytes;
     }
 
     /// About how much heap the keys take once they are unpacked.

@@ -38,6 +38,10 @@ final class RecentChanges {
     ///
     /// @param storedKeys they must not be changed any more
     void add(List<byte[]> storedKeys) {
+        if (PackedKeys.heapBytes(storedKeys) > bytesMax) {
+            restartAt(end + 1); // A copy would be forgotten at once.
+            return;
+        }
         if (end - first == slots.length) {
             grow();
         }

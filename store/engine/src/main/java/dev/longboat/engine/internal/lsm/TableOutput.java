@@ -173,9 +173,12 @@ public final class TableOutput implements Closeable {
 
     @Override
     public void close() throws IOException {
-        writer.close();
-        if (!finished) {
-            disk.delete(Table.nameOf(id));
+        try {
+            writer.close();
+        } finally {
+            if (!finished) {
+                disk.delete(Table.nameOf(id));
+            }
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.longboat.engine.internal.lsm;
 
 import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.KeyValue;
+import dev.longboat.engine.internal.base.MemoryBudget;
 import java.util.List;
 
 /// Limits how much of the store one transaction may look at, and how much it may hold in memory.
@@ -117,9 +118,6 @@ public final class TransactionBudget implements CountedRows.Meter, RangeCost {
 
     /// Each live key makes the slice this much longer, because each evaluation reads it again.
     private static final int SLICE_ROWS_FOR_A_KEY = 16;
-
-    /// The most bytes of keys and values that a transaction may gather or compare.
-    static final int BYTES_MAX = 32 << 20;
 
     /// A batch takes no further transaction when those in it have cost this much together, so that
     /// quick transactions do not wait for several slow ones behind them.
@@ -326,8 +324,9 @@ public final class TransactionBudget implements CountedRows.Meter, RangeCost {
     private void take(long more) {
         cost.bytes += more;
         checkLimit();
-        if (cost.bytes > BYTES_MAX) {
-            throw tooLarge("gathers or compares more than " + BYTES_MAX + " bytes of keys and values");
+        if (cost.bytes > MemoryBudget.GATHERED_BYTES_MAX) {
+            throw tooLarge(
+                    "gathers or compares more than " + MemoryBudget.GATHERED_BYTES_MAX + " bytes of keys and values");
         }
     }
 
