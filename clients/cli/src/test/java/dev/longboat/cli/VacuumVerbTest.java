@@ -18,14 +18,14 @@ final class VacuumVerbTest {
 
     @Test
     @Tag("ci")
-    void purgedValue_isInNoFileAndNoNewBackup_afterAVacuum(@TempDir Path directory) throws Exception {
+    void purgedValue_isInNoNewBackup_andInNoFileAfterAVacuum(@TempDir Path directory) throws Exception {
         String backup = directory.resolve("backup").toString();
         ServedStore served = new ServedStore(directory.resolve("data"), StoreOptions.tiny());
         try {
             served.store().put("token", SECRET);
             assertThat(served.lbclient("purge", "token")).isZero();
             assertThat(served.lbclient("backup", "--to", backup)).isZero();
-            assertThat(leaks(Path.of(backup))).isTrue();
+            assertThat(leaks(Path.of(backup))).isFalse();
 
             assertThat(served.lbclient("vacuum")).isZero();
 

@@ -14,6 +14,7 @@ import dev.longboat.calls.Failures;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.calls.Reply;
 import dev.longboat.engine.internal.shared.Caller;
+import dev.longboat.engine.internal.shared.PurgeMark;
 import dev.longboat.grpc.method.SharedBytes;
 import dev.longboat.proto.kvs.ChaveValor;
 import java.util.concurrent.CompletableFuture;
@@ -48,7 +49,8 @@ record CounterInserts(GuardedStore store, Caller caller) {
             return answered(version);
         }
         Transaction erase = Transaction.of(new Operation.Erase(written.key(), written.revision()));
-        return store.commitAsync(erase, caller).handle((_, thrown) -> erased(thrown));
+        return store.commitAsync(PurgeMark.omittedFrom(erase, written.key()), caller)
+                .handle((_, thrown) -> erased(thrown));
     }
 
     private static CompletableFuture<Supplier<Reply>> answered(int version) {

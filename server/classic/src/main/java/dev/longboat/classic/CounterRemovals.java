@@ -16,6 +16,7 @@ import dev.longboat.api.View;
 import dev.longboat.calls.Failures;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.engine.internal.shared.Caller;
+import dev.longboat.engine.internal.shared.PurgeMark;
 import dev.longboat.proto.kvs.ChaveVersao;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -53,6 +54,16 @@ record CounterRemovals(Supplier<GuardedStore> store, Executor steps) {
         /// Stands for an answer that is known only after the commit, which shows whether something
         /// was removed.
         static final int UNDECIDED = Integer.MIN_VALUE;
+
+        Transaction transaction() {
+            Transaction removal = new Transaction(conditions, operations, List.of());
+            return switch (operations.isEmpty() ? null : operations.getFirst()) {
+                case Operation.Purge it ->
+                    PurgeMark.omittedFrom(removal, it.keys().single().orElseThrow());
+                case Operation.Erase it -> PurgeMark.omittedFrom(removal, it.key());
+                case null, default -> removal;
+            };
+        }
     }
 
     /// A list that is being carried out. Confined to one thread at a time.
@@ -78,7 +89,7 @@ record CounterRemovals(Supplier<GuardedStore> store, Executor steps) {
             try {
                 Removals.refuseAfter(attempts++);
                 Chunk chunk = nextChunk();
-                Transaction transaction = new Transaction(chunk.conditions(), chunk.operations(), List.of());
+                Transaction transaction = chunk.transaction();
                 var _ = store.get().commitAsync(transaction, caller).whenComplete((commit, thrown) -> {
                     if (thrown != null) {
                         fail(thrown);

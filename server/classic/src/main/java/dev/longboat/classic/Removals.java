@@ -10,6 +10,7 @@ import dev.longboat.api.Transaction;
 import dev.longboat.calls.ConnectionBudget;
 import dev.longboat.calls.Failure;
 import dev.longboat.calls.RefusedException;
+import dev.longboat.engine.internal.shared.PurgeMark;
 import dev.longboat.proto.v1.ErrorReason;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -95,7 +96,12 @@ record Removals(Supplier<GuardedStore> store, Executor steps, ConnectionBudget c
                 });
             }
             Transaction removal = new Transaction(conditions, operations, List.of());
-            return new Attempt(Removed.reserving(before, found, connectionBudget), removal);
+            return new Attempt(
+                    Removed.reserving(before, found, connectionBudget),
+                    found.keySet().stream()
+                            .findFirst()
+                            .map(key -> PurgeMark.omittedFrom(removal, key))
+                            .orElse(removal));
         } catch (RuntimeException e) {
             before.close();
             throw e;

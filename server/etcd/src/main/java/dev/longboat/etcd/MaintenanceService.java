@@ -29,6 +29,7 @@ import dev.longboat.etcdproto.StatusResponse;
 import dev.longboat.grpc.method.ServiceAssembly;
 import dev.longboat.grpc.method.StreamedMethod;
 import dev.longboat.grpc.method.UnaryMethod;
+import dev.longboat.grpc.method.VacuumedSource;
 import dev.longboat.proto.v1.ClusterStatus;
 import dev.longboat.proto.v1.NodeState;
 import io.grpc.BindableService;
@@ -79,7 +80,9 @@ final class MaintenanceService implements BindableService {
                 .method(
                         MaintenanceGrpc.getSnapshotMethod(),
                         context.requests(SnapshotRequest.parser()),
-                        new StreamedMethod<SnapshotRequest>(resources, (_, store) -> new SnapshotReplies(store)))
+                        new StreamedMethod<SnapshotRequest>(
+                                resources,
+                                (_, store, _, signal) -> new VacuumedSource(store, signal, new SnapshotReplies(store))))
                 .method(
                         MaintenanceGrpc.getMoveLeaderMethod(),
                         context.requests(MoveLeaderRequest.parser()),

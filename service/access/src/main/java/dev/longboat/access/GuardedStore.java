@@ -232,7 +232,8 @@ public final class GuardedStore {
         }
     }
 
-    private void requireOnAll(Right right, String what) {
+    /// Makes sure that the principal has a right on all keys, in order to do something.
+    public void requireOnAll(Right right, String what) {
         if (!principal.rights().allowOnAll(right)) {
             throw refused(DeniedException.to(principal, what));
         }

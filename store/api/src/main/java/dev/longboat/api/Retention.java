@@ -24,10 +24,8 @@ public sealed interface Retention {
     /// it trims itself about once a second up to the revision that was the newest that long ago, as
     /// `Store.trimTo` does.
     ///
-    /// While the store is open, time is measured by the monotonic clock. So no jump of the wall
-    /// clock makes the store forget anything that was written since it was opened. How long the
-    /// store was closed is known only from the wall clock, which is believed when it has not jumped
-    /// for a minute.
+    /// Time is measured by the monotonic clock. A pause of the store or a jump of the wall clock
+    /// counts only after the store has run with that clock for a day.
     ///
     /// @param age the span of time, which must be positive
     record Age(Duration age) implements Retention {

@@ -605,20 +605,24 @@ public final class Store extends AbstractStore {
     /// Makes a durable, consistent copy of the store in another directory on the same file system.
     /// The copy can be opened as a store. Files that never change are shared by hard links, so it
     /// takes little time and space. The store continues to work meanwhile. Damage does not stop it,
-    /// and is reported in the result.
+    /// and is reported in the result. After a purge or an erase, it waits like [#backup].
     ///
     /// @param directory a new or empty directory
     /// @throws dev.longboat.api.BackupException when the directory is not empty or lies on another
     ///     file system
     /// @throws ResourceExhaustedException when the disk is full
     public Checkpoint checkpoint(Path directory) {
-        transactor.refuseInTransaction("a checkpoint");
+        core.beginAlone("a checkpoint");
+        space.awaitReadyForCopy();
         return new StoreImages(core).checkpoint(directory);
     }
 
     /// Makes or updates a backup of the store as it is now, in a directory on any file system.
     /// Files that the backup already has are not written again. The store continues to work
     /// meanwhile. For buckets, encryption and generations, see `ScheduledBackups` in `longboat-s3`.
+    ///
+    /// The backup has nothing that was purged or erased before this call. So it may first wait for
+    /// a [vacuum][StoreSpace#vacuum()], and is refused if that fails or stands still for 30 seconds.
     ///
     /// @param directory one that has a backup of this store, or a new or empty one
     /// @throws dev.longboat.api.BackupException when the directory holds something else, or a
@@ -627,7 +631,8 @@ public final class Store extends AbstractStore {
     ///     the backup is damaged; the earlier backup is still whole
     /// @throws ResourceExhaustedException when the disk is full; another call continues from there
     public BackupCatalogue backup(Path directory) {
-        transactor.refuseInTransaction("a backup");
+        core.beginAlone("a backup");
+        space.awaitReadyForCopy();
         return new StoreImages(core).backup(directory);
     }
 

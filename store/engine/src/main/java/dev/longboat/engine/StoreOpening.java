@@ -13,6 +13,7 @@ import dev.longboat.disk.Randomness;
 import dev.longboat.engine.internal.base.CommitClock;
 import dev.longboat.engine.internal.base.Failures;
 import dev.longboat.engine.internal.base.MemoryBudget;
+import dev.longboat.engine.internal.base.NumbersFile;
 import dev.longboat.engine.internal.base.StoreHealth;
 import dev.longboat.engine.internal.base.Uptime;
 import dev.longboat.engine.internal.base.WorkerDriver;
@@ -38,6 +39,7 @@ import dev.longboat.engine.internal.commit.SoloReplicator;
 import dev.longboat.engine.internal.commit.Writer;
 import dev.longboat.engine.internal.commit.WriterDriver;
 import dev.longboat.engine.internal.compaction.Ageing;
+import dev.longboat.engine.internal.compaction.AgeingClock;
 import dev.longboat.engine.internal.compaction.BackgroundDriver;
 import dev.longboat.engine.internal.compaction.CompactionTally;
 import dev.longboat.engine.internal.compaction.Compactor;
@@ -415,7 +417,10 @@ final class StoreOpening implements FrameVisitor {
                 writer,
                 replicator,
                 ports.clock());
-        Reclaimer reclaimer = new Reclaimer(reclaiming, shortage, wireRepair(reclaiming, journal));
+        boolean serves = !options.equals(StoreRestore.OPTIONS);
+        Reclaimer reclaimer = new Reclaimer(reclaiming, shortage, wireRepair(reclaiming, journal), serves);
+        NumbersFile doubts = new NumbersFile(directory.disk(), NumbersFile.AGEING);
+        AgeingClock ages = new AgeingClock(state, commits, Optional.of(doubts).filter(_ -> serves));
         Compactor compactor = new Compactor(
                 state,
                 manifest,
@@ -429,7 +434,7 @@ final class StoreOpening implements FrameVisitor {
                 space,
                 options,
                 compactions,
-                new Ageing(state, writer, commits, monitor::step),
+                new Ageing(state, writer, commits, ages, monitor::step),
                 seal,
                 new EagerMerges(state, ports.clock()),
                 new WriteBursts(ports.clock(), state.totals(), !options.isFanInSet()),

@@ -1,8 +1,10 @@
 package dev.longboat.engine;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.longboat.api.BackupException;
 import dev.longboat.api.VacuumStatus;
 import dev.longboat.engine.internal.base.Failures;
+import dev.longboat.engine.internal.commit.InlineWriter;
 import dev.longboat.engine.internal.compaction.PrefixAgeing;
 import dev.longboat.engine.internal.core.OpenStore;
 import dev.longboat.engine.internal.lsm.TableSet;
@@ -69,6 +71,7 @@ public final class StoreSpace {
     }
 
     /// Writes all files anew, without what has been purged, erased or trimmed before this call.
+    /// After a purge or an erase, a store does this by itself, but may take its time.
     /// Reads and writes go on. The future completes when the old files are deleted, which waits for
     /// open snapshots and for reachable results with old values, or when that has failed.
     public CompletableFuture<VacuumStatus> vacuum() {
@@ -91,6 +94,34 @@ public final class StoreSpace {
                         0,
                         String.valueOf(run.exceptionNow().getMessage()))
                 : run.resultNow();
+    }
+
+    /// Returns a future that completes when a copy of the store would lack all that this node has
+    /// purged or erased. It fails with a [BackupException] if that cannot be reached. May block on
+    /// disk.
+    ///
+    /// @hidden
+    public CompletableFuture<Void> readyForCopy() {
+        try {
+            CompletableFuture<Void> ready = parts.reclaimer().vacuumForCopy();
+            return ready.isDone() ? ready : begun(ready);
+        } catch (IOException e) {
+            throw Failures.ofRead(e);
+        }
+    }
+
+    /// Waits until a copy of the store would lack all that has been purged or erased at any node.
+    void awaitReadyForCopy() {
+        parts.replicator().awaitCurrent();
+        CompletableFuture<Void> ready = readyForCopy();
+        if (!ready.isDone()) {
+            parts.writer().checkMayWait();
+            if (parts.writer() instanceof InlineWriter) { // No other thread could end the wait.
+                throw new BackupException("purged values are still in the files: "
+                        + parts.reclaimer().progress().detail());
+            }
+        }
+        var _ = parts.writer().await(ready);
     }
 
     /// A replica must first have applied the removals that any node has acknowledged.

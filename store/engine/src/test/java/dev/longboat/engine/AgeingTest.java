@@ -8,6 +8,7 @@ import dev.longboat.engine.internal.base.CommitClock;
 import dev.longboat.engine.internal.commit.Proposal;
 import dev.longboat.engine.internal.commit.Writer;
 import dev.longboat.engine.internal.compaction.Ageing;
+import dev.longboat.engine.internal.compaction.AgeingClock;
 import dev.longboat.engine.internal.lsm.TableSet;
 import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.SimClock;
@@ -15,6 +16,7 @@ import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /// Tests trimming by age in a store that a caller trims as well.
@@ -26,7 +28,13 @@ final class AgeingTest {
     @Test
     void revisionThatSomebodyElseHasTrimmedFirst_isAsGood() throws IOException {
         store.configure(store.settings().withRetention(new Retention.Age(Duration.ofSeconds(30))));
-        Ageing ageing = new Ageing(store.parts.state(), new Overtaken(), new CommitClock(clock), () -> {});
+        CommitClock commits = new CommitClock(clock);
+        Ageing ageing = new Ageing(
+                store.parts.state(),
+                new Overtaken(),
+                commits,
+                new AgeingClock(store.parts.state(), commits, Optional.empty()),
+                () -> {});
         for (int second = 0; second < 100; second++) {
             clock.advance(Duration.ofSeconds(1));
             store.put(Key.of("key"), new byte[1]);

@@ -11,6 +11,7 @@ import dev.longboat.api.Operation;
 import dev.longboat.api.Retention;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
+import dev.longboat.engine.internal.shared.PurgeMark;
 import dev.longboat.table.Table;
 import dev.longboat.testkit.CallKind;
 import dev.longboat.testkit.Fault;
@@ -192,11 +193,12 @@ final class LongHistoriesTest {
         }
     }
 
-    /// The fifth write of a table after the purge belongs to the merge of the history.
+    /// The fifth write of a table after the purge belongs to the merge of the history, because no
+    /// vacuum follows this purge.
     @Test
     void purgedHistory_givesItsRoomBack_althoughItsMergeHasMetAFullDisk() throws IOException {
         try (Store store = fullStoreWith(new History(HOT, 4000))) {
-            store.commit(Transaction.of(new Operation.Purge(KeyRange.only(HOT))));
+            store.commit(PurgeMark.omittedFrom(Transaction.of(new Operation.Purge(KeyRange.only(HOT))), HOT));
             small.disk.plan(Fault.nth(CallKind.WRITE, 5, new FaultEffect.NoSpace())
                     .under("tables")
                     .forGood());

@@ -215,7 +215,7 @@ final class ScrubTest {
             store.core().scrub().start();
             assertThat(store.core().scrub().status().findings()).singleElement().satisfies(finding -> {
                 assertThat(finding.file()).isEqualTo(table);
-                assertThat(finding.keys()).startsWith("some from ").contains(" to \"");
+                assertThat(finding.keys()).startsWith("some from ").containsPattern(" to (3:)?\"");
             });
         }
     }

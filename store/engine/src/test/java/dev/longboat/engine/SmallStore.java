@@ -13,6 +13,7 @@ import dev.longboat.api.StoreFailedException;
 import dev.longboat.api.Transaction;
 import dev.longboat.disk.DataDirectory;
 import dev.longboat.disk.Disk;
+import dev.longboat.engine.internal.shared.PurgeMark;
 import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.CrashChoice;
 import dev.longboat.testkit.SimClock;
@@ -78,7 +79,8 @@ record SmallStore(SimDisk disk, long revision, TreeMap<Key, String> contents) {
                     store.put(Key.of("k" + (run * 5 + i) % 12), value(run * 20 + i * 3, step));
                 }
                 store.delete(Key.of("k" + run));
-                store.commit(Transaction.of(new Operation.Purge(KeyRange.only(Key.of("k" + (run + 4))))));
+                Key gone = Key.of("k" + (run + 4));
+                store.commit(PurgeMark.omittedFrom(Transaction.of(new Operation.Purge(KeyRange.only(gone))), gone));
                 store.commit(Transaction.of(new Operation.Trim(KeyRange.all(), 2)));
                 store.put(Key.of("large" + run), value(4200 + run, step));
                 if (run == 2) {

@@ -16,6 +16,7 @@ import dev.longboat.engine.internal.core.Scrub;
 import dev.longboat.grpc.method.ServiceAssembly;
 import dev.longboat.grpc.method.StreamedMethod;
 import dev.longboat.grpc.method.UnaryMethod;
+import dev.longboat.grpc.method.VacuumedSource;
 import dev.longboat.proto.v1.AdminGrpc;
 import dev.longboat.proto.v1.AdvanceRevisionRequest;
 import dev.longboat.proto.v1.AdvanceRevisionResponse;
@@ -47,7 +48,10 @@ public final class AdminService implements BindableService {
                 .method(
                         AdminGrpc.getBackupMethod(),
                         received(BackupRequest.parser()),
-                        new StreamedMethod<>(resources, (request, store) -> new BackupReplies(store, request)))
+                        new StreamedMethod<>(
+                                resources,
+                                (request, store, _, signal) ->
+                                        new VacuumedSource(store, signal, new BackupReplies(store, request))))
                 .method(
                         AdminGrpc.getScrubMethod(),
                         received(ScrubRequest.parser()),

@@ -8,6 +8,7 @@ import dev.longboat.disk.Disk;
 import dev.longboat.disk.ForeignFormatException;
 import dev.longboat.disk.Identity;
 import dev.longboat.disk.SealedText;
+import dev.longboat.engine.internal.base.NumbersFile;
 import dev.longboat.engine.internal.lsm.ValueCheck;
 import dev.longboat.journal.JournalReader;
 import dev.longboat.manifest.Manifest;
@@ -53,6 +54,10 @@ public final class StoreExamination {
             "manifest",
             DataDirectory.RUNS,
             SealedText.beingMade(DataDirectory.RUNS),
+            NumbersFile.VACUUM,
+            SealedText.beingMade(NumbersFile.VACUUM),
+            NumbersFile.AGEING,
+            SealedText.beingMade(NumbersFile.AGEING),
             EndMarker.NAME,
             ScrubFile.NAME,
             SealedText.beingMade(ScrubFile.NAME),

@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /// Trims the store by age, about once a second: up to the revision that was the newest as long ago
@@ -26,6 +25,7 @@ public final class Ageing {
     private final AppliedState state;
     private final Writer writer;
     private final CommitClock clock;
+    private final AgeingClock ageingClock;
     private final Runnable eachSecond;
     private final RevisionAges forRetention;
     private final RevisionAges forCompacted;
@@ -35,7 +35,8 @@ public final class Ageing {
     private CompletableFuture<Void> prefixTrim = trim;
 
     /// @param eachSecond other work that looks at the clock
-    public Ageing(AppliedState state, Writer writer, CommitClock clock, Runnable eachSecond) {
+    public Ageing(AppliedState state, Writer writer, CommitClock clock, AgeingClock ageingClock, Runnable eachSecond) {
+        this.ageingClock = ageingClock;
         this.eachSecond = eachSecond;
         this.state = state;
         this.writer = writer;
@@ -57,34 +58,34 @@ public final class Ageing {
         }
         next = now + EVERY_MILLIS;
         eachSecond.run();
-        OptionalLong wall = clock.provenMillis();
+        long millis = ageingClock.step();
         if (trim.isDone()) {
-            long revision = Math.max(byRetention(set, wall), belowCompacted(set, wall));
+            long revision = Math.max(byRetention(set, millis), belowCompacted(set, millis));
             if (revision > Math.max(1, state.reach().horizon())) {
                 trim = new CompletableFuture<>();
                 writer.proposeOwn(new Proposal.Trim(revision, new Caller(), 0, trim));
             }
         }
-        Map<RetentionRule, Long> due = prefixes.due(set, wall);
+        Map<RetentionRule, Long> due = prefixes.due(set, millis);
         if (prefixTrim.isDone() && !due.isEmpty()) {
             prefixTrim = new CompletableFuture<>();
             writer.proposeOwn(new Proposal.ChangeTrim(new TrimChange.Horizons(due), new Caller(), 0, prefixTrim));
         }
     }
 
-    private long byRetention(TableSet set, OptionalLong wall) throws IOException {
+    private long byRetention(TableSet set, long millis) throws IOException {
         return state.settings().retention() instanceof Retention.Age(Duration age)
-                ? forRetention.revisionAgo(age, set, wall)
+                ? forRetention.revisionAgo(age, set, millis)
                 : 0;
     }
 
     /// The revision before the compacted one stays readable, so that a watch from the compacted
     /// revision is told of its deletes, and of what they have ended.
-    private long belowCompacted(TableSet set, OptionalLong wall) throws IOException {
+    private long belowCompacted(TableSet set, long millis) throws IOException {
         TrimState trimState = state.trimState();
         Optional<Duration> history = trimState.settings().compactedHistory();
         return history.isPresent()
-                ? Math.min(trimState.compacted() - 1, forCompacted.revisionAgo(history.get(), set, wall))
+                ? Math.min(trimState.compacted() - 1, forCompacted.revisionAgo(history.get(), set, millis))
                 : 0;
     }
 }

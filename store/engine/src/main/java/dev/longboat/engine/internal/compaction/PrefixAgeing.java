@@ -46,8 +46,9 @@ public final class PrefixAgeing {
 
     /// Returns the new horizon of each rule that has one. To be called about once a second.
     ///
-    /// @param wall the time of the wall clock, if it is trusted
-    Map<RetentionRule, Long> due(TableSet set, OptionalLong wall) throws IOException {
+    /// @param millis the time of the [AgeingClock]
+    Map<RetentionRule, Long> due(TableSet set, long millis) throws IOException {
+        OptionalLong wall = clock.provenMillis();
         TrimState trimState = state.trimState();
         long waitMillis = waitMillis(trimState, wall);
         long limit = waitMillis > 0 ? trimState.compacted() - 1 : Long.MAX_VALUE;
@@ -58,7 +59,7 @@ public final class PrefixAgeing {
             if (each.rule().isPresent()) {
                 RetentionRule rule = each.rule().orElseThrow();
                 RevisionAges marks = ages.computeIfAbsent(rule.age(), _ -> new RevisionAges(state, clock));
-                long aged = marks.revisionAgo(rule.age(), set, wall);
+                long aged = marks.revisionAgo(rule.age(), set, millis);
                 long horizon =
                         Math.max(1, Math.max(each.horizon(), state.reach().horizon()));
                 if (Math.min(limit, aged) > horizon) {

@@ -100,6 +100,7 @@ final class ReclaimPass {
     private long workedNanos;
     private int stuckSteps;
     private boolean hasLeftFiles;
+    private boolean hasUnlistedOldFiles;
     private VacuumStatus status = new VacuumStatus(VacuumStatus.State.RUNNING, 0, "begins");
 
     /// @param backlogBytes how many bytes of the newest segments a replica may keep for other nodes
@@ -109,10 +110,26 @@ final class ReclaimPass {
         this.backlogBytes = backlogBytes;
         this.reach = parts.state().reach();
         this.revision = goal.takesEveryRow() ? parts.state().revision() : reach.horizonMax();
+        this.workedNanos = parts.clock().monotonicNanos();
     }
 
     VacuumStatus status() {
         return status;
+    }
+
+    long revision() {
+        return revision;
+    }
+
+    /// Whether the manifest lists no old file any more, although some may still be on the disk.
+    boolean hasUnlistedOldFiles() {
+        return hasUnlistedOldFiles;
+    }
+
+    /// Returns for how long it has done nothing but wait, from a time of the monotonic clock on.
+    long idleNanos(long sinceNanos) {
+        long now = parts.clock().monotonicNanos();
+        return Math.min(now - workedNanos, now - sinceNanos);
     }
 
     boolean hasEnded() {
@@ -225,6 +242,7 @@ final class ReclaimPass {
         List<ChainedSegment> old = collector.sparse(set, firstNewSegment, goal.livePercentMax).stream()
                 .filter(segment -> !parts.pins().isKeptAsBacklog(segment.id()))
                 .toList();
+        hasUnlistedOldFiles = bytesOfSegmentsBelow(firstNewSegment) == 0;
         long bytesLeft = old.stream().mapToLong(ChainedSegment::end).sum();
         Set<Integer> victims = collector.victimsAmong(set, old, parts.space().headroomBytes() / 2, awaitsCopies());
         if (victims.isEmpty() && !collector.hasEmptied(set, old)) {

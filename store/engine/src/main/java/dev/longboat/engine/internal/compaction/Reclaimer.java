@@ -1,5 +1,6 @@
 package dev.longboat.engine.internal.compaction;
 
+import dev.longboat.api.BackupException;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.VacuumStatus;
 import dev.longboat.disk.DiskFullException;
@@ -15,16 +16,22 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Takes what no read can see out of the files on demand: for [Relief] when space is short, for an
-/// [Evacuation] of damaged segments, and for a vacuum when somebody wants the bytes gone. Safe for
-/// concurrent use; the steps belong to the store-compaction thread.
+/// [Evacuation] of damaged segments, and for a vacuum on request or by the [VacuumSchedule]. Safe
+/// for concurrent use; the steps belong to the store-compaction thread.
 public final class Reclaimer {
     private static final System.Logger LOGGER = System.getLogger("dev.longboat.engine");
     private static final VacuumStatus WAITING = new VacuumStatus(VacuumStatus.State.RUNNING, 0, "begins");
 
+    /// A copy gives up after so long without progress, because its caller may be the one who holds
+    /// the vacuum up.
+    private static final long COPY_PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
     private final ReclaimParts parts;
+    private final VacuumSchedule schedule;
     private final Shortage shortage;
     private final Relief relief;
     private final Optional<Evacuation> evacuation;
@@ -36,6 +43,18 @@ public final class Reclaimer {
     private final Queue<CompletableFuture<VacuumStatus>> asking = new ConcurrentLinkedQueue<>();
 
     private final List<CompletableFuture<VacuumStatus>> served = new ArrayList<>();
+
+    /// A copy of the store that waits until it would lack what was purged up to a revision.
+    private record Copy(long revision, CompletableFuture<Void> mayBegin) {}
+
+    private final Queue<Copy> copies = new ConcurrentLinkedQueue<>();
+
+    /// What was purged up to this revision is in no file that the manifest lists.
+    private volatile long unlisted;
+
+    /// When a vacuum last ran without a copy that waited for it.
+    private long awaitedNanos;
+
     private @Nullable ReclaimPass vacuum;
 
     private volatile VacuumStatus progress = WAITING;
@@ -43,7 +62,10 @@ public final class Reclaimer {
     private volatile @Nullable StoreException ended;
 
     /// @param evacuation present in a replica
-    public Reclaimer(ReclaimParts parts, Shortage shortage, Optional<Evacuation> evacuation) {
+    /// @param vacuumsItself false for a store that is only open to be copied
+    public Reclaimer(ReclaimParts parts, Shortage shortage, Optional<Evacuation> evacuation, boolean vacuumsItself) {
+        this.schedule = new VacuumSchedule(parts, vacuumsItself);
+        this.unlisted = schedule.vacuumed();
         this.evacuation = evacuation;
         this.parts = parts;
         this.shortage = shortage;
@@ -65,6 +87,18 @@ public final class Reclaimer {
         CompletableFuture<VacuumStatus> done = newFuture();
         asking.add(done);
         return done;
+    }
+
+    /// Returns a future that completes when a copy of the store would lack all that has been purged
+    /// or erased so far. It fails with a [BackupException] if the vacuum does. May block on disk.
+    public CompletableFuture<Void> vacuumForCopy() throws IOException {
+        long marked = schedule.marked();
+        if (marked <= unlisted) {
+            return CompletableFuture.completedFuture(null);
+        }
+        Copy copy = new Copy(marked, newFuture());
+        copies.add(copy);
+        return copy.mayBegin();
     }
 
     @SuppressWarnings("CollectionUndefinedEquality") // Futures are compared by identity.
@@ -90,6 +124,7 @@ public final class Reclaimer {
     public boolean hasWork() {
         return isUnderWay
                 || !asking.isEmpty()
+                || !copies.isEmpty()
                 || relief.isDue()
                 || evacuation.filter(Evacuation::isDue).isPresent();
     }
@@ -119,18 +154,21 @@ public final class Reclaimer {
             throw e;
         } finally {
             boolean isHeldUp = vacuum != null && vacuum.isHeldUp();
-            isUnderWay = relief.isUnderWay() || vacuum != null;
+            // A vacuum that nobody waits for lets readers and backups take their time.
+            boolean isAwaited = !served.isEmpty() || !copies.isEmpty();
+            isUnderWay = relief.isUnderWay() || (vacuum != null && (isAwaited || !isHeldUp));
             shortage.noteReclaiming(relief.isUnderWay() || (vacuum != null && !isHeldUp));
-            parts.space().noteReadersAwaited(isHeldUp);
+            parts.space().noteReadersAwaited(isHeldUp && isAwaited);
         }
     }
 
     private boolean stepVacuum(TableSet set, ReclaimPass.Merges merges) throws IOException {
-        if (vacuum == null) {
+        answerCopies(unlisted, Optional.empty());
+        if (vacuum == null || (served.isEmpty() && !asking.isEmpty())) {
             for (var each = asking.poll(); each != null; each = asking.poll()) {
                 served.add(each);
             }
-            if (served.isEmpty()) {
+            if (served.isEmpty() && copies.isEmpty() && !schedule.isDue()) {
                 return false;
             }
             LOGGER.log(
@@ -140,7 +178,15 @@ public final class Reclaimer {
         }
         boolean hasWorked = vacuum.step(set, merges);
         VacuumStatus status = vacuum.status();
+        if (vacuum.hasUnlistedOldFiles()) {
+            unlisted = vacuum.revision();
+            answerCopies(unlisted, Optional.empty());
+        }
         if (!vacuum.hasEnded()) {
+            if (!copies.isEmpty() && vacuum.idleNanos(awaitedNanos) >= COPY_PATIENCE_NANOS) {
+                answerCopies(Long.MAX_VALUE, Optional.of("the vacuum " + status.detail() + "; let those end"));
+            }
+            awaitedNanos = copies.isEmpty() ? parts.clock().monotonicNanos() : awaitedNanos;
             progress = status;
             return hasWorked;
         }
@@ -148,11 +194,26 @@ public final class Reclaimer {
             LOGGER.log(System.Logger.Level.INFO, "the vacuum is done");
         } else {
             LOGGER.log(System.Logger.Level.WARNING, "the vacuum has failed: " + status.detail());
+            answerCopies(vacuum.revision(), Optional.of(status.detail()));
         }
+        schedule.ended(vacuum.revision(), status.state() == VacuumStatus.State.DONE);
         vacuum = null;
         progress = WAITING;
         served.forEach(each -> each.complete(status));
         served.clear();
         return true;
+    }
+
+    private void answerCopies(long upTo, Optional<String> obstacle) {
+        for (Copy copy : copies) {
+            if (copy.revision() <= upTo && copies.remove(copy)) {
+                obstacle.ifPresentOrElse(
+                        why -> copy.mayBegin()
+                                .completeExceptionally(new BackupException(
+                                        "no backup is made, because it would have purged or erased values: " + why
+                                                + ". Then try again. A scheduled backup takes the files as they are")),
+                        () -> copy.mayBegin().complete(null));
+            }
+        }
     }
 }

@@ -7,6 +7,7 @@ import dev.longboat.api.internal.Keyspace;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.engine.SalvageLoss;
 import dev.longboat.engine.internal.read.SiteKeys;
+import dev.longboat.engine.internal.shared.PurgeMark;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.StoredKeys;
 import java.util.Arrays;
@@ -21,8 +22,8 @@ import java.util.function.ObjLongConsumer;
 /// Puts the losses of a salvage into words, and passes each on at once, because there may be
 /// millions. Confined to one thread.
 public final class Losses {
-    /// An earlier salvage may have left these in a store that is no site.
-    private static final Set<Key> MARKS = Set.of(SiteKeys.QUARANTINE, SiteKeys.DISOWNED);
+    /// A purge or an earlier salvage may have left these in a store that is no site.
+    private static final Set<Key> MARKS = Set.of(SiteKeys.QUARANTINE, SiteKeys.DISOWNED, PurgeMark.KEY);
 
     private final Consumer<SalvageLoss> listener;
     private final ObjLongConsumer<Key> lostKeys;

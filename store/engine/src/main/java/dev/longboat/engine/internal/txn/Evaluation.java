@@ -20,13 +20,17 @@ import dev.longboat.engine.internal.lsm.CompressedValue;
 import dev.longboat.engine.internal.lsm.Provenance;
 import dev.longboat.engine.internal.lsm.StoredValue;
 import dev.longboat.engine.internal.lsm.UploadedValue;
+import dev.longboat.engine.internal.read.SiteKeys;
 import dev.longboat.engine.internal.read.TrimReach;
+import dev.longboat.engine.internal.shared.PurgeMark;
 import dev.longboat.rows.Author;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.Effect;
 import dev.longboat.rows.EntryCodec;
 import dev.longboat.rows.Moment;
 import dev.longboat.rows.Stored;
+import dev.longboat.rows.StoredKeys;
+import dev.longboat.rows.UpdateTags;
 import dev.longboat.rows.VersionReader;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -51,6 +55,9 @@ final class Evaluation {
     private final LeaseEvaluation leases;
     private final long revokedBytesMax;
     private boolean deferred;
+
+    /// Whether a purge or an erase has removed something that a program has written.
+    private boolean hasPurged;
 
     /// Null until it is needed, which most transactions never do.
     private @Nullable SiteEvaluation site;
@@ -100,7 +107,9 @@ final class Evaluation {
 
     /// Runs the steps and returns the answer to each. The list is incomplete if the transaction
     /// must wait.
-    List<OperationResult> run(List<Proposer.Step> steps) throws IOException {
+    ///
+    /// @param marksPurges whether purges and erases leave a [PurgeMark]
+    List<OperationResult> run(List<Proposer.Step> steps, boolean marksPurges) throws IOException {
         List<Key> named = NamedKeys.of(steps);
         if (!named.isEmpty()) {
             view.foresee(named);
@@ -110,6 +119,9 @@ final class Evaluation {
         if (!deferred) {
             if (site != null) {
                 site.finish();
+            }
+            if (hasPurged && marksPurges) {
+                purge(PurgeMark.KEY);
             }
             leases.finish(own);
         }
@@ -137,10 +149,10 @@ final class Evaluation {
     private OperationResult run(Operation operation) throws IOException {
         return switch (operation) {
             case Operation.Put put -> put(put);
-            case Operation.Merge merge -> new OperationResult.Count(site().merge(merge) ? 1 : 0);
+            case Operation.Merge merge -> merge(merge);
             case Operation.Delete delete -> new OperationResult.Delete(deleteAll(delete.keys()));
-            case Operation.Purge purge -> forget(purge.keys(), this::oldestKept);
-            case Operation.Erase erase -> erase(erase);
+            case Operation.Purge purge -> notePurged(purge.keys(), forget(purge.keys(), this::oldestKept));
+            case Operation.Erase erase -> notePurged(KeyRange.only(erase.key()), erase(erase));
             case Operation.Trim trim ->
                 forget(trim.keys(), key -> new TrimReach(view.history()).oldestKept(view.applied(), key, trim.keep()));
             case Operation.TrimBefore trim -> trimBefore(trim);
@@ -152,6 +164,24 @@ final class Evaluation {
             case Operation.Count count -> new OperationResult.Count(view.count(count.keys(), own.sorted()));
             case Operation.Nested _ -> throw new IllegalStateException("a nested transaction is a group of steps");
         };
+    }
+
+    /// A site does not learn whether a removal was a purge, a trim or a delete of a classic API.
+    private OperationResult merge(Operation.Merge merge) throws IOException {
+        boolean isNews = site().merge(merge);
+        Update update = merge.update();
+        hasPurged |= isNews
+                && (update.kind() == Update.Kind.TRIM
+                        || (update.kind() == Update.Kind.ERASE && !UpdateTags.isSettlement(update)));
+        return new OperationResult.Count(isNews ? 1 : 0);
+    }
+
+    /// A site keeps versions beside their keys too, and purges them in a later transaction.
+    private OperationResult notePurged(KeyRange range, OperationResult.Removed removed) {
+        hasPurged |= StoredKeys.isData(range.storedFrom())
+                ? removed.keys() > 0
+                : removed.previous().stream().anyMatch(it -> SiteKeys.BESIDE_ANY.contains(it.key()));
+        return removed;
     }
 
     private SiteEvaluation site() {

@@ -20,6 +20,7 @@ import dev.longboat.engine.internal.lsm.StoredValue;
 import dev.longboat.engine.internal.lsm.TransactionBudget;
 import dev.longboat.engine.internal.lsm.UploadedValue;
 import dev.longboat.engine.internal.read.SiteKeys;
+import dev.longboat.engine.internal.shared.PurgeMark;
 import dev.longboat.engine.internal.space.JobStep;
 import dev.longboat.engine.internal.space.SpaceGuard;
 import dev.longboat.rows.Change;
@@ -123,7 +124,7 @@ public final class Proposer {
         }
         Evaluation evaluation = new Evaluation(
                 view, view.author(transaction.author()), transaction.leaseRights(), leasesMax, effectBytesMax);
-        List<OperationResult> results = evaluation.run(chosen.operations());
+        List<OperationResult> results = evaluation.run(chosen.operations(), !PurgeMark.isOmittedFrom(transaction));
         Effects effects = evaluation.effects();
         if (evaluation.isDeferred()) {
             return new Outcome.Deferred();
