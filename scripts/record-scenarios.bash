@@ -203,7 +203,7 @@ record_etcd() {
 record_secure() {
     start data "$port" --secure
     mkdir secrets
-    sed -n 's/^The user root has the password *//p' "server-$port.log" >secrets/root.password
+    mv data/root-password secrets/root.password
     echo 'a password of ada' >secrets/ada.password
     export LONGBOAT_CA=$work/data/tls/authority.crt
     await client login root --password-file secrets/root.password

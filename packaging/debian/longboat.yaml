@@ -8,7 +8,7 @@ data: /var/lib/longboat
 #port: 50051
 #http-port: 8080
 
-# Open to the network, with TLS and users. Without the file, root's password goes into the log.
+# Open to the network, with TLS and users. Without the file, the server makes a password for root, in the data directory.
 #secure: true
 #listen: 0.0.0.0
 #root-password-file: /etc/longboat/root-password

@@ -5,6 +5,7 @@ import dev.longboat.cli.help.VerbGroup;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.shell.ShellVerb;
 import dev.longboat.cli.verbs.access.AuditVerb;
+import dev.longboat.cli.verbs.access.AuthVerb;
 import dev.longboat.cli.verbs.access.CertVerb;
 import dev.longboat.cli.verbs.access.ContextVerb;
 import dev.longboat.cli.verbs.access.LoginVerb;
@@ -121,6 +122,7 @@ public final class Verbs {
                             UserVerb.class,
                             RoleVerb.class,
                             TokenVerb.class,
+                            AuthVerb.class,
                             AuditVerb.class)),
             new VerbGroup(
                     Phrase.of("Remove history permanently"),

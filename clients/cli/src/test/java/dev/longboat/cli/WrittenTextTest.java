@@ -182,6 +182,23 @@ final class WrittenTextTest {
     }
 
     @Test
+    void ownNewPassword_renewsTheLogin_andOnlyAuthDisableOpensTheStore() throws IOException {
+        Files.writeString(home.resolve("old"), "the old password");
+        Files.writeString(home.resolve("new"), "the new password");
+        served.lbclient(env, "user", "add", "root", "--roles", "root", "--password-file", "~/old");
+        served.lbclient(env, "login", "root", "--password-file", "~/old");
+
+        assertThat(served.lbclient(env, "user", "passwd", "root", "--password-file", "~/new"))
+                .isZero();
+        assertThat(served.lbclient(env, "user", "remove", "root")).isEqualTo(4);
+        assertThat(served.err()).contains("lbclient auth disable");
+        assertThat(served.lbclient(env, "auth", "disable")).isZero();
+        assertThat(served.access().isOn()).isFalse();
+        assertThat(served.lbclient(env, "auth", "enable")).isZero();
+        assertThat(served.access().isOn()).isTrue();
+    }
+
+    @Test
     void tokenFromAWindowsFile_isTheSameToken() {
         GlobalOptions options = new GlobalOptions();
         options.env(Map.of("LONGBOAT_TOKEN", "\ufefflb_secret\r"));

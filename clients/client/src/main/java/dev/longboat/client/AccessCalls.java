@@ -16,6 +16,7 @@ import dev.longboat.proto.v1.PutRoleRequest;
 import dev.longboat.proto.v1.PutUserRequest;
 import dev.longboat.proto.v1.RevokeCertificatesRequest;
 import dev.longboat.proto.v1.RevokeTokenRequest;
+import dev.longboat.proto.v1.SetAuthRequest;
 import dev.longboat.proto.v1.WhoAmIRequest;
 import java.time.Duration;
 import java.util.List;
@@ -67,7 +68,8 @@ public final class AccessCalls {
     /// Makes a user, or changes one. The first user of a server must have the role `root` and a
     /// password.
     ///
-    /// @param password a password of 8 to 1,024 bytes; without one, the present one stays
+    /// @param password a password of 8 to 1,024 bytes, which ends the user's logins; without one,
+    ///     the present one stays
     /// @param roles    the names of all roles that the user has from now on; if this is empty, they
     ///     stay as they are
     /// @return whether the user is new
@@ -231,6 +233,16 @@ public final class AccessCalls {
                 Effect.WRITE,
                 ConfirmUsersRequest.getDefaultInstance(),
                 wire -> wire.getConfirmed()));
+    }
+
+    /// Turns authentication off, so that everybody may do everything, or on again. The users stay.
+    /// A server that requires users refuses to turn it off.
+    public void setAuthEnabled(boolean enabled) {
+        calls.run(new UnaryCall<>(
+                AccessGrpc.getSetAuthMethod(),
+                Effect.WRITE,
+                SetAuthRequest.newBuilder().setDisabled(!enabled).build(),
+                wire -> wire));
     }
 
     /// Ends all certificates of a user that were made until now. Later ones are valid. Returns

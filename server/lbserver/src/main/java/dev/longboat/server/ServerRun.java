@@ -111,7 +111,8 @@ final class ServerRun {
         }
         try (RunningNode node = started.get()) {
             var _ = node.generatedPassword()
-                    .thenAccept(password -> out.println(String.join("\n", StartScreen.passwordLines(password))));
+                    .thenAccept(
+                            password -> out.println(String.join("\n", StartScreen.passwordLines(config, password))));
             return serve(node, StartScreen.lines(config, node, version, secondsSinceStart()));
         }
     }

@@ -12,6 +12,7 @@ import dev.longboat.server.config.ServerConfig;
 import dev.longboat.server.config.TrimConfig;
 import dev.longboat.server.listen.Listening;
 import dev.longboat.server.node.Protection;
+import dev.longboat.server.node.RootUser;
 import dev.longboat.server.node.RunningNode;
 import dev.longboat.server.node.RunningServer;
 import java.nio.file.Files;
@@ -105,7 +106,7 @@ final class StartScreen {
                     "  console     none, since others could read along; --secure gives one, and so does --http-port N");
         }
         Protection protection = server.protection();
-        protection.password().map(StartScreen::passwordLines).ifPresent(lines::addAll);
+        protection.password().map(password -> passwordLines(config, password)).ifPresent(lines::addAll);
         String address = loginAddress(config, listening);
         boolean isLocal = listening.isLoopback() || address.startsWith("localhost:");
         protection
@@ -168,14 +169,20 @@ final class StartScreen {
         List.of("user list", "role list", "user confirm").forEach(verb -> lines.add("  " + client + verb));
         if (!isSecure) {
             lines.add("If the store never had users, then open it to everybody again:");
-            lines.add("  " + client + "user remove root");
+            List.of("auth disable", "user remove root").forEach(verb -> lines.add("  " + client + verb));
         }
         return lines;
     }
 
-    /// Returns the lines that show the password which was made for `root`.
-    static List<String> passwordLines(String password) {
-        return List.of("", "The user root has the password  " + password, "It is shown this once and kept nowhere.");
+    /// Returns the lines that show the password which was made for `root`, or say where it is.
+    static List<String> passwordLines(ServerConfig config, String password) {
+        return RootUser.passwordFile(config)
+                .map(file -> List.of(
+                        "",
+                        "The password of the user root is in " + file,
+                        "Delete that file when you have kept the password."))
+                .orElseGet(() -> List.of(
+                        "", "The user root has the password  " + password, "It is shown this once and kept nowhere."));
     }
 
     private static String loginAddress(ServerConfig config, Listening listening) {

@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longboat.access.Access;
+import dev.longboat.access.CertifiedUser;
+import dev.longboat.access.Principal;
 import dev.longboat.certs.Authority;
 import dev.longboat.certs.Certificates;
 import dev.longboat.client.ClientOptions;
@@ -257,7 +260,8 @@ final class ContainerTest {
 
     @Test
     void publicName_opensMetricsAndTheConsole_toAProxy() throws Exception {
-        try (RunningServer server = RunningServer.start(config("data", "public-name", "db.example,longboat"), "test")) {
+        try (RunningServer server =
+                RunningServer.start(config("data", "public-name", "db.example,longboat", "insecure", "true"), "test")) {
             int port = server.web().orElseThrow().listening().port();
             SocketFactory plain = SocketFactory.getDefault();
 
@@ -265,6 +269,21 @@ final class ContainerTest {
             assertThat(ask(plain, port, "/api/v1/status", "Host: " + HOST + "\r\nOrigin: https://db.example"))
                     .startsWith("HTTP/1.1 200 ");
             assertThat(ask(plain, port, "/metrics", "Host: other")).contains(" 403 ", "--public-name other");
+        }
+    }
+
+    @Test
+    void publicName_needsUsers_whichThenCannotBeTurnedOff() throws Exception {
+        assertThatThrownBy(() -> RunningServer.start(config("data", "public-name", "db.example"), "test"))
+                .hasMessageContaining("other machines can reach db.example, and there are no users");
+        RunningServer.start(config("data", "root-password-file", file("password", "correct horse")), "test")
+                .close();
+
+        try (RunningServer server = RunningServer.start(config("data", "public-name", "db.example"), "test")) {
+            Access access = server.protection().access();
+            Principal root =
+                    access.by(new CertifiedUser("root", Long.MAX_VALUE)).principal();
+            assertThatThrownBy(() -> access.accounts().suspend(root)).hasMessageContaining("always requires a login");
         }
     }
 

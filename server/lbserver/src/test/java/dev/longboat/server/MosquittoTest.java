@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.access.Access;
-import dev.longboat.access.CertifiedUser;
 import dev.longboat.api.Key;
 import dev.longboat.api.internal.Keyspace;
 import dev.longboat.certs.Authority;
@@ -269,7 +268,7 @@ final class MosquittoTest {
         RunningServer bergen = site("bergen", Map.of(Setting.SECURE, "true"));
         Access access = bergen.protection().access();
 
-        access.deleteUser(access.by(new CertifiedUser("root", Long.MAX_VALUE)).principal(), "root");
+        access.takeBackFirstUser("root");
 
         assertIgnoresAStranger(bergen);
     }

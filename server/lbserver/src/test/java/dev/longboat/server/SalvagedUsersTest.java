@@ -26,7 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 final class SalvagedUsersTest {
     private static final String OLD = "the old password";
     private static final String VERB = "lbclient user confirm";
-    private static final String SHOWN = "The user root has the password  ";
 
     @TempDir
     Path folder;
@@ -57,11 +56,8 @@ final class SalvagedUsersTest {
         String password;
         try (ServerChild server = ServerChild.start(data, passwordFile)) {
             await().untilAsserted(() -> assertThat(server.log()).contains(VERB, "--root-password-file is ignored"));
-            password = server.screen().stream()
-                    .filter(line -> line.startsWith(SHOWN))
-                    .findFirst()
-                    .orElseThrow()
-                    .substring(SHOWN.length());
+            password = Files.readString(data.resolve("root-password")).strip();
+            assertThat(server.screen() + server.log()).doesNotContain(password);
         }
         try (ServerChild server = ServerChild.start(data);
                 LongboatClient stranger = TestClients.connect(server.endpoint());
@@ -79,6 +75,7 @@ final class SalvagedUsersTest {
             }
             assertThatThrownBy(() -> program.get("greeting")).hasMessageContaining("was revoked");
 
+            root.access().setAuthEnabled(false);
             List.of("ada", "root").forEach(root.access()::deleteUser);
             assertThat(stranger.get("greeting")).isPresent();
         }

@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import dev.longboat.access.Access;
-import dev.longboat.access.CertifiedUser;
 import dev.longboat.access.Principal;
 import dev.longboat.api.Key;
 import dev.longboat.certs.Authority;
@@ -167,8 +166,13 @@ final class TlsTest {
                 .build();
         String token = AccessGrpc.newBlockingStub(channel).login(login).getToken();
         assertThat(get(channel, token)).isEqualTo("value");
-        assertThat(StartScreen.lines(config(Map.of(Setting.SECURE, "true")), server, "test", 1))
-                .anyMatch(line -> line.contains(server.protection().password().orElseThrow()))
+        ServerConfig config = config(Map.of(Setting.SECURE, "true"));
+        Path file = config.data().resolve("root-password");
+        assertThat(file).hasContent(login.getPassword());
+        assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        assertThat(StartScreen.lines(config, server, "test", 1))
+                .noneMatch(line -> line.contains(login.getPassword()))
+                .contains("The password of the user root is in " + file)
                 .anyMatch(line -> line.contains("lbclient login longboat://root@localhost:"
                         + server.listening().port() + " --ca-fingerprint "
                         + authorityFingerprint()));
@@ -178,7 +182,7 @@ final class TlsTest {
     void removingTheLastUser_opensNothing() throws Exception {
         RunningServer server = startSecure();
         Access access = server.protection().access();
-        access.deleteUser(access.by(new CertifiedUser("root", Long.MAX_VALUE)).principal(), "root");
+        access.takeBackFirstUser("root");
         assertThat(refused(connect(server, Optional.empty())).getCode()).isEqualTo(Status.Code.UNAUTHENTICATED);
         assertThat(refused(connect(server, Optional.of(authority().client("root", Instant.now()))))
                         .getCode())

@@ -39,7 +39,7 @@ import java.util.stream.Collectors;
 ///
 /// Safe for concurrent use. Lifetime: must be closed before the store.
 public final class Access implements Authenticator, AutoCloseable {
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._@-]{1,64}");
+    static final Pattern NAME = Pattern.compile("[A-Za-z0-9._@-]{1,64}");
 
     /// How many changes somebody may make at once to their own credentials. After that they may
     /// make one a minute, because nobody who may not write should be able to fill the disk.
@@ -53,7 +53,7 @@ public final class Access implements Authenticator, AutoCloseable {
     private final PasswordChecks passwords;
     private final RateLimiter ownChanges;
     private final LastKnown lastKnown;
-    private final SharedLogins sharedLogins;
+    private final Logins logins;
     private final Accounts accounts;
 
     /// @param reading reads all users and roles
@@ -66,8 +66,8 @@ public final class Access implements Authenticator, AutoCloseable {
         this.register = new Register(store, trail, clock, reading);
         this.tokens = new Tokens(store, register, clock, secrets);
         this.lastKnown = new LastKnown(store, register, tokens, trail, clock);
-        this.sharedLogins = new SharedLogins(register, clock, secrets);
-        this.accounts = new Accounts(this, register, lastKnown, passwords, tokens, clock);
+        this.logins = new Logins(this, register, passwords, tokens, trail, new SharedLogins(register, clock, secrets));
+        this.accounts = new Accounts(this, register, lastKnown, passwords, logins, clock);
     }
 
     /// Reads everything that a store knows about users, and follows its changes from then on.
@@ -223,20 +223,7 @@ public final class Access implements Authenticator, AutoCloseable {
             String user, String password, long ttlMillis, Origin from, Optional<Authorization> before) {
         register.catchUp();
         requireOn("to log in");
-        long expires = tokens.loginExpires(ttlMillis);
-        return newLogin(checkPassword(user, password, from, before, false), expires, from);
-    }
-
-    /// Does what [Accounts#login] says.
-    CreatedToken sharedLogin(String user, String password, Origin from, Optional<Authorization> before) {
-        Optional<CreatedToken> shared =
-                sharedLogins.find(register.known().people().user(user), password);
-        StoredUser found = checkPassword(user, password, from, before, shared.isPresent());
-        return shared.orElseGet(() -> {
-            CreatedToken created = newLogin(found, tokens.loginExpires(0), from);
-            sharedLogins.add(found, password, created);
-            return created;
-        });
+        return logins.login(user, password, ttlMillis, from, before);
     }
 
     private void requireOn(String needless) {
@@ -244,39 +231,6 @@ public final class Access implements Authenticator, AutoCloseable {
             throw RefusedChangeException.invalid((isSuspended() ? "users are not enforced" : "there are no users yet")
                     + ", so nobody needs " + needless);
         }
-    }
-
-    /// Returns the user whose password this is.
-    private StoredUser checkPassword(
-            String user, String password, Origin from, Optional<Authorization> before, boolean isRemembered) {
-        People present = register.known().people();
-        Optional<StoredUser> known = present.user(user).filter(_ -> present.admits(user));
-        String tried = NAME.matcher(user).matches() ? user : ""; // Others need no memory of their own.
-        Lane lane = before.filter(Authorization::hasToken)
-                .flatMap(shown -> register.token(shown.hash()))
-                .filter(token -> token.login() && token.about().user().equals(user))
-                .map(_ -> Lane.of(user))
-                .orElseGet(() -> Lane.of(from));
-        Optional<StoredUser> found = passwords.check(tried, known, password, lane, isRemembered);
-        if (found.isEmpty()) {
-            trail.noteFailedLogin(user, from);
-            throw present.refusal("the name or the password is wrong");
-        }
-        if (!found.equals(known)) {
-            register.await(change(user, people -> PeopleChange.rehash(people, known.orElseThrow(), found.get()))
-                    .revision());
-        }
-        return found.get();
-    }
-
-    private CreatedToken newLogin(StoredUser user, long expiresMillis, Origin from) {
-        Committed<CreatedToken> created =
-                tokens.create(user.name(), user, "login from " + from.address(), expiresMillis, true);
-        register.await(created.revision()); // If this fails, the login is not done: nobody gets the token.
-        Principal who =
-                register.known().store(user.name()).map(GuardedStore::principal).orElse(Principal.NOBODY);
-        trail.noteLogin(who, from, created.result().about().id());
-        return created.result();
     }
 
     /// Ends a login: revokes the token that somebody shows, if it is their own.
@@ -288,7 +242,7 @@ public final class Access implements Authenticator, AutoCloseable {
     }
 
     /// Makes a user, or changes what is given of one. The first user must get the role `root` and a
-    /// password. A user's tokens stay valid when the password changes.
+    /// password. A new password ends the user's logins; the tokens of programs stay valid.
     ///
     /// @return whether the user is new
     public boolean putUser(Principal by, String name, Optional<String> password, Optional<List<String>> roles) {
@@ -329,8 +283,8 @@ public final class Access implements Authenticator, AutoCloseable {
         return register.await(created);
     }
 
-    /// Deletes a user with their tokens, and ends their certificates. If that was the last user,
-    /// [#withoutCredentials] says what callers may do.
+    /// Deletes a user with their tokens, and ends their certificates. The last administrator stays
+    /// while users are enforced.
     ///
     /// @return whether there was such a user
     public boolean deleteUser(Principal by, String name) {
@@ -566,23 +520,25 @@ public final class Access implements Authenticator, AutoCloseable {
     /// Then it is planned again.
     Committed<Boolean> change(String author, Function<People, PeopleChange> plan) {
         while (true) {
-            People people;
-            long changed;
+            PeopleChange planned;
+            List<Condition> unchanged = new ArrayList<>();
+            List<Operation> operations = new ArrayList<>();
             try (Snapshot snapshot = store.snapshot()) {
-                people = People.read(snapshot);
-                changed = snapshot.get(AccessKeys.CHANGES)
+                People people = People.read(snapshot);
+                planned = plan.apply(people);
+                if (planned.isEmpty()) {
+                    return Committed.nothing(planned.result());
+                }
+                long changed = snapshot.get(AccessKeys.CHANGES)
                         .map(found -> found.version().revision())
                         .orElse(0L);
+                unchanged.add(Condition.on(AccessKeys.CHANGES).revision(Condition.Is.EQUAL, changed));
+                operations.addAll(planned.operations());
+                boolean suspends = planned.suspends().orElse(people.isSuspended());
+                operations.add(new Operation.Put(AccessKeys.CHANGES, NewValue.of(LastChange.encode(suspends))));
+                planned.loggedOut().ifPresent(user -> Tokens.endLogins(snapshot, user, unchanged, operations));
             }
-            PeopleChange planned = plan.apply(people);
-            if (planned.isEmpty()) {
-                return Committed.nothing(planned.result());
-            }
-            List<Operation> operations = new ArrayList<>(planned.operations());
-            boolean suspends = planned.suspends().orElse(people.isSuspended());
-            operations.add(new Operation.Put(AccessKeys.CHANGES, NewValue.of(LastChange.encode(suspends))));
-            Condition isNewest = Condition.on(AccessKeys.CHANGES).revision(Condition.Is.EQUAL, changed);
-            Commit commit = store.commit(new Transaction(List.of(isNewest), operations, List.of()).by(author));
+            Commit commit = store.commit(new Transaction(unchanged, operations, List.of()).by(author));
             if (commit.succeeded()) {
                 return new Committed<>(planned.result(), commit.revision());
             }

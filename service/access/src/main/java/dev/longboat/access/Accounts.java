@@ -21,7 +21,7 @@ public final class Accounts {
     private final Register register;
     private final LastKnown lastKnown;
     private final PasswordChecks passwords;
-    private final Tokens tokens;
+    private final Logins logins;
     private final Clock clock;
 
     Accounts(
@@ -29,13 +29,13 @@ public final class Accounts {
             Register register,
             LastKnown lastKnown,
             PasswordChecks passwords,
-            Tokens tokens,
+            Logins logins,
             Clock clock) {
         this.access = access;
         this.register = register;
         this.lastKnown = lastKnown;
         this.passwords = passwords;
-        this.tokens = tokens;
+        this.logins = logins;
         this.clock = clock;
     }
 
@@ -60,6 +60,22 @@ public final class Accounts {
         });
     }
 
+    /// Like [#enforce], by Longboat's rule: any user with the role `root` and a password will do.
+    ///
+    /// @throws RefusedChangeException when there is no such user
+    public void resume(Principal by) {
+        change(by, "settings", "users are enforced", people -> {
+            if (people.isAny() && !people.isSuspended()) {
+                return PeopleChange.NOTHING;
+            }
+            if (people.users().values().stream().noneMatch(StoredUser::canLead)) {
+                throw RefusedChangeException.invalid("no user has the role root and a password, so nobody could"
+                        + " log in. Make one: lbclient user add root --roles root");
+            }
+            return PeopleChange.NOTHING.suspending(false);
+        });
+    }
+
     /// Lets every caller of every API do everything, and keeps the users for later.
     ///
     /// @throws RefusedChangeException when this server requires users
@@ -68,7 +84,7 @@ public final class Accounts {
             UserQuarantine.requireNone(people);
             if (lastKnown.needsUsers()) {
                 throw RefusedChangeException.invalid("this server always requires a login, because it runs with"
-                        + " --secure, or with TLS on an address that other machines reach");
+                        + " --secure or --root-password-file, or other machines can reach it");
             }
             return lastKnown.isOn(people) ? PeopleChange.NOTHING.suspending(true) : PeopleChange.NOTHING;
         });
@@ -78,7 +94,7 @@ public final class Accounts {
     public CreatedToken login(String user, String password, Origin from, Optional<Authorization> before) {
         register.catchUp();
         require(access.isOn(), Reason.NOT_ENFORCED);
-        return access.sharedLogin(user, password, from, before);
+        return logins.sharedLogin(user, password, from, before);
     }
 
     /// Makes a user without roles. Even the first one does not make callers log in.
@@ -118,7 +134,6 @@ public final class Accounts {
                 "user",
                 "changed " + name + ", with a new password",
                 people -> PeopleChange.putAnyUser(people, user(people, name).name(), hash, Optional.empty()));
-        tokens.revokeLogins(by.name(), name);
     }
 
     /// Takes a short password, as etcd does, unless this server requires users.
@@ -150,10 +165,7 @@ public final class Accounts {
 
     /// Keeps the last administrator, whatever their name. A store without users would be open.
     private void requireLed(People people, StoredUser user, Optional<StoredUser> replacement) {
-        boolean isAnyLeft = people.users().size() > 1 || replacement.isPresent();
-        require(
-                !lastKnown.isOn(people) || (isAnyLeft && people.isLedAfter(user.name(), replacement)),
-                Reason.ROOT_NEEDED);
+        require(!lastKnown.isOn(people) || people.isLedAfter(user.name(), replacement), Reason.ROOT_NEEDED);
     }
 
     /// Returns the roles of a user, in order. Everybody may see their own.

@@ -113,14 +113,13 @@ record People(
     }
 
     /// Whether somebody could still change everything if a user were replaced by another one, or
-    /// were there no more. It does not matter when nobody is left. An administrator without a
-    /// password counts only if there is none with a password.
+    /// were there no more. An administrator without a password
+    /// counts only if there is none with a password.
     boolean isLedAfter(String name, Optional<StoredUser> replacement) {
         boolean hasOnlyCertified = isWhole && isAny() && users.values().stream().noneMatch(StoredUser::canLead);
         Predicate<StoredUser> leads = hasOnlyCertified ? user -> user.roles().contains(Role.ROOT) : StoredUser::canLead;
         boolean ledByOthers =
                 users.values().stream().anyMatch(user -> !user.name().equals(name) && leads.test(user));
-        boolean isLast = isWhole && (users.isEmpty() || (users.size() == 1 && users.containsKey(name)));
-        return ledByOthers || replacement.map(leads::test).orElse(isLast);
+        return ledByOthers || replacement.map(leads::test).orElse(false);
     }
 }

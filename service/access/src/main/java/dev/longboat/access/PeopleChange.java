@@ -13,7 +13,9 @@ import java.util.Optional;
 /// @param operations what is written; empty when there is nothing to change
 /// @param result what the caller is told: whether somebody is new, or was there
 /// @param suspends whether users are not enforced afterwards; empty when that stays as it is
-record PeopleChange(List<Operation> operations, boolean result, Optional<Boolean> suspends) {
+/// @param loggedOut the user who gets a new password, and whose logins end in the same commit
+record PeopleChange(
+        List<Operation> operations, boolean result, Optional<Boolean> suspends, Optional<String> loggedOut) {
     static final int USERS_MAX = 10_000;
     static final int ROLES_MAX = 1000;
     static final int GRANTS_MAX = 1000;
@@ -21,12 +23,12 @@ record PeopleChange(List<Operation> operations, boolean result, Optional<Boolean
     static final PeopleChange NOTHING = new PeopleChange(List.of(), false);
 
     private PeopleChange(List<Operation> operations, boolean result) {
-        this(operations, result, Optional.empty());
+        this(operations, result, Optional.empty(), Optional.empty());
     }
 
     /// Returns this change, after which users are not enforced, or are again.
     PeopleChange suspending(boolean isSuspended) {
-        return new PeopleChange(operations, result, Optional.of(isSuspended));
+        return new PeopleChange(operations, result, Optional.of(isSuspended), loggedOut);
     }
 
     /// Whether there is nothing to write.
@@ -61,7 +63,12 @@ record PeopleChange(List<Operation> operations, boolean result, Optional<Boolean
 
     private static PeopleChange put(People people, StoredUser user) {
         Optional<StoredUser> before = people.user(user.name());
-        return before.equals(Optional.of(user)) ? NOTHING : new PeopleChange(List.of(put(user)), before.isEmpty());
+        if (before.equals(Optional.of(user))) {
+            return NOTHING;
+        }
+        Optional<String> loggedOut =
+                before.filter(old -> !old.password().equals(user.password())).map(StoredUser::name);
+        return new PeopleChange(List.of(put(user)), before.isEmpty(), Optional.empty(), loggedOut);
     }
 
     private static StoredUser changed(
@@ -111,7 +118,8 @@ record PeopleChange(List<Operation> operations, boolean result, Optional<Boolean
             return NOTHING;
         }
         if (!people.isSuspended() && !people.isLedAfter(name, Optional.empty())) {
-            throw RefusedChangeException.invalid(lastLeader(name) + ", and can be deleted only after all others");
+            throw RefusedChangeException.invalid(lastLeader(name)
+                    + ". Give another user that role first, or let everybody do everything: lbclient auth disable");
         }
         return deleteAnyUser(people, name, nowMillis);
     }
@@ -132,7 +140,10 @@ record PeopleChange(List<Operation> operations, boolean result, Optional<Boolean
     /// Makes `root` an administrator with this hash of a password, or with none.
     static PeopleChange resetRoot(Optional<String> password) {
         return new PeopleChange(
-                List.of(put(new StoredUser(UserQuarantine.ROOT, password, List.of(Role.ROOT), 0))), true);
+                List.of(put(new StoredUser(UserQuarantine.ROOT, password, List.of(Role.ROOT), 0))),
+                true,
+                Optional.empty(),
+                Optional.of(UserQuarantine.ROOT));
     }
 
     /// Ends a [UserQuarantine].

@@ -187,6 +187,11 @@ final class Register implements AutoCloseable {
         }
     }
 
+    /// Waits until everything is known that the store has now.
+    void awaitNewest() {
+        await(store.revision());
+    }
+
     /// Waits until a commit is known. If this node does not get it, the commit is done all the
     /// same. So this does not fail then, but nobody is admitted until the commit is known (A4).
     void await(long committed) {

@@ -28,6 +28,7 @@ import java.util.function.Predicate;
 /// that the user can always log in. Safe for concurrent use.
 final class Tokens {
     static final int OF_A_USER_MAX = 200;
+    static final String WRONG_PASSWORD = "the name or the password is wrong";
     private static final int NOTE_BYTES_MAX = 200;
     private static final long LOGIN_MILLIS = Duration.ofDays(30).toMillis();
     private static final long TTL_MILLIS_MAX = Duration.ofDays(36_500).toMillis();
@@ -94,7 +95,12 @@ final class Tokens {
             held.stream().map(StoredToken::key).forEach(unusable::add);
             Key key = StoredToken.freeSlot(name, unusable);
             unusable.add(key); // If this fails, somebody else has taken the slot, or what it had is damaged.
-            OptionalLong revision = put(author, owner, key, StoredToken.encode(hash, owner, login, about));
+            OptionalLong revision = put(
+                    author,
+                    name,
+                    login ? hasSamePassword(owner) : exists(owner),
+                    key,
+                    StoredToken.encode(hash, owner, login, about));
             if (revision.isPresent()) {
                 return new Committed<>(new CreatedToken(token, about), revision.getAsLong());
             }
@@ -104,23 +110,37 @@ final class Tokens {
         }
     }
 
-    /// Puts a token into a slot if that is free and its user still exists.
+    private static Condition exists(StoredUser owner) {
+        return Condition.on(AccessKeys.user(owner.name())).createRevision(Is.EQUAL, owner.createRevision());
+    }
+
+    /// Checking a password takes long. A login must not outlive a change of it in that time.
+    private Condition hasSamePassword(StoredUser checked) {
+        Key key = AccessKeys.user(checked.name());
+        try (Snapshot snapshot = store.snapshot()) {
+            return snapshot.get(key)
+                    .filter(now -> StoredUser.of(now).password().equals(checked.password()))
+                    .map(now ->
+                            Condition.on(key).revision(Is.EQUAL, now.version().revision()))
+                    .orElseThrow(() -> new UnauthenticatedException(WRONG_PASSWORD));
+        }
+    }
+
+    /// Puts a token into a slot if that is free and the condition on its user holds.
     ///
     /// @return the revision of the commit; empty if the token was not put
-    private OptionalLong put(String author, StoredUser owner, Key slot, byte[] token) {
+    private OptionalLong put(String author, String user, Condition isSame, Key slot, byte[] token) {
         try {
-            Commit commit = store.commit(Transaction.when(
-                            Condition.on(AccessKeys.user(owner.name()))
-                                    .createRevision(Is.EQUAL, owner.createRevision()),
-                            Condition.on(slot).isAbsent())
-                    .then(new Operation.Put(slot, NewValue.of(token)))
-                    .by(author));
+            Commit commit =
+                    store.commit(Transaction.when(isSame, Condition.on(slot).isAbsent())
+                            .then(new Operation.Put(slot, NewValue.of(token)))
+                            .by(author));
             if (commit.succeeded()) {
                 return OptionalLong.of(commit.revision());
             }
             register.await(commit.revision());
         } catch (CorruptionException e) {
-            if (slot.equals(AccessKeys.token(owner.name(), 2 * OF_A_USER_MAX))) {
+            if (slot.equals(AccessKeys.token(user, 2 * OF_A_USER_MAX))) {
                 throw e;
             }
         }
@@ -172,13 +192,14 @@ final class Tokens {
         return Committed.nothing(false);
     }
 
-    /// Revokes the tokens that a user got for a password, and waits until that is known here.
-    void revokeLogins(String author, String user) {
-        for (StoredToken token : read(AccessKeys.tokens(user))) {
-            if (token.login()) {
-                register.await(remove(author, List.of(token)).revision());
-            }
-        }
+    /// Adds to a transaction what revokes the tokens that a user got for a password, and what makes
+    /// it fail if they have got another one since the snapshot.
+    static void endLogins(Snapshot snapshot, String user, List<Condition> conditions, List<Operation> operations) {
+        KeyRange slots = AccessKeys.tokens(user);
+        conditions.add(new Condition.Numeric(slots, Condition.Field.REVISION, Is.LESS, snapshot.revision() + 1));
+        Found.of(snapshot, slots, StoredToken::of).all().stream()
+                .filter(StoredToken::login)
+                .forEach(token -> operations.add(new Operation.Purge(KeyRange.only(token.key()))));
     }
 
     /// Returns the tokens of a user, or of all users, oldest first. May block on disk.

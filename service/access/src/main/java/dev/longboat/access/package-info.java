@@ -26,7 +26,7 @@
 ///   after its answer.
 /// - A5. The store has the hashes of tokens and passwords, never the secrets themselves.
 /// - A6. As long as users are enforced, one of them has the role `root`, and the last such user
-///   with a password keeps both.
+///   with a password keeps both. Only [Accounts#suspend] lets everybody in again.
 /// - A7. A node of a cluster admits callers only while it knows every change of users, roles and
 ///   tokens that was acknowledged more than ten seconds ago.
 /// - A8. The mark "not enforced" never opens a server that requires users.

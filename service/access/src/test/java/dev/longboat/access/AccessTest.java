@@ -180,7 +180,7 @@ final class AccessTest extends AccessGround {
     }
 
     @Test
-    void theLastRoot_stays_untilHeIsAlone() {
+    void theLastRoot_stays_untilAuthenticationIsTurnedOff() {
         Principal root = root();
         user(root, "eva");
         access.putUser(root, "without-password", Optional.empty(), Optional.of(List.of(Role.ROOT)));
@@ -189,7 +189,12 @@ final class AccessTest extends AccessGround {
                 .isEqualTo(RefusedChangeException.Reason.INVALID);
         access.deleteUser(root, "eva");
         access.deleteUser(root, "without-password");
-        assertThat(access.deleteUser(root, "root")).isTrue();
+        assertThatThrownBy(() -> access.deleteUser(root, "root")).hasMessageContaining("lbclient auth disable");
+        assertThat(access.withoutCredentials().principal()).isEqualTo(Principal.NOBODY);
+
+        access.accounts().suspend(root);
+        assertThat(access.deleteUser(stranger(), "root")).isTrue();
+        assertThatThrownBy(() -> access.accounts().resume(stranger())).hasMessageContaining("nobody could log in");
         assertThat(access.isOn()).isFalse();
         assertThat(access.withoutCredentials().principal()).isEqualTo(Principal.EVERYBODY);
     }
@@ -230,7 +235,7 @@ final class AccessTest extends AccessGround {
         assertThat(login("eva", "a new password").name()).isEqualTo("eva");
         String own = access.createToken(eva, Optional.empty(), "", 0).about().id();
         assertThat(access.tokens(eva, Optional.empty()))
-                .hasSize(3)
+                .hasSize(2)
                 .allMatch(token -> token.user().equals("eva"));
         assertThat(access.revokeToken(eva, rootsToken.about().id())).isFalse();
         assertThat(access.revokeToken(eva, own)).isTrue();

@@ -39,6 +39,9 @@ public final class DataDirectory implements Closeable {
     /// leaves it alone.
     public static final String TLS = "tls";
 
+    /// The name of the file in which a server leaves a random password. No program reads it.
+    public static final String ROOT_PASSWORD = "root-password";
+
     /// The name of the file in which a salvage tells people what it has lost. No program reads it.
     public static final String LOSSES = "LOSSES";
 

@@ -28,13 +28,13 @@ final class Quarantine {
     /// What the operator must do about the users.
     static final String USERS_ADVICE = """
             Users and roles may be lost or outdated. All tokens have ended, and only root can log in, with a new
-            password: the server shows one at its next start, or takes that of --root-password-file. Then run:
+            password: the server makes one at its next start, or takes that of --root-password-file. Then run:
               lbclient login root
               lbclient user list
               lbclient role list
               lbclient user confirm        # lets the others in, once you have corrected them
             If the store never had users, this then opens it to everybody again:
-              lbclient user remove root && lbclient logout
+              lbclient auth disable && lbclient user remove root && lbclient logout
             If you gave --root-password-file, start the server again without it.
             Releases before 1.3.0 cannot open this store.""";
 

@@ -40,7 +40,8 @@ final class DockerDeploymentTest {
     void firstRun_showsALoginThatWorks_andANewContainerFindsTheData() throws Exception {
         Container first = healthy(run("3f0c9a7be214", Map.of()));
         first.eventually(() -> assertThat(first.log()).contains("\nready on "));
-        String password = find("has the password +(\\S+)", first.log());
+        String password = first.shell("cat /data/store/root-password");
+        assertThat(first.log()).contains("/data/store/root-password").doesNotContain(password);
         String login = find("(lbclient login longboat://root@localhost:50051 .*)", first.log());
         assertThat(first.log()).contains("https://localhost:8080/");
 
@@ -52,7 +53,7 @@ final class DockerDeploymentTest {
         second.eventually(() -> second.shell(
                 "echo " + password + " | lbclient login --password-file -; lbclient set long \"$(seq 1000)\""));
         assertThat(second.shell("lbclient get greeting")).isEqualTo("hello");
-        assertThat(second.log()).doesNotContain("has the password");
+        assertThat(second.log()).doesNotContain("root-password");
     }
 
     @Test

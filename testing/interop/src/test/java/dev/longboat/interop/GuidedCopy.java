@@ -65,8 +65,9 @@ final class GuidedCopy implements Closeable {
                 .failFast("lbserver has ended; see " + log(), () -> !process.isAlive());
     }
 
-    String password() {
-        return printed("has the password +(\\S+)\n");
+    String password() throws IOException {
+        return Files.readString(Path.of(printed("password of the user root is in (.+)\n")))
+                .strip();
     }
 
     /// Waits until the server serves, and returns the arguments that it proposes for a login.

@@ -42,6 +42,8 @@ import dev.longboat.proto.v1.RevokeCertificatesRequest;
 import dev.longboat.proto.v1.RevokeCertificatesResponse;
 import dev.longboat.proto.v1.RevokeTokenRequest;
 import dev.longboat.proto.v1.RevokeTokenResponse;
+import dev.longboat.proto.v1.SetAuthRequest;
+import dev.longboat.proto.v1.SetAuthResponse;
 import dev.longboat.proto.v1.Token;
 import dev.longboat.proto.v1.WhoAmIRequest;
 import dev.longboat.proto.v1.WhoAmIResponse;
@@ -120,6 +122,7 @@ public final class AccessService implements BindableService {
                         AccessGrpc.getListTokensMethod(),
                         received(ListTokensRequest.parser()),
                         methods.read(this::listTokens))
+                .method(AccessGrpc.getSetAuthMethod(), received(SetAuthRequest.parser()), methods.change(this::setAuth))
                 .method(AccessGrpc.getAuditMethod(), received(AuditRequest.parser()), methods.read(this::audit))
                 .build();
     }
@@ -209,6 +212,15 @@ public final class AccessService implements BindableService {
         return RevokeTokenResponse.newBuilder()
                 .setRevoked(access.revokeToken(by, request.getId()))
                 .build();
+    }
+
+    private SetAuthResponse setAuth(Principal by, SetAuthRequest request) {
+        if (request.getDisabled()) {
+            access.accounts().suspend(by);
+        } else {
+            access.accounts().resume(by);
+        }
+        return SetAuthResponse.getDefaultInstance();
     }
 
     private ConfirmUsersResponse confirmUsers(Principal by) {

@@ -161,7 +161,11 @@ public enum Setting {
             "",
             "false",
             "like --tls-require-client-cert, and the server needs no users: until it has some, every certificate of --tls-client-ca may do everything"),
-    INSECURE("insecure", "", "false", "allow listening beyond the loopback without TLS, or without any users"),
+    INSECURE(
+            "insecure",
+            "",
+            "false",
+            "allow listening beyond the loopback without TLS or users, and a public name without users"),
     LOG_FORMAT("log-format", "FORMAT", "text", "text or json"),
     LOG_LEVEL("log-level", "LEVEL", "info", "error, warn, info, debug or trace"),
     READERS("readers", "N", "auto", "threads for reads that may wait for the disk, 1 to 256"),

@@ -82,7 +82,6 @@ public final class NodeOpening {
         try {
             if (node.isFounder()
                     && config.backups().foundFrom().isEmpty()
-                    && config.isEncrypted()
                     && RootUser.isExposed(config, listening)
                     && !rootUser.isWanted()
                     && !Member.hasCluster(config.data())) {

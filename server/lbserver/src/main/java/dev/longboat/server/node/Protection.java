@@ -87,12 +87,16 @@ public final class Protection implements AutoCloseable {
         Access access = Access.open(backing.store(), Clock.system());
         try {
             if ((config.isEncrypted()
+                            || RootUser.isExposed(config, listening)
                             || rootUser.isWanted()
                             || access.quarantine().isActive())
                     && backing.holdsOnlyCopy()) {
                 backing.await(access.whenCurrent()); // Only then is it known whether there are users.
             }
             Protection protection = open(config, listening, access, backing, rootUser, former);
+            if (RootUser.isExposed(config, listening)) {
+                access.requireUsers();
+            }
             if (backing.member().isEmpty()) {
                 protection.noteSettings(config);
             }
@@ -100,7 +104,7 @@ public final class Protection implements AutoCloseable {
                 LOGGER.log(
                         System.Logger.Level.WARNING,
                         "this store has users, but they are not enforced: everybody may do everything until"
-                                + " `etcdctl auth enable`, or `lbclient user set root --roles root --new-password`");
+                                + " `lbclient auth enable` or `etcdctl auth enable`");
             }
             return protection;
         } catch (ConfigException | RuntimeException e) {
@@ -118,6 +122,9 @@ public final class Protection implements AutoCloseable {
             Optional<Protection> former)
             throws ConfigException {
         boolean lacksUsers = backing.holdsOnlyCopy() && !access.isOn();
+        if (RootUser.isExposed(config, listening) && lacksUsers && !rootUser.isWanted()) {
+            throw lackOfUsers(config, listening, access.isSuspended() ? "no enforced users" : "no users");
+        }
         if (!config.isEncrypted()) {
             Optional<String> password = rootUser.protect(access, backing.holdsOnlyCopy());
             return new Protection(
@@ -133,9 +140,6 @@ public final class Protection implements AutoCloseable {
             own = config.secure() ? Optional.of(own(config, listening, caSource)) : Optional.empty();
             tls = given(own.map(OwnCertificates::files).or(config::tls).orElseThrow());
         }
-        if (RootUser.isExposed(config, listening) && lacksUsers && !rootUser.isWanted()) {
-            throw lackOfUsers(config, listening, access.isSuspended() ? "no enforced users" : "no users");
-        }
         Optional<NodeTls> nodeTls = caSource.map(_ -> new NodeTls(config.data(), tls, own, access.review()::isValid));
         if (nodeTls.isPresent()) {
             if (former.isEmpty()) {
@@ -144,9 +148,6 @@ public final class Protection implements AutoCloseable {
             caSource.orElseThrow().attach(nodeTls.get());
         }
         Optional<String> password = rootUser.protect(access, backing.holdsOnlyCopy());
-        if (RootUser.isExposed(config, listening)) {
-            access.requireUsers();
-        }
         return new Protection(access, Optional.of(tls), own, password, Optional.of(follow(tls, own, nodeTls)), nodeTls);
     }
 
@@ -156,6 +157,11 @@ public final class Protection implements AutoCloseable {
             return fault(
                     "listen: there are " + lack
                             + ", so every certificate of --tls-client-ca could read and write everything. Allow that with --tls-client-cert-auth, or make the user root with --root-password-file");
+        }
+        if (listening.isLoopback()) {
+            return fault("public-name: other machines can reach " + String.join(" and ", config.publicNames())
+                    + ", and there are " + lack + ": everybody could read and write everything. Give"
+                    + " --root-password-file, which makes the user root, or --insecure if the proxy does the login");
         }
         return fault("listen: other machines can reach " + String.join(" and ", listening.names()) + ", and there are "
                 + lack + ": everybody could read and write everything. Give --root-password-file, or start once with"

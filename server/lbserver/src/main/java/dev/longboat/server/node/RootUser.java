@@ -8,9 +8,15 @@ import dev.longboat.access.UserQuarantine;
 import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.api.StoreClosedException;
+import dev.longboat.certs.TlsFile;
+import dev.longboat.disk.DataDirectory;
 import dev.longboat.server.config.NodeConfig;
 import dev.longboat.server.config.ServerConfig;
 import dev.longboat.server.listen.Listening;
+import java.io.Console;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
@@ -19,10 +25,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// Creates the user `root` in a store without users, at most once in a run. The password is that of
-/// `--root-password-file`, or else a random one, which is shown once. A salvaged store gets
+/// `--root-password-file`, or else a random one, which is shown once at a terminal, and is otherwise
+/// left in a private file, because any other output may be a log. A salvaged store gets
 /// its new password in the same way, whatever the configuration. Safe for concurrent use, except
 /// that one thread at a time creates the user.
-final class RootUser {
+public final class RootUser {
     static final String NAME = "root";
 
     private static final System.Logger LOGGER = System.getLogger("dev.longboat.server.RootUser");
@@ -34,6 +41,7 @@ final class RootUser {
     private static final int GROUP_LETTERS = 4;
 
     private final Optional<String> given;
+    private final Optional<Path> passwordFile;
     private final boolean isWanted;
     private final CompletableFuture<String> generated = new CompletableFuture<>();
 
@@ -47,15 +55,40 @@ final class RootUser {
     RootUser(ServerConfig config, Listening listening, Optional<String> given) {
         boolean hasSecret = config.node().flatMap(NodeConfig::secretFile).isPresent();
         this.given = given;
+        this.passwordFile = passwordFile(config);
         this.isWanted = given.isPresent() || config.secure() || (hasSecret && isExposed(config, listening));
         this.isPending = config.node().isPresent()
                 && (given.isPresent()
                         || (isWanted && hasSecret && config.node().get().isFounder()));
     }
 
-    /// Whether other machines reach a server that must not be open to everybody.
+    /// Whether other machines reach a server, maybe through a proxy, that must not be open to everybody.
     static boolean isExposed(ServerConfig config, Listening listening) {
-        return !config.insecure() && !config.admitsByCertificate() && !listening.isLoopback();
+        return !config.insecure()
+                && !config.admitsByCertificate()
+                && (!listening.isLoopback() || !config.publicNames().isEmpty());
+    }
+
+    /// Returns the file that gets a random password; empty if the server runs at a terminal.
+    public static Optional<Path> passwordFile(ServerConfig config) {
+        return Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent()
+                ? Optional.empty()
+                : Optional.of(config.data()
+                        .resolve(DataDirectory.ROOT_PASSWORD)
+                        .toAbsolutePath()
+                        .normalize());
+    }
+
+    /// Writes a random password to its file. If that fails, nobody knows it, so it is taken back.
+    private void keep(Access access, String password) {
+        try {
+            if (passwordFile.isPresent()) {
+                TlsFile.replace(passwordFile.get(), password + "\n", true);
+            }
+        } catch (IOException e) {
+            access.takeBackFirstUser(NAME);
+            throw new UncheckedIOException(e);
+        }
     }
 
     /// Whether the configuration asks for `root` in a store without users.
@@ -78,6 +111,7 @@ final class RootUser {
             password = Optional.of(chosen).filter(_ -> given.isEmpty());
             isPending = false;
         }
+        password.ifPresent(random -> keep(access, random));
         if (isWanted) {
             access.requireUsers();
         }
@@ -113,18 +147,23 @@ final class RootUser {
             return;
         }
         try {
+            Optional<String> random = Optional.empty();
             if (access.quarantine().isActive()) {
-                renew(access.quarantine()).ifPresent(generated::complete);
+                random = renew(access.quarantine());
             } else if (isWanted) {
                 if (!access.isOn()) {
                     attempted = Optional.of(given.or(() -> attempted).orElseGet(RootUser::randomPassword));
                     put(access, attempted.get());
                 }
-                attempted.filter(_ -> given.isEmpty()).ifPresent(generated::complete);
+                random = attempted.filter(_ -> given.isEmpty());
             }
+            random.ifPresent(password -> keep(access, password));
+            random.ifPresent(generated::complete);
             isPending = false;
         } catch (DeniedException _) {
             // There is a user by now, and the next attempt sees it.
+        } catch (UncheckedIOException e) {
+            LOGGER.log(System.Logger.Level.WARNING, "the user root is created when its password can be stored", e);
         } catch (NotLeadingException | UnreadChangeException | ResourceExhaustedException | StoreClosedException e) {
             LOGGER.log(System.Logger.Level.DEBUG, "the user root is created later", e);
         }

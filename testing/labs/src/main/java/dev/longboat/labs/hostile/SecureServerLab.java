@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
 public final class SecureServerLab {
     private static final Duration START_MAX = Duration.ofSeconds(60);
     private static final Pattern LOGIN = Pattern.compile("lbclient login (longboat://\\S+) --ca-fingerprint (\\S+)");
-    private static final Pattern PASSWORD = Pattern.compile("The user root has the password  (\\S+)");
+    private static final Pattern PASSWORD = Pattern.compile("The password of the user root is in (.+)");
 
     private static final String KEY = "harbour/secret-key";
     private static final String VALUE = "a value that nobody reads along";
@@ -81,7 +81,9 @@ public final class SecureServerLab {
                 awaitText(server, screen, "ready on");
                 String shown = Files.readString(screen);
                 Matcher login = found(LOGIN, shown);
-                String password = found(PASSWORD, shown).group(1);
+                String password = Files.readString(
+                                Path.of(found(PASSWORD, shown).group(1)))
+                        .strip();
                 logIn(network.add(), login, password);
                 pry(network.add(), login.group(1));
                 listener.stop(0);

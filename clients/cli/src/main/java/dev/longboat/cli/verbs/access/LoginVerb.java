@@ -138,6 +138,20 @@ public final class LoginVerb implements Verb {
         return ExitCode.OK;
     }
 
+    /// Replaces the login in use, if there is one, after its user's new password has ended it.
+    static void renew(Call call, String password) throws IOException {
+        Optional<LoginContext> ended =
+                call.target().context().filter(it -> !it.token().isEmpty());
+        if (ended.isPresent()) {
+            LoginContext old = ended.get();
+            long leftMillis = Math.max(1, old.login().expiresMillis() - System.currentTimeMillis());
+            Login login = call.client().access().login(old.user(), password, Duration.ofMillis(leftMillis));
+            Contexts contexts = Contexts.of(call.here().env());
+            contexts.put(new LoginContext(old.name(), old.servers(), old.authority(), old.user(), login));
+            contexts.save();
+        }
+    }
+
     /// Release 241a98a9 stored the byte order mark of a file as a part of the password. Whoever
     /// logs in with such a file is still let in, and told how to repair the password.
     private static Login logIn(

@@ -171,6 +171,9 @@ public final class UserVerb implements Verb {
         Optional<List<String>> named = Optional.ofNullable(roles).map(UserVerb::names);
         if (isCaller) {
             access.putUser(user, chosen, named);
+            if (chosen.isPresent()) {
+                LoginVerb.renew(call, chosen.get());
+            }
         } else {
             access.changeUser(found.orElseThrow(), chosen, named);
         }
@@ -237,7 +240,7 @@ public final class UserVerb implements Verb {
         if (!access.confirmUsers()) {
             call.say("no users are waiting to be confirmed");
         } else if (access.users().size() == 1) {
-            call.say("confirmed; root is the only user. If this server needs no logins: lbclient user remove root");
+            call.say("confirmed; root is the only user. If this server needs no logins: lbclient auth disable");
         } else {
             call.say("confirmed; all users can log in again. Programs need new tokens: lbclient token add USER");
         }

@@ -49,6 +49,7 @@ public final class StoreExamination {
             DataDirectory.IDENTITY,
             DataDirectory.TLS,
             DataDirectory.LOSSES,
+            DataDirectory.ROOT_PASSWORD,
             "journal",
             TABLES,
             "manifest",
