@@ -61,7 +61,7 @@ final class EraseVerbTest {
         assertThat(served.lbclient("erase", "config", "--rev", "3")).isZero();
 
         assertThat(served.out()).contains("erased_revision=3");
-        assertThat(served.err()).contains("this is the newest version", "may come back without an end");
+        assertThat(served.err()).contains("this is the newest version");
         assertThat(history()).isEqualTo("config\tfirst\n");
     }
 

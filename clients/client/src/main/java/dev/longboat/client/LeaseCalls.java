@@ -56,14 +56,22 @@ final class LeaseCalls {
     ///
     /// @param keys the number of keys that ended
     /// @param more whether the lease still holds keys, so that another call is needed
-    record Revoked(long keys, boolean more) {}
+    record Revoked(long keys, boolean more, long revision) {}
 
     static UnaryCall<?, ?, Revoked> revoke(long id) {
+        return revoke(id, 0);
+    }
+
+    /// @param grantedBy the revision of the last batch, so that no later lease with this id ends
+    private static UnaryCall<?, ?, Revoked> revoke(long id, long grantedBy) {
         return new UnaryCall<>(
                 LongboatGrpc.getRevokeLeaseMethod(),
                 Effect.WRITE,
-                RevokeLeaseRequest.newBuilder().setLease(id).build(),
-                wire -> new Revoked(wire.getKeys(), wire.getMore()));
+                RevokeLeaseRequest.newBuilder()
+                        .setLease(id)
+                        .setGrantedBy(grantedBy)
+                        .build(),
+                wire -> new Revoked(wire.getKeys(), wire.getMore(), wire.getRevision()));
     }
 
     /// Revokes a lease batch by batch, and returns the number of keys that have ended.
@@ -73,7 +81,7 @@ final class LeaseCalls {
         while (revoked.more()) {
             ended.accept(keys);
             try {
-                revoked = calls.run(revoke(id));
+                revoked = calls.run(revoke(id, revoked.revision()));
             } catch (LongboatException e) {
                 if (RenewalDriver.isGone(e)) {
                     return keys; // Its time was up meanwhile, and the server has ended the rest.

@@ -306,9 +306,9 @@ final class LeaderRole {
     }
 
     /// Tells how far a reader must have applied, when a majority has confirmed the lead. If it does
-    /// not, the reader is told nothing.
+    /// not, or expired keys are still there, the reader is told nothing, and asks again.
     void confirm(Message.ReadIndexRequest wanted, Consumer<Message.ReadIndexReply> reader) throws IOException {
-        if (isOn()) {
+        if (isOn() && (!replica.hasOverdueKeys() || stall.isPresent())) {
             var _ = raft.confirm()
                     .thenAccept(index -> reader.accept(new Message.ReadIndexReply(wanted.question(), index)));
         }

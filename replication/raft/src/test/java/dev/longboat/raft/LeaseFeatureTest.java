@@ -3,17 +3,19 @@ package dev.longboat.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.api.Key;
+import dev.longboat.api.Lifetime;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.engine.internal.shared.Features;
 import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// Shows that a cluster stores the time of long leases , and that no lease ends early for it (RA8).
+/// Shows that a cluster stores the time of long leases, and that no lease ends early for it (RA8).
 final class LeaseFeatureTest {
     private static final Key KEY = Key.of("code");
     private static final Duration TTL = Duration.ofSeconds(20);
@@ -52,6 +54,20 @@ final class LeaseFeatureTest {
         }
         trio.pass(Duration.ofSeconds(8));
         assertThat(leader().get(KEY)).isEmpty();
+    }
+
+    @Test
+    void put_countsStopsOnlyOnceAllNodesHaveTheFeature_andEarlierKeysKeepTheirTime() throws IOException {
+        put(1);
+        assertThat(trio.node(trio.leader()).featuresInUse().containsAll(Features.REAL_DEADLINES))
+                .isFalse();
+        trio.announceFeatures();
+        leader().put(Operation.put("later", "").living(Lifetime.of(TTL)));
+        trio.restartAll(Duration.ofHours(1));
+
+        Store store = trio.store(trio.all().getFirst());
+        assertThat(store.get("later")).isEmpty();
+        assertThat(store.get(KEY)).isPresent();
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.longboat.api.Transaction;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.Randomness;
 import dev.longboat.engine.Store;
+import dev.longboat.engine.internal.shared.Features;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
@@ -35,7 +36,8 @@ final class Trio implements NodeRunner, AutoCloseable {
     private static final int MILLIS_MAX = 60_000;
     private static final int STEP_MILLIS = 10;
 
-    private final SimClock clock = new SimClock();
+    private final SimClock clock;
+    private final Map<NodeId, Long> wallAheadMillis = new TreeMap<>();
     private final Map<NodeId, SimDisk> disks = new TreeMap<>();
     private final Map<NodeId, Node> nodes = new TreeMap<>();
     private final Set<NodeId> cut = new HashSet<>();
@@ -55,6 +57,7 @@ final class Trio implements NodeRunner, AutoCloseable {
     /// Founds a cluster, and waits for its leader.
     Trio(NodeOptions options) throws IOException {
         this.options = options;
+        this.clock = new SimClock();
         for (int i = 0; i < 3; i++) {
             SimDisk disk = new SimDisk();
             disks.put(Node.prepare(disk, randomness), disk);
@@ -68,6 +71,11 @@ final class Trio implements NodeRunner, AutoCloseable {
 
     /// Founds a cluster of one node, which may have a seed, and waits until it leads.
     Trio(NodeOptions options, SimDisk founder) throws IOException {
+        this(options, founder, new SimClock());
+    }
+
+    Trio(NodeOptions options, SimDisk founder, SimClock clock) throws IOException {
+        this.clock = clock;
         this.options = options;
         NodeId id = Node.prepare(founder, randomness);
         disks.put(id, founder);
@@ -77,15 +85,22 @@ final class Trio implements NodeRunner, AutoCloseable {
     }
 
     private void open(NodeId id) throws IOException {
-        NodePorts ports = new NodePorts(disk(id), new Counted(), randomness, (to, envelope) -> carry(id, to, envelope));
+        NodePorts ports =
+                new NodePorts(disk(id), new Counted(id), randomness, (to, envelope) -> carry(id, to, envelope));
         nodes.put(id, Node.open(cluster, ports, options, this));
     }
 
     /// The clock, as the nodes read it.
     private final class Counted implements Clock {
+        private final NodeId id;
+
+        Counted(NodeId id) {
+            this.id = id;
+        }
+
         @Override
         public long wallMillis() {
-            return clock.wallMillis();
+            return clock.wallMillis() + wallAheadMillis.getOrDefault(id, 0L);
         }
 
         @Override
@@ -108,6 +123,26 @@ final class Trio implements NodeRunner, AutoCloseable {
         node(id).step();
         isInStep = false;
         open(id);
+    }
+
+    /// Stops all nodes, and opens them again after a while. No time passes after that.
+    void restartAll(Duration pause) throws IOException {
+        close();
+        isInStep = false;
+        clock.advance(pause);
+        for (NodeId id : all()) {
+            open(id);
+        }
+    }
+
+    /// Lets all nodes tell each other that they have this release's features.
+    void announceFeatures() {
+        nodes.values().forEach(hearer -> all().forEach(speaker -> hearer.noteFeatures(speaker, Features.SUPPORTED)));
+    }
+
+    /// Sets the wall clock of one node ahead of the others, or behind them.
+    void skewWall(NodeId id, Duration ahead) {
+        wallAheadMillis.put(id, ahead.toMillis());
     }
 
     /// Closes a node, and opens it under a new id, which it returns.

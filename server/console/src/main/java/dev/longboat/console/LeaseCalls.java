@@ -5,11 +5,11 @@ import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
 import dev.longboat.api.Transaction;
 import dev.longboat.calls.Failure;
+import dev.longboat.calls.Failures;
 import dev.longboat.calls.LeaseIds;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.proto.v1.ErrorReason;
 import java.time.Duration;
-import java.util.Optional;
 
 /// Grants, renews and revokes leases. Immutable; holds no state.
 final class LeaseCalls {
@@ -30,7 +30,8 @@ final class LeaseCalls {
     static Object renew(Question question) {
         long lease = lease(question);
         Duration ttl = question.store()
-                .renewAsync(lease)
+                .sharedLeases()
+                .renew(lease, Thread::startVirtualThread)
                 .join()
                 .orElseThrow(() -> new RefusedException(
                         Failure.of(ErrorReason.LEASE_NOT_FOUND, "there is no lease " + lease, "lease", lease)));
@@ -40,14 +41,30 @@ final class LeaseCalls {
     /// What a revocation has done.
     ///
     /// @param keys how many keys it deleted
-    /// @param more true if the lease goes on, because it has more keys than one revocation deletes
-    private record Revocation(long keys, Optional<Boolean> more) {}
+    private record Revocation(long keys) {}
 
+    /// Revokes batch by batch. None ends a lease that has got the same id meanwhile.
     static Object revoke(Question question) {
-        Commit commit = question.commit(Transaction.of(new Operation.Revoke(lease(question))));
-        OperationResult.Revoke revoked =
-                (OperationResult.Revoke) commit.results().getFirst();
-        return new Revocation(revoked.previous().size(), Json.ifTrue(!revoked.ended()));
+        long keys = 0;
+        for (long grantedBy = Long.MAX_VALUE; ; ) {
+            Commit commit;
+            try {
+                commit = question.commit(
+                        Transaction.of(new Operation.Revoke(lease(question), Operation.Revoke.KEYS_MAX, grantedBy)));
+            } catch (RuntimeException e) {
+                if (keys > 0 && Failures.ofWrite(e).reason() == ErrorReason.LEASE_NOT_FOUND) {
+                    return new Revocation(keys); // Its time was up meanwhile, and the store has ended the rest.
+                }
+                throw e;
+            }
+            OperationResult.Revoke revoked =
+                    (OperationResult.Revoke) commit.results().getFirst();
+            keys += revoked.previous().size();
+            grantedBy = commit.revision();
+            if (revoked.ended()) {
+                return new Revocation(keys);
+            }
+        }
     }
 
     private static long lease(Question question) {

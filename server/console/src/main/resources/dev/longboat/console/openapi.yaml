@@ -1315,8 +1315,7 @@ components:
       type: object
       required: [keys]
       properties:
-        keys: {type: integer, description: 'How many keys were deleted, 1,024 at most.'}
-        more: {type: boolean, description: The lease has more keys. Revoke it again.}
+        keys: {type: integer, description: How many keys were deleted.}
 
     ImportPlan:
       type: object

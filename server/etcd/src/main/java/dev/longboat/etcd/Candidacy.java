@@ -93,9 +93,13 @@ final class Candidacy {
         Condition isThere = value.isPresent()
                 ? Condition.on(key).value(Condition.Is.EQUAL, bytes)
                 : Condition.on(key).exists();
+        Operation put = new Operation.Put(key, NewValue.of(bytes), id);
         Transaction join = Transaction.when(isThere)
                 .then(Operation.get(key))
-                .otherwise(new Operation.Put(key, NewValue.of(bytes), id, lease == 0 ? TTL_MILLIS : 0));
+                .otherwise(
+                        lease == 0
+                                ? new Operation[] {new Operation.Grant(id, TTL_MILLIS), put}
+                                : new Operation[] {put});
         Writing.commit(responder, () -> join, commit -> {
             Candidacy joined = new Candidacy(resources, candidates, version(commit), responder, response);
             resources.draining().add(joined.whenDraining);
@@ -107,7 +111,7 @@ final class Candidacy {
     private static KeyVersion version(Commit joined) {
         return joined.results().getFirst() instanceof OperationResult.Get(Optional<KeyValue> found)
                 ? found.orElseThrow().version()
-                : ((OperationResult.Put) joined.results().getFirst()).written();
+                : ((OperationResult.Put) joined.results().getLast()).written();
     }
 
     private void wake() {

@@ -9,13 +9,13 @@ import dev.longboat.calls.Responder;
 import java.util.function.BooleanSupplier;
 
 /// The responder of a write, whose store has etcd's rules: it counts the permissions that only
-/// write, and shares leases by their keys. A handler that gets one must call
+/// write. A handler that gets one must call
 /// [GuardedStore#requireReading] before it returns previous versions. Safe for concurrent use.
 record WritingResponder(Responder responder) implements Responder {
 
     @Override
     public GuardedStore store() {
-        return responder.store().withWriteOnly().withSharedLeases();
+        return responder.store().withWriteOnly();
     }
 
     @Override

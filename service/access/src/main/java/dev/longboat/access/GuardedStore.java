@@ -3,6 +3,7 @@ package dev.longboat.access;
 import dev.longboat.api.Commit;
 import dev.longboat.api.FileUse;
 import dev.longboat.api.Freshness;
+import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
@@ -76,18 +77,9 @@ public final class GuardedStore {
     }
 
     GuardedStore(Store store, Principal principal, WriteFilter filter, BiConsumer<String, String> notes) {
-        this(store, principal, principal.leaseRights(), filter, notes);
-    }
-
-    private GuardedStore(
-            Store store,
-            Principal principal,
-            LeaseRights leaseRights,
-            WriteFilter filter,
-            BiConsumer<String, String> notes) {
         this.store = store;
         this.principal = principal;
-        this.leaseRights = leaseRights;
+        this.leaseRights = principal.leaseRights().sharedByKeys();
         this.filter = filter;
         this.notes = notes;
     }
@@ -133,13 +125,6 @@ public final class GuardedStore {
                         notes);
     }
 
-    /// Returns this store with transactions that may use leases as [LeaseRights#sharedByKeys] says.
-    public GuardedStore withSharedLeases() {
-        return leaseRights.usesAll()
-                ? this
-                : new GuardedStore(store, principal, leaseRights.sharedByKeys(), filter, notes);
-    }
-
     /// Returns the leases as the rights to their keys let the principal use them.
     public SharedLeases sharedLeases() {
         requireAnyRight();
@@ -153,7 +138,13 @@ public final class GuardedStore {
 
     /// See [Store#commit]. Blocks on disk also to find the keys of a lease that is revoked.
     public Commit commit(Transaction transaction) {
-        Commit commit = store.commit(filter.passed(admitted(transaction)));
+        Commit commit;
+        try {
+            commit = store.commit(filter.passed(admitted(transaction)));
+        } catch (InvalidRequestException e) {
+            sharedLeases().explain(transaction, e);
+            throw e;
+        }
         return principal.name().isEmpty() ? commit : noted(transaction, commit);
     }
 
@@ -167,16 +158,17 @@ public final class GuardedStore {
         } catch (DeniedException e) {
             return CompletableFuture.failedFuture(e);
         }
-        CompletableFuture<Commit> done = store.core().commitAsync(admitted, caller);
-        if (leaseRights.isSharedByKeys()) {
-            done = sharedLeases().explained(transaction, done);
-        }
+        CompletableFuture<Commit> done = explained(transaction, store.core().commitAsync(admitted, caller));
         return principal.name().isEmpty() ? done : done.thenApply(commit -> noted(transaction, commit));
     }
 
     /// See [WriteId#commit]. The transaction must remove no versions, because that is not noted.
     public CompletableFuture<Optional<Commit>> commitAsync(Transaction transaction, Caller caller, WriteId id) {
-        return id.commit(store.core(), filter.passed(admitted(transaction)), caller);
+        return explained(transaction, id.commit(store.core(), filter.passed(admitted(transaction)), caller));
+    }
+
+    private <T> CompletableFuture<T> explained(Transaction transaction, CompletableFuture<T> commit) {
+        return leaseRights.usesAll() ? commit : sharedLeases().explained(transaction, commit);
     }
 
     /// See [WriteId#resolve]. A principal finds only its own writes, and only those that it could
@@ -199,7 +191,7 @@ public final class GuardedStore {
     private Transaction admitted(Transaction transaction) {
         if (principal.rights() != Rights.ALL) {
             requireSomewhere(Right.READ);
-            Needs.of(transaction, new RightsCheck(store, this, leaseRights.isSharedByKeys()));
+            Needs.of(transaction, new RightsCheck(store, this));
         }
         // Leases may change while the transaction waits, so the store asks about them again.
         return principal.name().isEmpty() ? transaction : transaction.by(principal.name(), leaseRights);
@@ -239,19 +231,14 @@ public final class GuardedStore {
         }
     }
 
-    /// Makes sure that the principal may use a lease, if this node has one with this id.
+    /// Makes sure that the principal owns or administers a lease, if this node has one with this id.
     void requireLease(long id) {
         if (principal.rights() == Rights.ALL) {
             return;
         }
         requireSomewhere(Right.READ);
-        store.lease(id).ifPresent(this::requireUse);
-    }
-
-    private void requireUse(LeaseStatus found) {
-        if (!leaseRights.mayUse(found.lease())) {
-            throw refused(DeniedException.to(
-                    principal, "use the lease " + found.lease().id() + " of somebody else"));
+        if (store.lease(id).filter(found -> !leaseRights.mayUse(found.lease())).isPresent()) {
+            throw refused(DeniedException.to(principal, "use the lease " + id + " of somebody else"));
         }
     }
 
@@ -353,7 +340,9 @@ public final class GuardedStore {
     /// See `StoreCore.commitLarge`. This node must have the revision `seen`.
     public long commitLarge(List<Operation> writes, List<KeyRange> read, long seen) {
         read.forEach(this::requireReading);
-        new GuardedStore(store, principal, filter, notes).requireAllowed(new Transaction(List.of(), writes, List.of()));
+        Transaction whole = new Transaction(List.of(), writes, List.of());
+        requireAllowed(whole);
+        SharedLeases.usedBy(whole).forEach(this::requireLease); // The store checks no rights in this one.
         writes.forEach(filter::check);
         return store.core().commitLarge(writes, read, seen, principal.name());
     }
@@ -483,26 +472,8 @@ public final class GuardedStore {
     /// Whether there may be a lease with this id. A node of a cluster cannot rule that out, because
     /// it may not have the lease yet. Never blocks.
     public boolean mayHaveLease(long id) {
-        requireLease(id);
+        requireSomewhere(Right.WRITE);
         return store.core().isReplica() || store.lease(id).isPresent();
-    }
-
-    /// See `StoreCore.renewAsync`. If this node does not have the lease yet, the leader checks
-    /// whose it is.
-    public CompletableFuture<Optional<Duration>> renewAsync(long lease) {
-        requireLease(lease);
-        return store.core().renewAsync(lease, leaseRights);
-    }
-
-    /// Returns the state of a lease as the leader knows it; empty when there is no such lease.
-    public CompletableFuture<Optional<LeaseStatus>> leaseAsync(long id) {
-        requireLease(id);
-        return store.core().leasesAsync(id - 1, 1).thenApply(page -> {
-            Optional<LeaseStatus> found =
-                    page.stream().filter(each -> each.lease().id() == id).findAny();
-            found.ifPresent(this::requireUse);
-            return found;
-        });
     }
 
     /// See `StoreCore.leasesAsync`, for which this waits. Leases that the principal may not use are
@@ -514,7 +485,7 @@ public final class GuardedStore {
 
     /// See `StoreCore.heldKeys`. Keys that the principal may not read are left out.
     public HeldKeys heldKeys(Lease lease, byte[] after, int keysMax) {
-        requireLease(lease.id());
+        requireAnyRight();
         return new LeasePages(store, principal, leaseRights).heldKeys(lease, after, keysMax);
     }
 

@@ -23,9 +23,6 @@ final class Needs {
         /// The transaction needs a right on some key, whichever it is.
         void somewhere(Right right);
 
-        /// The transaction uses a lease that should exist already.
-        void lease(long lease);
-
         /// The transaction ends a lease, and deletes the keys that it holds.
         void revocation(long lease);
     }
@@ -41,12 +38,7 @@ final class Needs {
     private static void of(List<Operation> operations, Sink sink) {
         for (Operation operation : operations) {
             switch (operation) {
-                case Operation.Put put -> {
-                    sink.right(Right.WRITE, KeyRange.only(put.key()));
-                    if (put.lease() != 0 && put.ttlMillis() == 0) {
-                        sink.lease(put.lease());
-                    }
-                }
+                case Operation.Put put -> sink.right(Right.WRITE, KeyRange.only(put.key()));
                 case Operation.Merge _ -> sink.right(Right.ADMIN, KeyRange.all());
                 case Operation.Delete delete -> sink.right(Right.WRITE, delete.keys());
                 case Operation.Purge purge -> sink.right(Right.ADMIN, purge.keys());
@@ -76,9 +68,6 @@ final class Needs {
 
             @Override
             public void somewhere(Right right) {}
-
-            @Override
-            public void lease(long lease) {}
 
             @Override
             public void revocation(long lease) {}

@@ -7,10 +7,9 @@ import dev.longboat.api.internal.HeldKeys;
 import dev.longboat.engine.Store;
 import java.util.Optional;
 
-/// Refuses a transaction that needs a right which its principal lacks. Immutable.
-///
-/// @param sharesLeases whether the store alone decides about the leases of others, at the commit
-record RightsCheck(Store store, GuardedStore guarded, boolean sharesLeases) implements Needs.Sink {
+/// Refuses a transaction that needs a right which its principal lacks. The store itself decides about
+/// the leases of others, at the commit. Immutable.
+record RightsCheck(Store store, GuardedStore guarded) implements Needs.Sink {
     @Override
     public void right(Right right, KeyRange keys) {
         guarded.require(right, keys);
@@ -21,19 +20,11 @@ record RightsCheck(Store store, GuardedStore guarded, boolean sharesLeases) impl
         guarded.requireSomewhere(right);
     }
 
-    @Override
-    public void lease(long id) {
-        if (!sharesLeases) {
-            guarded.requireLease(id);
-        }
-    }
-
     /// Makes sure that the principal may revoke a lease. The principal must be allowed to delete
     /// the keys that one revocation deletes, because they may have lost this right since they
     /// attached them.
     @Override
     public void revocation(long id) {
-        lease(id);
         somewhere(Right.WRITE);
         Optional<LeaseStatus> found = store.lease(id);
         if (found.isEmpty() || guarded.principal().rights().allowOnAll(Right.WRITE)) {

@@ -1,6 +1,5 @@
 package dev.longboat.access;
 
-import dev.longboat.api.Commit;
 import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.Key;
 import dev.longboat.api.Lease;
@@ -18,8 +17,9 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/// Leases as the etcd API lets a principal use them. Owners and administrators may do everything.
+/// Leases as a principal may use them. Owners and administrators may do everything.
 /// Others may renew a lease that has keys if they may write all of them, and look at it if they may
 /// read all of them. Safe for concurrent use.
 public final class SharedLeases {
@@ -107,23 +107,28 @@ public final class SharedLeases {
 
     /// The store refuses a lease that may not be used as if there were none. This tells the two
     /// apart.
-    CompletableFuture<Commit> explained(Transaction transaction, CompletableFuture<Commit> commit) {
+    void explain(Transaction transaction, @Nullable Throwable failure) {
+        if (failure instanceof InvalidRequestException invalid
+                && invalid.reason() == InvalidRequestException.Reason.LEASE_NOT_FOUND) {
+            usedBy(transaction).forEach(guarded::requireLease);
+        }
+    }
+
+    /// Does what [#explain] says when a commit fails.
+    <T> CompletableFuture<T> explained(Transaction transaction, CompletableFuture<T> commit) {
         return commit.exceptionallyCompose(thrown -> {
-            Throwable cause = thrown instanceof CompletionException ? thrown.getCause() : thrown;
-            if (cause instanceof InvalidRequestException invalid
-                    && invalid.reason() == InvalidRequestException.Reason.LEASE_NOT_FOUND) {
-                leases(transaction).forEach(guarded::requireLease);
-            }
+            explain(transaction, thrown instanceof CompletionException ? thrown.getCause() : thrown);
             return CompletableFuture.failedFuture(thrown);
         });
     }
 
-    private static LongStream leases(Transaction transaction) {
+    /// Returns the leases that a transaction needs to exist.
+    static LongStream usedBy(Transaction transaction) {
         return Stream.concat(transaction.then().stream(), transaction.otherwise().stream())
                 .flatMapToLong(operation -> switch (operation) {
-                    case Operation.Put put when put.lease() != 0 -> LongStream.of(put.lease());
+                    case Operation.Put put when put.lease() != 0 && put.ttlMillis() == 0 -> LongStream.of(put.lease());
                     case Operation.Revoke revoke -> LongStream.of(revoke.lease());
-                    case Operation.Nested nested -> leases(nested.transaction());
+                    case Operation.Nested nested -> usedBy(nested.transaction());
                     default -> LongStream.empty();
                 });
     }

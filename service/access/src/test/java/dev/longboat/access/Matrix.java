@@ -141,6 +141,18 @@ final class Matrix {
 
     private static void commits(List<Use> uses, Step step, String place, Transaction transaction) {
         String what = step.what() + ", " + place;
+        // Who may use the lease of another is decided when the operation is carried out.
+        if (step.what().endsWith("a foreign lease")) {
+            if (place.equals("alone") || place.equals("nested")) {
+                uses.add(new Use("commit/1", what, step.isAllowed(), store -> store.commit(transaction)));
+                uses.add(new Use(
+                        "commitAsync/2",
+                        what,
+                        step.isAllowed(),
+                        store -> done(store.commitAsync(transaction, CALLER))));
+            }
+            return;
+        }
         uses.add(new Use("commit/1", what, step.isAllowed(), store -> store.commit(transaction)));
         if (place.equals("alone")) {
             uses.add(new Use(
@@ -238,11 +250,6 @@ final class Matrix {
     private static void sweeps(List<Use> uses) {
         for (Span keys : BOTH) {
             uses.add(new Use(
-                    "withSharedLeases/0",
-                    keys + "",
-                    on(Right.WRITE, keys),
-                    store -> store.withSharedLeases().commit(Transaction.of(new Operation.Delete(keys.keys())))));
-            uses.add(new Use(
                     "commitLarge/3",
                     keys + "",
                     on(Right.WRITE, keys),
@@ -311,26 +318,14 @@ final class Matrix {
 
     private static void leases(List<Use> uses) {
         for (long lease : List.of(OWN_LEASE, FOREIGN_LEASE, NO_LEASE)) {
-            Predicate<GrantedSpans> rule = forLease(lease);
-            if (lease != FOREIGN_LEASE) { // That one depends on the keys that earlier uses have left on it.
-                uses.add(new Use(
-                        "sharedLeases/0",
-                        "lease " + lease,
-                        rule,
-                        store -> done(store.sharedLeases().renew(lease, Runnable::run))));
-            }
             uses.add(new Use(
-                    "renewAsync/1",
+                    "sharedLeases/0",
                     "lease " + lease,
-                    rule,
-                    store -> store.renewAsync(lease).join()));
+                    forLease(lease),
+                    store -> done(store.sharedLeases().renew(lease, Runnable::run))));
             uses.add(new Use(
-                    "leaseAsync/1",
-                    "lease " + lease,
-                    rule,
-                    store -> store.leaseAsync(lease).join()));
-            uses.add(new Use("mayHaveLease/1", "lease " + lease, rule, store -> store.mayHaveLease(lease)));
-            uses.add(new Use("heldKeys/3", "lease " + lease, rule, store -> held(store, lease)));
+                    "mayHaveLease/1", "lease " + lease, somewhere(Right.WRITE), store -> store.mayHaveLease(lease)));
+            uses.add(new Use("heldKeys/3", "lease " + lease, somewhere(Right.READ), store -> held(store, lease)));
             uses.add(new Use(
                     "isFreeLease/1", "lease " + lease, somewhere(Right.WRITE), store -> store.isFreeLease(lease)));
         }

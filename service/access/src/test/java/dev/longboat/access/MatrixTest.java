@@ -123,6 +123,12 @@ final class MatrixTest {
     private void prepare() {
         clock.advance(Duration.ofMillis(1));
         grant(Matrix.OWN_LEASE, USER);
+        store.lease(Matrix.FOREIGN_LEASE) // Its keys would let others use it.
+                .filter(it -> !store.core()
+                        .heldKeys(it.lease(), new byte[0], 1)
+                        .keys()
+                        .isEmpty())
+                .ifPresent(it -> store.revoke(it.lease().id()));
         grant(Matrix.FOREIGN_LEASE, "somebody");
         if (store.lease(Matrix.NO_LEASE).isPresent()) {
             store.revoke(Matrix.NO_LEASE);

@@ -252,12 +252,11 @@ public final class Store extends AbstractStore {
     }
 
     /// Gives a lease its full time to live again, also beyond a restart. This takes no revision. It
-    /// may wait for the disk if the time to live is over ten seconds, and a replica always waits.
-    ///
-    /// On the thread that commits it returns before the disk has the renewal, so a crash or a full
-    /// disk may take that back.
+    /// waits for the disk if a put has granted the lease, and may do so if the time to live is over
+    /// ten seconds. A replica always waits.
     ///
     /// @return the time to live; empty when there is no such lease, or when it is about to end
+    /// @throws IllegalStateException on the thread that commits, if it would have to wait
     @Override
     public Optional<Duration> renew(long lease) {
         core.checkOpen();

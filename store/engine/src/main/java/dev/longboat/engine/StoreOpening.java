@@ -391,7 +391,7 @@ final class StoreOpening implements FrameVisitor {
         MemtableLimit limit =
                 new MemtableLimit(log, state, manifest, options, options.isRowsMaxSet(), budget, replayedBytes);
         CommitClock commits = new CommitClock(ports.clock());
-        Uptime uptime = new Uptime(ports.clock());
+        Uptime uptime = new Uptime(ports.clock(), log.lastIndex());
         Shortage shortage = new Shortage(space, state, ports.clock());
         space.explainBy(shortage::explain);
         Committer committer = new Committer(
@@ -458,6 +458,9 @@ final class StoreOpening implements FrameVisitor {
         Lessor lessor = new Lessor(ports.clock(), uptime, state.leases(), writer);
         state.leases().attach(lessor);
         lessor.restart();
+        if (writer instanceof WriterDriver) {
+            lessor.endOverdue();
+        }
         Optional<LessorDriver> lessorDriver =
                 writer instanceof WriterDriver ? Optional.of(new LessorDriver(lessor, health)) : Optional.empty();
         lessorDriver.ifPresent(LessorDriver::start);

@@ -37,7 +37,8 @@
 ///   none that a crash could undo. Memory does not grow with unreported changes.
 /// - E13. A lease holds the keys whose newest version names it, and they end with it. It never ends
 ///   before its full time has passed since it was granted or renewed, unless a put has granted it
-///   and its last key leaves. A renewal that was answered counts, also after a restart.
+///   and its last key leaves. A renewal that was answered counts, also after a restart. The lease
+///   of a put counts stops too, and no version whose lease has ended becomes current.
 /// - E14. A value reads as it was put, however it was compressed. Stored bytes that do not give the
 ///   value are damage. A missing compression is not, and only reads of the value are refused.
 /// - E15. The cost of one transaction to all writers is limited, and counted as it is evaluated.

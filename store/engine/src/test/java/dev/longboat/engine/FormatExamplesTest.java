@@ -306,7 +306,9 @@ final class FormatExamplesTest {
     @Test
     void upkeepOfLeases_isAsItsPageShows() throws IOException {
         Moment at = new Moment(7, 0, 0, 1_767_225_600_000L, 0, 0);
-        List<Effect> own = List.of(DeadlineRows.deadline(77, 91_000, 5, at), DeadlineRows.uptime(30_000, 5, at));
+        List<Effect> own = List.of(
+                DeadlineRows.deadline(77, 91_000, 5, at),
+                DeadlineRows.uptime(30_000, DeadlineRows.Reading.NONE, 5, at));
         ByteBuffer payload = ByteBuffer.allocate(4096).order(ByteOrder.LITTLE_ENDIAN);
         EntryCodec.Extension extension = new EntryCodec.Extension(Features.LEASE_UPKEEP.bits(), own);
         EntryCodec.encode(payload, 7, 1_767_225_600_000L, extension, List.of(), 0);

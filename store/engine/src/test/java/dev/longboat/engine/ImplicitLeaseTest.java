@@ -14,6 +14,9 @@ import dev.longboat.api.Operation;
 import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.api.Retention;
 import dev.longboat.api.Transaction;
+import dev.longboat.api.Watch;
+import dev.longboat.api.WatchEvent;
+import dev.longboat.api.WatchQuery;
 import dev.longboat.engine.internal.commit.CommitQueue;
 import dev.longboat.engine.internal.commit.InlineWriter;
 import dev.longboat.engine.internal.commit.Proposal;
@@ -209,28 +212,48 @@ final class ImplicitLeaseTest {
     }
 
     @Test
-    void versionThatAnEraseBringsBack_hasItsTimeToLiveAgain() {
+    void versionThatAnEraseBringsBack_endsAtItsOldDeadline_alsoAfterMerges() throws IOException {
         long first = commit(withTtl(A));
-        commit(new Operation.Erase(A, commit(new Operation.Put(A, VALUE))));
+        clock.advance(Duration.ofDays(1));
+        store.renew(1);
+        long second = commit(new Operation.Put(A, VALUE));
+        clock.advance(Duration.ofDays(2));
+        merge();
+        commit(new Operation.Erase(A, second));
         kill();
-        assertThat(store.leases(0, 10)).containsExactly(new LeaseStatus(new Lease(1, WEEK, first), WEEK));
+        Duration left = Duration.ofDays(5);
+        assertThat(store.leases(0, 10)).containsExactly(new LeaseStatus(new Lease(1, WEEK, first), left));
 
-        clock.advance(WEEK);
+        clock.advance(left);
         stepLessor();
         assertThat(store.get(A)).isEmpty();
     }
 
     @Test
-    void versionWhoseLeaseIsMergedAway_comesBackWithTheTimeToLiveOfTheErasedOne() throws IOException {
-        commit(new Operation.Put(A, VALUE, 9, 2 * WEEK.toMillis()));
-        long second = commit(withTtl(A));
-        merge();
-        commit(new Operation.Erase(A, second));
-        assertThat(leases()).containsExactly(9L);
-
+    void versionWhoseDeadlineHasPassed_isNotCurrentAfterAnErase_andNoWatchSeesIt() {
+        commit(withTtl(A));
+        long second = commit(new Operation.Put(A, VALUE));
         clock.advance(WEEK);
-        stepLessor();
-        assertThat(store.get(A)).isEmpty();
+        try (Watch watch = store.watch(WatchQuery.of(KeyRange.only(A)))) {
+            commit(new Operation.Erase(A, second));
+
+            assertThat(store.get(A)).isEmpty();
+            assertThat(store.statistics().keys()).isZero();
+            assertThat(watch.next(Duration.ZERO).events()).isNotEmpty().noneMatch(WatchEvent.Put.class::isInstance);
+        }
+        assertThat(leases()).isEmpty();
+    }
+
+    @Test
+    void leaseThatCameBackAndWasRevoked_doesNotComeBackAgain() {
+        commit(withTtl(A), new Operation.Put(B, VALUE, 1));
+        long laterA = commit(new Operation.Put(A, VALUE));
+        long laterB = commit(new Operation.Put(B, VALUE));
+        commit(new Operation.Erase(A, laterA));
+        store.revoke(1);
+        commit(new Operation.Erase(B, laterB));
+
+        assertThat(store.statistics().keys()).isZero();
     }
 
     @Test

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Tests that the time of a long lease counts across restarts, and that none ends early (E13).
+/// Tests that the time of a long granted lease counts across restarts, and that none ends early (E13).
 final class LeaseDeadlineTest {
     private static final Key A = Key.of("a");
     private static final long LEASE = 7;
@@ -51,7 +51,8 @@ final class LeaseDeadlineTest {
     }
 
     private void put(Duration ttl) {
-        store.commit(Transaction.of(new Operation.Put(A, NewValue.of(new byte[3]), LEASE, ttl.toMillis())));
+        store.commit(Transaction.of(
+                new Operation.Grant(LEASE, ttl.toMillis()), new Operation.Put(A, NewValue.of(new byte[3]), LEASE)));
     }
 
     /// Lets time pass, and steps the lessor whenever its thread would.

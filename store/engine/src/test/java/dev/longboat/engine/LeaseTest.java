@@ -81,7 +81,7 @@ final class LeaseTest {
     }
 
     private Lessor lessor(Writer writer) {
-        return new Lessor(clock, new Uptime(clock), store.parts.state().leases(), writer);
+        return new Lessor(clock, new Uptime(clock, 0), store.parts.state().leases(), writer);
     }
 
     private KeyVersion put(Key key, long lease) {
@@ -205,7 +205,7 @@ final class LeaseTest {
     }
 
     @Test
-    void keyThatAnEraseBringsBack_hangsOnItsLeaseAgain_butNotOnAnotherOfTheSameId() {
+    void keyThatAnEraseBringsBack_hangsOnItsLeaseAgain_orStaysAwayIfThatHasEnded() {
         comeBackByAnErase();
     }
 
@@ -222,10 +222,10 @@ final class LeaseTest {
         store.revoke(7);
         store.commit(Transaction.of(new Operation.Grant(7, 10_000)));
         store.commit(Transaction.of(new Operation.Erase(A, third)));
-        assertThat(store.get(A).orElseThrow().version().lease()).isEqualTo(7);
-        assertThat(held(store.lease(7).orElseThrow().lease())).isEmpty();
+        assertThat(store.get(A)).isEmpty();
+        assertThat(store.get(A, View.at(store.revision() - 1))).isEmpty();
+        assertThat(store.get(A, View.at(first))).isPresent();
         assertThat(store.revoke(7)).isZero();
-        assertThat(store.get(A)).isPresent();
     }
 
     @Test
@@ -469,10 +469,12 @@ final class LeaseTest {
         Operation lock = new Operation.Put(A, NewValue.of(new byte[1]), 7, TTL.toMillis());
         Lessor lessor = lessor(new Writer() {
             @Override
-            public void propose(Proposal revocation) {
-                store.revoke(7);
-                store.commit(Transaction.of(lock));
-                store.parts.writer().proposeOwn(revocation);
+            public void propose(Proposal proposal) {
+                if (proposal instanceof Proposal.Transact) {
+                    store.revoke(7);
+                    store.commit(Transaction.of(lock));
+                }
+                store.parts.writer().proposeOwn(proposal);
             }
 
             @Override

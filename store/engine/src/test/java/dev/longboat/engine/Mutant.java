@@ -116,7 +116,7 @@ enum Mutant {
     TIME_TO_LIVE_BEGINS_TOO_EARLY(
             StoreProof.LEASES, Mutation.dropped("engine.internal.commit.Lessor", "add", "Lessor.nanos")),
     REVOCATION_IS_TRIED_ONCE(
-            StoreProof.LEASES, Mutation.dropped("engine.internal.commit.Lessor", "settle", "Lessor.look")),
+            StoreProof.LEASES, Mutation.dropped("engine.internal.commit.Lessor", "retry", "Lessor.look")),
 
     // Times
     SECONDS_ARE_MERGED_AWAY(

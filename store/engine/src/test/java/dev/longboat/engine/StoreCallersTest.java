@@ -352,7 +352,7 @@ final class StoreCallersTest {
     }
 
     @Test
-    void renewal_onTheThreadThatCommits_isAnswered_andStoredRightAfterwards() {
+    void renewal_onTheThreadThatCommits_isRefused_ifItWouldBeAnsweredBeforeItIsStored() {
         SimClock clock = new SimClock();
         Duration ttl = Duration.ofHours(1);
         StoreOptions options = StoreOptions.builder()
@@ -366,9 +366,9 @@ final class StoreCallersTest {
             try (HeldJournal journal = new HeldJournal(store)) {
                 var renewed = store.putAsync(KEY, new byte[] {1}).thenApply(_ -> store.renew(lease));
                 journal.release();
-                assertThat(renewed.join()).contains(ttl);
+                assertThatThrownBy(renewed::join).hasCauseInstanceOf(IllegalStateException.class);
             }
-            store.put(KEY, new byte[] {2});
+            assertThat(store.renew(lease)).contains(ttl);
             assertThat(store.parts.state().leases().deadlineMillis(lease).orElseThrow())
                     .isGreaterThanOrEqualTo(Duration.ofMinutes(90).toMillis());
         }

@@ -64,6 +64,7 @@ final class StoreModel {
     private final Set<Long> claimedLeases = new HashSet<>();
     private final Set<Long> attached = new HashSet<>();
     private boolean leased;
+    private boolean hasPrelude;
 
     private long now;
     private int effects;
@@ -237,7 +238,16 @@ final class StoreModel {
         author = transaction.author();
         try {
             Chosen chosen = choose(transaction, 1);
-            String results = run(chosen.steps());
+            String results;
+            try {
+                results = run(chosen.steps());
+            } catch (PreludeException _) {
+                forgetAfter(before);
+                begin(wallMillis);
+                commitTimes.put(revision++, now);
+                hasPrelude = true;
+                results = run(chosen.steps());
+            }
             boolean changed = end();
             return new Outcome(Told.commit(revision, changed, chosen.held(), results), Optional.empty());
         } catch (InvalidRequestException e) {
@@ -272,6 +282,7 @@ final class StoreModel {
         claimedLeases.clear();
         attached.clear();
         leased = false;
+        hasPrelude = false;
         effects = 0;
         now = Math.max(wallMillis, commitTimes.lastEntry().getValue());
         revision++;
@@ -286,6 +297,11 @@ final class StoreModel {
             revision--;
         }
         return changed;
+    }
+
+    /// Says that an erase must delete its key in a revision before that of its transaction.
+    private static final class PreludeException extends RuntimeException {
+        private static final long serialVersionUID = 1;
     }
 
     private record Chosen(boolean held, List<Object> steps) {}
@@ -500,6 +516,18 @@ final class StoreModel {
         // What the horizon or the retention hides behind the version is erased with it.
         boolean hides = erase.revision() <= RuleModel.along(key, reach()).horizon()
                 || (reach().limitsVersions() && standing(key).size() == 1);
+        boolean uncoversEnded = !hides
+                && before.filter(live -> live.revision() == erase.revision()).isPresent()
+                && seen(key, revision, reach()).stream()
+                        .skip(1)
+                        .limit(1)
+                        .anyMatch(older -> older instanceof Put put && hasEnded(put.version()));
+        if (uncoversEnded && !hasPrelude) {
+            throw new PreludeException();
+        } else if (uncoversEnded) {
+            add(key, new Delete(revision - 1, ordinal(key), stamp(key), ""));
+            effects--;
+        }
         remove(key, hides ? 1 : erase.revision(), erase.revision());
         live(key)
                 .map(Put::version)
@@ -508,6 +536,11 @@ final class StoreModel {
                         .isPresent())
                 .ifPresent(again -> attached.add(again.lease()));
         return Told.removed(before.map(Told::version).stream().toList(), 1);
+    }
+
+    private boolean hasEnded(KeyVersion version) {
+        return version.lease() != 0
+                && lease(version.lease()).filter(lease -> lease.holds(version)).isEmpty();
     }
 
     /// Returns the history of a key that a read with a view gets, newest first.

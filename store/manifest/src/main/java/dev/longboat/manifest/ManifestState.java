@@ -5,6 +5,7 @@ import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.Disk;
 import dev.longboat.journal.ChainedSegment;
 import dev.longboat.journal.Position;
+import dev.longboat.rows.EntryCodec;
 import dev.longboat.rows.TrimState;
 import dev.longboat.table.Table;
 import dev.longboat.table.TableSummary;
@@ -65,6 +66,9 @@ public record ManifestState(
     /// The feature of stores in which a prefix may have a horizon of its own.
     public static final long PREFIX_RETENTION = TrimState.PREFIX_FEATURE;
 
+    /// The feature of stores in which the time to live of a put is a deadline in real time.
+    public static final long REAL_DEADLINES = EntryCodec.DEADLINE_FEATURE;
+
     /// All features that this build knows.
     static final long FEATURES_KNOWN = COMPRESSED_VALUES
             | REPLICATED
@@ -75,6 +79,7 @@ public record ManifestState(
             | LAST_WRITES
             | CLOCK_CORRECTIONS
             | QUARANTINE
+            | REAL_DEADLINES
             | PREFIX_RETENTION;
 
     /// The state of a new store, which is empty and at revision 1.

@@ -2,16 +2,19 @@ package dev.longboat.rows;
 
 import java.nio.ByteBuffer;
 
-/// The rows that say when long leases end, in the store's own keyspace. Times are milliseconds of
-/// the store's *uptime*: the time for which it has been running, over all its starts and leaders.
+/// The rows that say when leases end, in the store's own keyspace. The deadline of an
+/// [expiring][LeaseRows.Kind#EXPIRING] lease is in milliseconds of the store's *real time*, which
+/// counts its stops too. That of any other long lease is in its *uptime*: the time for which it has
+/// been running, over all its starts and leaders.
 ///
 /// ```
 /// key      keyspace 0 · 'd' · lease u64 · index of the entry u64, inverted; both big-endian
 /// payload  a put's, its `lease` the deadline, its value empty
 /// ```
 ///
-/// The rows of lease 0 hold the uptime itself. These rows take no revision, so the index tells them
-/// apart. The first one of each lease is the newest, and alone counts. Immutable; holds no state.
+/// The rows of lease 0 hold the uptime itself, and a [Reading] as their create revision and
+/// version. These rows take no revision, so the index tells them apart. The first one of each lease
+/// is the newest, and alone counts. Immutable; holds no state.
 public final class DeadlineRows {
     /// Stands in place of a lease in the rows that hold the uptime.
     public static final long UPTIME = 0;
@@ -19,6 +22,17 @@ public final class DeadlineRows {
     private static final byte DEADLINE = 'd';
     private static final int LEASE_OFFSET = 2;
     private static final int KEY_BYTES = LEASE_OFFSET + 2 * Long.BYTES;
+
+    /// The store's real time, and what the wall clock showed at that moment. Immutable.
+    public record Reading(long realMillis, long wallMillis) {
+        /// Stands in the rows of earlier releases.
+        public static final Reading NONE = new Reading(0, 0);
+
+        /// Returns the reading in a row of the uptime.
+        public static Reading of(Change row) {
+            return row instanceof Change.Put put ? new Reading(put.createRevision(), put.version()) : NONE;
+        }
+    }
 
     private DeadlineRows() {}
 
@@ -31,19 +45,26 @@ public final class DeadlineRows {
     ///
     /// @param index that of the entry with the effect
     public static Effect deadline(long lease, long millis, long index, Moment at) {
+        return effect(lease, index, new Change.Put(at, 0, 0, millis, new Stored.Inline(new byte[0])));
+    }
+
+    private static Effect effect(long lease, long index, Change.Put row) {
         byte[] key = ByteBuffer.allocate(KEY_BYTES)
                 .put(first())
                 .putLong(lease)
                 .putLong(~index)
                 .array();
-        return new Effect(key, new Change.Put(at, 0, 0, millis, new Stored.Inline(new byte[0])), 0);
+        return new Effect(key, row, 0);
     }
 
     /// Returns the effect that stores the uptime.
     ///
     /// @param index that of the entry with the effect
-    public static Effect uptime(long millis, long index, Moment at) {
-        return deadline(UPTIME, millis, index, at);
+    public static Effect uptime(long millis, Reading time, long index, Moment at) {
+        return effect(
+                UPTIME,
+                index,
+                new Change.Put(at, time.realMillis(), time.wallMillis(), millis, new Stored.Inline(new byte[0])));
     }
 
     /// Whether this is the stored key of such a row.
@@ -54,6 +75,11 @@ public final class DeadlineRows {
     /// Returns the id of the lease, or [#UPTIME], from the stored key of a row.
     public static long lease(byte[] storedKey) {
         return ByteBuffer.wrap(storedKey).getLong(LEASE_OFFSET);
+    }
+
+    /// Returns the index of the entry from the stored key of a row.
+    public static long index(byte[] storedKey) {
+        return ~ByteBuffer.wrap(storedKey).getLong(LEASE_OFFSET + Long.BYTES);
     }
 
     /// Returns the time that a row holds.

@@ -21,6 +21,7 @@ import java.util.Optional;
 ///
 /// version 2 has the features that a reader needs in place of the zero, and before the first
 /// transaction: count of effects · effects on the store's own rows, at the base revision
+/// version 3 is version 2, and also needs the [#DEADLINE_FEATURE]
 ///
 /// behind the last transaction, if `behind` is
 ///   1            the revision that becomes the horizon
@@ -55,6 +56,11 @@ public final class EntryCodec {
 
     /// The version of entries that need features.
     private static final int VERSION_WITH_FEATURES = 2;
+
+    private static final int VERSION_WITH_DEADLINES = 3;
+
+    /// The feature of deadlines in real time. The head has no room for it, so the version tells it.
+    public static final long DEADLINE_FEATURE = 0x80000;
 
     public static final int HEAD_BYTES = 24;
 
@@ -144,7 +150,7 @@ public final class EntryCodec {
         public static final int HEAD_BYTES_MAX = Varint.BYTES_MAX;
 
         public Extension {
-            if (features >>> Short.SIZE != 0 || (features == 0 && !ownEffects.isEmpty())) {
+            if ((features & ~DEADLINE_FEATURE) >>> Short.SIZE != 0 || (features == 0 && !ownEffects.isEmpty())) {
                 throw new IllegalArgumentException("an entry cannot have the features " + features);
             }
         }
@@ -188,7 +194,8 @@ public final class EntryCodec {
     /// Gives the entry at `start`, whose head has just been written, its extension.
     private static void extend(ByteBuffer target, int start, Extension extension) {
         if (extension.features() != 0) {
-            target.put(start + VERSION_OFFSET, (byte) VERSION_WITH_FEATURES);
+            boolean hasDeadlines = (extension.features() & DEADLINE_FEATURE) != 0;
+            target.put(start + VERSION_OFFSET, (byte) (hasDeadlines ? VERSION_WITH_DEADLINES : VERSION_WITH_FEATURES));
             target.putShort(start + FEATURES_OFFSET, (short) extension.features());
             Varint.put(target, extension.ownEffects().size());
             extension.ownEffects().forEach(effect -> EffectCodec.encode(target, effect));
@@ -275,14 +282,14 @@ public final class EntryCodec {
         boolean standsAlone = (behind == SETTINGS || behind == NOTE) && transactions == 0;
         boolean isKnown = switch (version) {
             case VERSION -> behind == 0 || behind == HORIZON || standsAlone;
-            case VERSION_WITH_FEATURES ->
+            case VERSION_WITH_FEATURES, VERSION_WITH_DEADLINES ->
                 (behind == 0 || behind == HORIZON || ((behind == TRIM_STATE || behind == ADVANCE) && transactions == 0))
                         && features(payload) != 0;
             default -> false;
         };
         if (!isKnown) {
             throw new IllegalArgumentException("an entry of version " + version + "." + behind
-                    + ", this build reads up to version " + VERSION_WITH_FEATURES);
+                    + ", this build reads up to version " + VERSION_WITH_DEADLINES);
         }
         return new Head(
                 transactions,
@@ -311,8 +318,10 @@ public final class EntryCodec {
         int start = payload.position();
         boolean hasPrefixes = payload.get(start + BEHIND_OFFSET) == TRIM_STATE
                 && TrimState.hasPrefixes(payload, start + TRIM_STATE_OFFSET);
-        return payload.get(start + VERSION_OFFSET) == VERSION_WITH_FEATURES
+        int version = payload.get(start + VERSION_OFFSET);
+        return version == VERSION_WITH_FEATURES || version == VERSION_WITH_DEADLINES
                 ? Short.toUnsignedLong(payload.getShort(start + FEATURES_OFFSET))
+                        | (version == VERSION_WITH_DEADLINES ? DEADLINE_FEATURE : 0)
                         | (hasPrefixes ? TrimState.PREFIX_FEATURE : 0)
                 : 0;
     }

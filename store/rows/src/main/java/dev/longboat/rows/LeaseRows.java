@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// ```
 /// a lease        key      keyspace 0 · 'l' · id u64, big-endian
-///                payload  a put's, its `lease` the time to live in milliseconds, its `version` 2
-///                         if the lease ends with its last key and otherwise 1, its create
-///                         revision that of the grant, its value empty;
+///                payload  a put's, its `lease` the time to live in milliseconds, its `version`
+///                         the [Kind], from 1, its create revision that of the grant, its value
+///                         empty;
 ///                         a delete's when the lease has ended
 /// a leased key   key      keyspace 0 · 'k' · id u64, big-endian · the user's key
 ///                payload  a delete's
@@ -34,10 +34,31 @@ import org.jspecify.annotations.Nullable;
 public final class LeaseRows {
     private static final byte LEASE = 'l';
     private static final byte LEASED_KEY = 'k';
-    private static final long GRANTED = 1;
-    private static final long IMPLICIT = 2;
     private static final int ID_OFFSET = 2;
     private static final int KEY_OFFSET = ID_OFFSET + Long.BYTES;
+
+    /// How a lease ends.
+    public enum Kind {
+        /// It was asked for. It outlives its keys, and counts only the time for which the store runs.
+        GRANTED,
+        /// A put has granted it without the feature of real deadlines. It ends with its last key.
+        IMPLICIT,
+        /// A put has granted it. It ends with its last key, or at a deadline in real time.
+        EXPIRING;
+
+        /// Returns the kind that the row of a lease names.
+        public static Kind of(Change.Put row) {
+            return row.version() == 3 ? EXPIRING : row.version() == 2 ? IMPLICIT : GRANTED;
+        }
+
+        private long number() {
+            return switch (this) {
+                case GRANTED -> 1;
+                case IMPLICIT -> 2;
+                case EXPIRING -> 3;
+            };
+        }
+    }
 
     private LeaseRows() {}
 
@@ -56,19 +77,17 @@ public final class LeaseRows {
     }
 
     /// Returns the effect that grants a lease at this moment.
-    ///
-    /// @param isImplicit whether it is made for a key's time to live, and ends with its last key
-    public static Effect granted(Lease lease, boolean isImplicit, Moment at) {
-        long kind = isImplicit ? IMPLICIT : GRANTED;
+    public static Effect granted(Lease lease, Kind kind, Moment at) {
         return new Effect(
                 ofLease(lease.id()),
-                new Change.Put(at, lease.revision(), kind, lease.ttl().toMillis(), new Stored.Inline(new byte[0])),
+                new Change.Put(
+                        at, lease.revision(), kind.number(), lease.ttl().toMillis(), new Stored.Inline(new byte[0])),
                 0);
     }
 
     /// Whether the lease of this row ends with its last key.
     public static boolean isImplicit(Change.Put row) {
-        return row.version() == IMPLICIT;
+        return Kind.of(row) != Kind.GRANTED;
     }
 
     /// Returns the row that a lease had at a revision, unless a merge has left it out.

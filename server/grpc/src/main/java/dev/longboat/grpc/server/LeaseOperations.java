@@ -35,6 +35,7 @@ import dev.longboat.proto.v1.RevokeLeaseRequest;
 import dev.longboat.proto.v1.RevokeLeaseResponse;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 
 /// Carries out the calls about leases. Finding the keys of a lease may wait for the disk, and
@@ -106,11 +107,17 @@ final class LeaseOperations {
     }
 
     void renew(RenewLeaseRequest request, Responder responder) {
-        Reading.when(responder.store().renewAsync(request.getLease()), responder, renewed -> {
-            Duration ttl = renewed.orElseThrow(() -> new RefusedException(noLease(request.getLease())));
-            responder.done(Reply.of(
-                    RenewLeaseResponse.newBuilder().setTtlMs(ttl.toMillis()).build()));
-        });
+        Reading.when(
+                responder.store().sharedLeases().renew(request.getLease(), readers(responder)), responder, renewed -> {
+                    Duration ttl = renewed.orElseThrow(() -> new RefusedException(noLease(request.getLease())));
+                    responder.done(Reply.of(RenewLeaseResponse.newBuilder()
+                            .setTtlMs(ttl.toMillis())
+                            .build()));
+                });
+    }
+
+    private Executor readers(Responder responder) {
+        return work -> resources.readers().execute(responder.connectionBudget(), work);
     }
 
     /// Ends a lease. For a caller who may not write every key, its keys are looked at first.
@@ -123,22 +130,26 @@ final class LeaseOperations {
     }
 
     private static void commitRevocation(RevokeLeaseRequest request, Responder responder) {
-        Writing.commit(responder, () -> Transaction.of(new Operation.Revoke(request.getLease())), commit -> {
-            OperationResult.Revoke revoked =
-                    (OperationResult.Revoke) commit.results().getFirst();
-            responder.done(Reply.of(RevokeLeaseResponse.newBuilder()
-                    .setKeys(revoked.previous().size())
-                    .setRevision(commit.revision())
-                    .setMore(!revoked.ended())
-                    .build()));
-        });
+        long grantedBy = request.getGrantedBy() > 0 ? request.getGrantedBy() : Long.MAX_VALUE;
+        Writing.commit(
+                responder,
+                () -> Transaction.of(new Operation.Revoke(request.getLease(), Operation.Revoke.KEYS_MAX, grantedBy)),
+                commit -> {
+                    OperationResult.Revoke revoked =
+                            (OperationResult.Revoke) commit.results().getFirst();
+                    responder.done(Reply.of(RevokeLeaseResponse.newBuilder()
+                            .setKeys(revoked.previous().size())
+                            .setRevision(commit.revision())
+                            .setMore(!revoked.ended())
+                            .build()));
+                });
     }
 
     void get(GetLeaseRequest request, Responder responder) {
         int limit = (int) Math.min(Numbers.notNegative("keys_limit", request.getKeysLimit()), PAGE_MAX);
         byte[] after = request.getKeysAfter().toByteArray();
         GuardedStore store = responder.store();
-        Reading.when(store.leaseAsync(request.getLease()), responder, known -> {
+        Reading.when(store.sharedLeases().status(request.getLease(), readers(responder)), responder, known -> {
             var found = known.orElseThrow(() -> new RefusedException(noLease(request.getLease())));
             Runnable read = () -> responder.answer(Reply.of(status(store, found, after, limit)));
             if (limit == 0) {

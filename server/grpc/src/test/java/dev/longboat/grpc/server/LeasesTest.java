@@ -3,6 +3,7 @@ package dev.longboat.grpc.server;
 import static dev.longboat.grpc.server.OpenService.bytes;
 import static dev.longboat.grpc.server.OpenService.reason;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
@@ -156,6 +157,19 @@ final class LeasesTest {
         RevokeLeaseResponse rest = revoke(7);
         assertThat(rest.getKeys()).isEqualTo(1100 - 1024);
         assertThat(rest.getMore()).isFalse();
+    }
+
+    @Test
+    void laterBatchOfARevocation_doesNotEndANewLeaseWithTheSameId() {
+        grant(7, LONG_MS);
+        RevokeLeaseRequest next = RevokeLeaseRequest.newBuilder()
+                .setLease(7)
+                .setGrantedBy(revoke(7).getRevision())
+                .build();
+        grant(7, LONG_MS);
+
+        assertThatThrownBy(() -> service.stub().revokeLease(next)).hasMessageContaining("there is no lease 7");
+        assertThat(get(7, 0, "").getLease().getLease()).isEqualTo(7);
     }
 
     @Test

@@ -60,7 +60,6 @@ public final class EraseVerb implements Verb {
         SweepKeys.warnOfThePast(call);
         if (isNewest) {
             call.say("this is the newest version: without it, the key has the one before, or ends if none is kept");
-            call.say("if the one before had a lease, it may come back without an end; delete the key then");
         }
         Facts facts = new Facts().number(dryRun ? "would_erase_revision" : "erased_revision", revision);
         copies.report(facts);

@@ -10,9 +10,8 @@ import java.util.Optional;
 public final class KeyLease {
     private KeyLease() {}
 
-    /// Returns the state of the lease that holds a version, if there is one. A version that an
-    /// erase has made the newest again may name a lease that has ended, and whose id another one
-    /// has now. The result is also empty if the lease has just ended together with the key.
+    /// Returns the state of the lease that holds a version, if there is one. The result is
+    /// empty if the lease has ended, also if another one has its id now.
     public static Optional<LeaseStatus> of(Call call, KeyVersion version) {
         if (version.lease() == 0) {
             return Optional.empty();

@@ -4,7 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.longboat.disk.Clock;
 import java.util.concurrent.TimeUnit;
 
-/// The clock of leases: for how long the store has been running, over all its starts and leaders.
+/// The clock of granted leases: for how long the store has been running, over all its starts and leaders.
 /// Each of them goes on from the last stored reading, and adds what its monotonic clock tells. So
 /// the uptime never advances faster than real time, whatever the wall clock does, and a deadline in
 /// it is never reached early. Safe for concurrent use.
@@ -16,6 +16,7 @@ public final class Uptime {
     private static final int PARTS = 8;
 
     private final Clock clock;
+    private final RealTime real;
 
     /// How much time has not counted.
     @GuardedBy("this")
@@ -29,9 +30,16 @@ public final class Uptime {
     @GuardedBy("this")
     private long resumedNanos;
 
-    public Uptime(Clock clock) {
+    /// @param startIndex that of the last entry in the journal
+    public Uptime(Clock clock, long startIndex) {
         this.clock = clock;
+        this.real = new RealTime(clock, startIndex);
         this.resumedNanos = clock.monotonicNanos();
+    }
+
+    /// The time that counts the stops too, and is stored together with this one.
+    public RealTime real() {
+        return real;
     }
 
     /// The time by which leases are counted down in this process. It may begin anywhere.

@@ -258,7 +258,10 @@ public final class Committer {
     private void commit(CommitQueue waiting, List<Lane> lanes) throws IOException {
         OptionalLong term = replicator.term();
         TableSet set = state.hold();
-        try (InFlight inFlight = new InFlight(state.revision(), commitTime(), log.lastIndex() + 1, uptime)) {
+        boolean hasRealDeadlines = log.featuresInUse().containsAll(Features.REAL_DEADLINES)
+                || replicator.announcedByAll().containsAll(Features.REAL_DEADLINES);
+        try (InFlight inFlight =
+                new InFlight(state.revision(), commitTime(), log.lastIndex() + 1, uptime, hasRealDeadlines)) {
             TransactionBudget budget = new TransactionBudget(replicator::pulse);
             ProposalView view =
                     new ProposalView(set, state, values, inFlight, revocations, budget, log.featuresInUse());

@@ -3,7 +3,6 @@ package dev.longboat.engine.internal.commit;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.longboat.api.Commit;
 import dev.longboat.api.CorruptionException;
-import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.Lease;
 import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
@@ -13,6 +12,7 @@ import dev.longboat.engine.internal.base.Uptime;
 import dev.longboat.engine.internal.lsm.Leases;
 import dev.longboat.engine.internal.shared.Caller;
 import dev.longboat.engine.internal.txn.LeaseUpkeep;
+import dev.longboat.rows.DeadlineRows;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,16 +25,17 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
-import org.jspecify.annotations.Nullable;
 
-/// Knows when leases are due, and revokes those that are. It uses only the monotonic clock, so a
-/// lease may end late, but never early.
+/// Knows when leases are due, and revokes those that are. While it runs, it uses only the monotonic
+/// clock, so a lease may end late, but never early.
 ///
-/// After a start or an election, a short lease has its whole time to live again. A long one has
-/// what is left until its stored deadline. For that, the lessor stores the [Uptime] now and then
-/// while there are long leases, and answers a renewal only when the stored deadline covers it.
+/// [Expiries] has the leases of puts, whose time runs on while the store is stopped. Of the others,
+/// a short one has its whole time to live again after a start or an election. A long one has what
+/// is left until its stored deadline. For that, the lessor stores the [Uptime] now and then while
+/// there are deadlines, and answers a renewal only when the stored deadline covers it.
 ///
 /// Safe for concurrent use; [#step()] belongs to the store-leases thread.
 ///
@@ -74,6 +75,7 @@ public final class Lessor implements Leases.Listener {
     private final Leases stored;
     private final Writer writer;
     private final EmptyLeases emptyLeases;
+    private final Expiries expiries;
     private final LeaseEnds ends = new LeaseEnds();
 
     /// The time that a lease has left. Guarded by its lessor.
@@ -131,7 +133,7 @@ public final class Lessor implements Leases.Listener {
     @GuardedBy("this")
     private int longLeases;
 
-    /// When the uptime is stored next, if there are long leases.
+    /// When the uptime is stored next, if there are deadlines.
     @GuardedBy("this")
     private long saveNanos;
 
@@ -143,6 +145,7 @@ public final class Lessor implements Leases.Listener {
         this.uptime = uptime;
         this.stored = stored;
         this.writer = writer;
+        this.expiries = new Expiries(uptime.real());
         this.emptyLeases = new EmptyLeases(writer, () -> signal.run());
     }
 
@@ -180,15 +183,46 @@ public final class Lessor implements Leases.Listener {
         countdown.restarts = restarts;
         countdowns.put(lease.id(), countdown);
         look(countdown, countdown.dueNanos);
-        if (Leases.isLong(lease) && ++longLeases == 1) {
-            scheduleSave();
-            return true;
+        boolean isFirstDeadline = Leases.isLong(lease) && beginSaves();
+        longLeases += Leases.isLong(lease) ? 1 : 0;
+        return isFirstDeadline || looks.first() == countdown;
+    }
+
+    @Override
+    public void expires(Lease lease, OptionalLong deadlineMillis) {
+        boolean isFirstDeadline = beginSaves();
+        if (expiries.set(lease, deadlineMillis) || isFirstDeadline) {
+            signal.run();
         }
-        return looks.first() == countdown;
+    }
+
+    /// Prepares for a deadline, and returns whether there is no other.
+    private synchronized boolean beginSaves() {
+        if (hasDeadlines()) {
+            return false;
+        }
+        scheduleSave();
+        return true;
+    }
+
+    @GuardedBy("this")
+    private boolean hasDeadlines() {
+        return longLeases > 0 || !expiries.isEmpty();
+    }
+
+    @Override
+    public void read(DeadlineRows.Reading time, long index) {
+        uptime.real().take(time, index);
+    }
+
+    /// Does what `RealTime.caughtUp` says.
+    public void caughtUp(long nanos) {
+        uptime.real().caughtUp(nanos);
     }
 
     @Override
     public synchronized void ended(long id) {
+        expiries.remove(id);
         Countdown countdown = countdowns.remove(id);
         if (countdown != null) {
             looks.remove(countdown);
@@ -221,7 +255,21 @@ public final class Lessor implements Leases.Listener {
         restartMillis = stored.uptimeMillis();
         restartedUpTo = countdowns.isEmpty() ? OptionalLong.empty() : OptionalLong.of(0);
         uptime.resume(restartMillis);
+        expiries.restart();
         scheduleSave();
+    }
+
+    /// Whether keys are left whose deadline had passed at the last start or election. Callers must
+    /// not read or write before they are gone.
+    public boolean hasOverdue() {
+        return expiries.hasOverdue();
+    }
+
+    /// Revokes until [#hasOverdue] is false. For a single store, before anybody uses it.
+    public void endOverdue() {
+        while (hasOverdue()) {
+            var _ = step();
+        }
     }
 
     /// Whether the time of a lease is up. If the countdown has missed a restart, it is first begun
@@ -253,12 +301,20 @@ public final class Lessor implements Leases.Listener {
     /// @return the time to live, once no restart can undo the renewal; empty when the lease has
     ///     ended or is due
     public CompletableFuture<Optional<Duration>> renew(long id) {
+        Optional<Lease> expiring = expiries.extend(id);
+        if (expiring.isPresent()) {
+            return saveRenewal(expiring.get())
+                    .thenApply(_ -> expiring.filter(expiries::goesOn).map(Lease::ttl));
+        }
         Optional<Lease> renewed = extend(id);
-        Optional<Duration> ttl = renewed.map(Lease::ttl);
         return renewed.isPresent() && outdatesDeadline(renewed.get())
-                ? Proposal.Upkeep.propose(new LeaseUpkeep.Task.SaveRenewal(renewed.get()), writer)
+                ? saveRenewal(renewed.get())
                         .thenApply(_ -> extend(id).filter(renewed.get()::equals).map(Lease::ttl))
-                : CompletableFuture.completedFuture(ttl);
+                : CompletableFuture.completedFuture(renewed.map(Lease::ttl));
+    }
+
+    private CompletableFuture<?> saveRenewal(Lease lease) {
+        return Proposal.Upkeep.propose(new LeaseUpkeep.Task.SaveRenewal(lease), writer);
     }
 
     private synchronized Optional<Lease> extend(long id) {
@@ -281,8 +337,11 @@ public final class Lessor implements Leases.Listener {
     /// How many milliseconds a lease has left; 0 when it is due.
     public synchronized long remainingMillis(Lease lease) {
         Countdown countdown = countdowns.get(lease.id());
+        if (countdown == null) {
+            return expiries.remainingMillis(lease.id());
+        }
         long now = nanos();
-        return countdown == null || isUp(countdown, now) ? 0 : (countdown.dueNanos - now) / NANOS_PER_MILLI;
+        return isUp(countdown, now) ? 0 : (countdown.dueNanos - now) / NANOS_PER_MILLI;
     }
 
     /// How many nanoseconds are left until a step has something to do; empty when none will.
@@ -291,10 +350,10 @@ public final class Lessor implements Leases.Listener {
             return OptionalLong.of(0);
         }
         long now = nanos();
-        return LongStream.concat(
-                        looks.isEmpty() ? LongStream.empty() : LongStream.of(looks.first().lookNanos),
-                        longLeases == 0 ? LongStream.empty() : LongStream.of(saveNanos))
-                .map(then -> Math.max(0, then - now))
+        LongStream moments = LongStream.concat(
+                looks.isEmpty() ? LongStream.empty() : LongStream.of(looks.first().lookNanos),
+                hasDeadlines() ? LongStream.of(saveNanos) : LongStream.empty());
+        return LongStream.concat(moments.map(then -> Math.max(0, then - now)), expiries.untilNextNanos().stream())
                 .min();
     }
 
@@ -303,11 +362,9 @@ public final class Lessor implements Leases.Listener {
     /// @return whether more may be due
     public boolean step() {
         beginUpkeep();
-        List<Countdown> due = takeDue();
-        List<CompletableFuture<Commit>> revocations = new ArrayList<>(due.size());
-        for (Countdown countdown : due) {
-            revocations.add(revoke(countdown));
-        }
+        List<Lease> due = takeDue();
+        List<CompletableFuture<Commit>> revocations =
+                due.stream().map(this::revoke).toList();
         for (int i = 0; i < due.size(); i++) {
             settle(due.get(i), revocations.get(i));
         }
@@ -323,9 +380,9 @@ public final class Lessor implements Leases.Listener {
     /// @return whether more leases must be looked at now
     public boolean stepWithoutWaiting() {
         beginUpkeep();
-        for (Countdown countdown : takeDue()) {
-            CompletableFuture<Commit> revocation = revoke(countdown);
-            var _ = revocation.whenComplete((_, _) -> settle(countdown, revocation));
+        for (Lease lease : takeDue()) {
+            CompletableFuture<Commit> revocation = revoke(lease);
+            var _ = revocation.whenComplete((_, _) -> settle(lease, revocation));
         }
         return mustLook();
     }
@@ -338,7 +395,7 @@ public final class Lessor implements Leases.Listener {
     }
 
     private synchronized boolean takeSave() {
-        boolean isDue = longLeases > 0 && saveNanos - nanos() <= 0;
+        boolean isDue = hasDeadlines() && saveNanos - nanos() <= 0;
         if (isDue) {
             scheduleSave();
         }
@@ -364,15 +421,15 @@ public final class Lessor implements Leases.Listener {
     }
 
     private synchronized boolean takeLastSave() {
-        boolean isDue = !closed && longLeases > 0;
+        boolean isDue = !closed && hasDeadlines();
         closed = true;
         return isDue;
     }
 
-    private CompletableFuture<Commit> revoke(Countdown countdown) {
+    private CompletableFuture<Commit> revoke(Lease lease) {
         CompletableFuture<Commit> done = new CompletableFuture<>();
-        Transaction revocation = Transaction.of(
-                new Operation.Revoke(countdown.lease.id(), Operation.Revoke.KEYS_MAX, countdown.lease.revision()));
+        Transaction revocation =
+                Transaction.of(new Operation.Revoke(lease.id(), Operation.Revoke.KEYS_MAX, lease.revision()));
         ends.expect(done);
         writer.proposeOwn(new Proposal.Transact(revocation, new Caller(), 0, done));
         return done;
@@ -382,18 +439,19 @@ public final class Lessor implements Leases.Listener {
         return ends;
     }
 
-    private synchronized List<Countdown> takeDue() {
-        List<Countdown> due = new ArrayList<>();
+    private synchronized List<Lease> takeDue() {
+        List<Lease> due = new ArrayList<>(expiries.takeDue(BATCH));
         long now = nanos();
         int left = LOOKS_MAX - restartSome(now);
-        while (left > 0 && due.size() < BATCH && !looks.isEmpty() && looks.first().lookNanos - now <= 0) {
+        int countMax = due.size() + BATCH;
+        while (left > 0 && due.size() < countMax && !looks.isEmpty() && looks.first().lookNanos - now <= 0) {
             left--;
             Countdown countdown = looks.removeFirst();
             if (!isUp(countdown, now)) {
                 look(countdown, countdown.dueNanos);
             } else {
                 countdown.ending = true;
-                due.add(countdown);
+                due.add(countdown.lease);
             }
         }
         return due;
@@ -418,34 +476,27 @@ public final class Lessor implements Leases.Listener {
 
     /// Waits for a revocation. If it failed, it is tried again after a pause. If keys are left, it
     /// goes on at once.
-    private void settle(Countdown countdown, CompletableFuture<Commit> revocation) {
-        long pauseNanos = 0;
+    private void settle(Lease lease, CompletableFuture<Commit> revocation) {
         try {
-            if (((OperationResult.Revoke) revocation.join().results().getFirst()).ended()) {
-                return;
+            if (!((OperationResult.Revoke) revocation.join().results().getFirst()).ended()) {
+                retry(lease, _ -> 0);
             }
         } catch (CompletionException e) {
-            if (isGone(e.getCause())) {
-                return;
-            }
-            pauseNanos = e.getCause() instanceof CorruptionException ? pauseAfterDamage(countdown) : RETRY_NANOS;
-        }
-        synchronized (this) {
-            if (countdowns.get(countdown.lease.id()) == countdown) {
-                look(countdown, nanos() + pauseNanos);
-            }
+            // After damage the pause doubles, because it seldom passes and attempts cost the writers.
+            boolean isDamage = e.getCause() instanceof CorruptionException;
+            retry(lease, dueNanos -> isDamage ? Math.clamp(dueNanos, RETRY_NANOS, RETRY_NANOS_MAX) : RETRY_NANOS);
         }
     }
 
-    /// Returns a pause that doubles each time, because damage seldom passes, and each attempt costs
-    /// the writers something.
-    private synchronized long pauseAfterDamage(Countdown countdown) {
-        return Math.clamp(nanos() - countdown.dueNanos, RETRY_NANOS, RETRY_NANOS_MAX);
-    }
-
-    /// Whether a revocation failed because the lease no longer exists.
-    private static boolean isGone(@Nullable Throwable failure) {
-        return failure instanceof InvalidRequestException refused
-                && refused.reason() == InvalidRequestException.Reason.LEASE_NOT_FOUND;
+    /// Does nothing if the lease has ended.
+    ///
+    /// @param pauseNanos is told for how long the lease has been due
+    private synchronized void retry(Lease lease, LongUnaryOperator pauseNanos) {
+        Countdown countdown = countdowns.get(lease.id());
+        if (countdown == null) {
+            expiries.retry(lease, pauseNanos);
+        } else if (countdown.lease.equals(lease)) {
+            look(countdown, nanos() + pauseNanos.applyAsLong(nanos() - countdown.dueNanos));
+        }
     }
 }

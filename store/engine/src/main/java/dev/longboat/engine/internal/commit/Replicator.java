@@ -2,6 +2,7 @@ package dev.longboat.engine.internal.commit;
 
 import dev.longboat.engine.internal.lsm.EntryLog;
 import dev.longboat.engine.internal.read.ReadBarrier;
+import dev.longboat.engine.internal.shared.Features;
 import java.io.IOException;
 import java.util.List;
 import java.util.OptionalLong;
@@ -49,6 +50,11 @@ public interface Replicator extends ReadBarrier {
     ///     further step is then made for callers
     default boolean tryHoldForRepair() {
         return false;
+    }
+
+    /// The features that all nodes have.
+    default Features announcedByAll() {
+        return Features.SUPPORTED;
     }
 
     /// How many leases all nodes have room for, if this one has room for so many.

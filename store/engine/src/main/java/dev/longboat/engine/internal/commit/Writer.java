@@ -38,12 +38,6 @@ public interface Writer extends AutoCloseable {
         return false;
     }
 
-    /// Returns whether the calling thread is the one that carries out proposals in this process
-    /// alone, without a quorum.
-    default boolean isOwnThread() {
-        return false;
-    }
-
     /// Call this before waiting for the result of a proposal.
     ///
     /// @throws IllegalStateException when the calling thread is the one that carries out proposals,

@@ -154,13 +154,8 @@ public final class WriterDriver implements Writer {
     }
 
     @Override
-    public boolean isOwnThread() {
-        return turn.isHeldByCurrentThread();
-    }
-
-    @Override
     public void checkMayWait() {
-        if (isOwnThread()) {
+        if (turn.isHeldByCurrentThread()) {
             throw new IllegalStateException("this call would wait for the thread on which it was made, the one that"
                     + " commits: use a call that does not wait, or let callbacks block (StoreOptions.callbacksBlock)");
         }

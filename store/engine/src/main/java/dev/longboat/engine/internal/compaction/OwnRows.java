@@ -7,6 +7,7 @@ import dev.longboat.engine.internal.lsm.LargeChanges;
 import dev.longboat.engine.internal.lsm.TimeIndex;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.DeadlineRows;
+import dev.longboat.rows.FormerLease;
 import dev.longboat.rows.HistoryFilter;
 import dev.longboat.rows.LeaseRows;
 import dev.longboat.rows.Reach;
@@ -30,6 +31,7 @@ final class OwnRows {
     private final Holding holding;
     private final LongPredicate leaseMayExist;
     private final long lastCommitTime;
+    private final long realMillis;
     private final ClockCorrections corrections;
     private byte @Nullable [] last;
 
@@ -57,6 +59,7 @@ final class OwnRows {
         this.holding = holding;
         this.leaseMayExist = leaseMayExist;
         this.lastCommitTime = state.commitTime();
+        this.realMillis = state.leases().reading().realMillis();
         this.corrections = state.corrections();
     }
 
@@ -104,7 +107,10 @@ final class OwnRows {
         if (LeaseRows.isLeasedKey(key)) {
             return newest && holding.holds(LeaseRows.lease(key), LeaseRows.key(key));
         }
-        return newest && !(bottom && change instanceof Change.Delete);
+        boolean isSpent = FormerLease.isKey(key)
+                ? !FormerLease.isNeeded(change, reach, realMillis, lastCommitTime)
+                : change instanceof Change.Delete;
+        return newest && !(bottom && isSpent);
     }
 
     private boolean isCurrentDeadline(long lease) {

@@ -163,9 +163,6 @@ public record OpenStore(
     public Optional<Duration> awaitRenewal(long lease) {
         CompletableFuture<Optional<Duration>> renewed = leader().ask(new Request.Renew(lease, LeaseRights.ALL), this);
         if (!renewed.isDone()) {
-            if (writer.isOwnThread()) {
-                return lease(lease).map(status -> status.lease().ttl());
-            }
             writer.checkMayWait();
         }
         return writer.await(renewed);

@@ -23,6 +23,7 @@ import dev.longboat.engine.internal.lsm.AppliedState;
 import dev.longboat.engine.internal.lsm.EntryLog;
 import dev.longboat.engine.internal.repair.OpenImages;
 import dev.longboat.engine.internal.shared.Caller;
+import dev.longboat.engine.internal.shared.Features;
 import dev.longboat.engine.internal.shared.Slip;
 import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.engine.internal.wire.TransactionCodec;
@@ -326,9 +327,11 @@ public final class ReplicaWriter implements Writer, Replicator, Leader {
     }
 
     /// Does what `Replica.propose` says.
-    public Optional<ReplicaBatch> nextBatch() {
+    ///
+    /// @param stallsCallers whether only the store's own proposals are taken
+    public Optional<ReplicaBatch> nextBatch(boolean stallsCallers) {
         takeWhatCame();
-        changes.stall(wired().committer().stallsCallers());
+        changes.stall(stallsCallers || wired().committer().stallsCallers());
         while (changes.hasWork() && !repairWaits.isHolding()) {
             step(changes);
             if (proposed.isPresent()) {
@@ -525,6 +528,11 @@ public final class ReplicaWriter implements Writer, Replicator, Leader {
     @Override
     public <T> CompletableFuture<T> ask(Request.FromMemory<T> question, OpenStore here) {
         return errands.ask(question, new Caller(), new CompletableFuture<>());
+    }
+
+    @Override
+    public Features announcedByAll() {
+        return host.announcedByAll();
     }
 
     @Override

@@ -35,8 +35,16 @@ public final class Leases {
 
     /// Is told of changes.
     public interface Listener {
-        /// A lease was granted.
+        /// A lease was granted that counts only the time for which the store runs.
         void granted(Lease lease);
+
+        /// An expiring lease was granted or renewed.
+        ///
+        /// @param deadlineMillis in the `RealTime`; empty if damage hides it
+        void expires(Lease lease, OptionalLong deadlineMillis);
+
+        /// A reading of the `RealTime` was stored by the entry with an index.
+        void read(DeadlineRows.Reading time, long index);
 
         /// A lease has ended.
         void ended(long id);
@@ -50,6 +58,12 @@ public final class Leases {
         public void granted(Lease lease) {}
 
         @Override
+        public void expires(Lease lease, OptionalLong deadlineMillis) {}
+
+        @Override
+        public void read(DeadlineRows.Reading time, long index) {}
+
+        @Override
         public void ended(long id) {}
 
         @Override
@@ -58,11 +72,18 @@ public final class Leases {
 
     /// What is stored of a lease.
     ///
-    /// @param isImplicit whether it was made for a key's time to live, and ends with its last key
-    /// @param deadlineMillis in the `Uptime`; [#DEADLINE_UNKNOWN] if damage hides it
-    private record Terms(Lease lease, boolean isImplicit, long deadlineMillis) {
+    /// @param deadlineMillis as in [DeadlineRows]; [#DEADLINE_UNKNOWN] if damage hides it
+    private record Terms(Lease lease, LeaseRows.Kind kind, long deadlineMillis) {
         Terms until(long millis) {
-            return new Terms(lease, isImplicit, millis);
+            return new Terms(lease, kind, millis);
+        }
+
+        boolean expires() {
+            return kind == LeaseRows.Kind.EXPIRING;
+        }
+
+        OptionalLong deadline() {
+            return deadlineMillis == DEADLINE_UNKNOWN ? OptionalLong.empty() : OptionalLong.of(deadlineMillis);
         }
     }
 
@@ -70,6 +91,7 @@ public final class Leases {
     private final Authors authors;
     private volatile Listener listener = NOBODY;
     private volatile long uptimeMillis;
+    private volatile DeadlineRows.Reading reading = DeadlineRows.Reading.NONE;
 
     /// Whether damage may have hidden leases at the start.
     private volatile boolean mayLackSome;
@@ -192,7 +214,14 @@ public final class Leases {
     /// change.
     public void attach(Listener told) {
         listener = told;
-        byId.values().forEach(terms -> told.granted(terms.lease()));
+        told.read(reading, 0);
+        for (Terms terms : byId.values()) {
+            if (terms.expires()) {
+                told.expires(terms.lease(), terms.deadline());
+            } else {
+                told.granted(terms.lease());
+            }
+        }
     }
 
     /// Applies the newest row of a lease. One for which no deadline follows was granted before the
@@ -205,8 +234,13 @@ public final class Leases {
                     Duration.ofMillis(put.lease()),
                     put.createRevision(),
                     authors.name(put.at().author()));
-            byId.put(id, new Terms(lease, LeaseRows.isImplicit(put), lease.ttl().toMillis()));
-            listener.granted(lease);
+            Terms terms = new Terms(lease, LeaseRows.Kind.of(put), lease.ttl().toMillis());
+            if (terms.expires()) {
+                byId.put(id, terms.until(DEADLINE_UNKNOWN)); // The row of its deadline follows.
+            } else {
+                byId.put(id, terms);
+                listener.granted(lease);
+            }
         } else {
             byId.remove(id);
             listener.ended(id);
@@ -219,8 +253,13 @@ public final class Leases {
         long millis = DeadlineRows.millis(change);
         if (id == DeadlineRows.UPTIME) {
             uptimeMillis = millis;
+            reading = DeadlineRows.Reading.of(change);
+            listener.read(reading, DeadlineRows.index(storedKey));
         } else {
-            byId.computeIfPresent(id, (_, terms) -> terms.until(millis));
+            Terms terms = byId.computeIfPresent(id, (_, old) -> old.until(millis));
+            if (terms != null && terms.expires()) {
+                listener.expires(terms.lease(), terms.deadline());
+            }
         }
     }
 
@@ -238,7 +277,18 @@ public final class Leases {
     /// Whether there is a lease with this id that ends with its last key.
     public boolean isImplicit(long id) {
         Terms terms = byId.get(id);
-        return terms != null && terms.isImplicit();
+        return terms != null && terms.kind() != LeaseRows.Kind.GRANTED;
+    }
+
+    /// Whether there is a lease with this id whose deadline is in the `RealTime`.
+    public boolean expires(long id) {
+        Terms terms = byId.get(id);
+        return terms != null && terms.expires();
+    }
+
+    /// The last stored reading of the `RealTime`.
+    public DeadlineRows.Reading reading() {
+        return reading;
     }
 
     /// Whether a lease exists, or may come back when a damaged medium recovers.
@@ -251,12 +301,10 @@ public final class Leases {
         return uptimeMillis;
     }
 
-    /// The uptime before which a long lease must not end; empty if that is not known.
+    /// The time before which a long or an expiring lease must not end; empty if that is not known.
     public OptionalLong deadlineMillis(long id) {
         Terms terms = byId.get(id);
-        return terms == null || terms.deadlineMillis() == DEADLINE_UNKNOWN
-                ? OptionalLong.empty()
-                : OptionalLong.of(terms.deadlineMillis());
+        return terms == null ? OptionalLong.empty() : terms.deadline();
     }
 
     public int count() {

@@ -190,6 +190,15 @@ public final class Replica implements AutoCloseable {
     /// @param askedNanos a time of the monotonic clock before the leader was asked for that barrier
     public void caughtUp(long askedNanos) {
         writer.caughtUp(askedNanos);
+        if (writer.term().isEmpty()) {
+            parts.lessor().caughtUp(askedNanos);
+        }
+    }
+
+    /// Whether this leader has still to delete keys whose deadline had passed when it began to
+    /// lead. Until then it holds back the transactions of callers, and must confirm no read.
+    public boolean hasOverdueKeys() {
+        return parts.lessor().hasOverdue();
     }
 
     /// The last applied note; empty when there was none.
@@ -304,7 +313,7 @@ public final class Replica implements AutoCloseable {
         if (parts.lessor().stepWithoutWaiting()) {
             wake();
         }
-        Optional<ReplicaBatch> batch = parts.lessor().withoutRenewals(writer::nextBatch);
+        Optional<ReplicaBatch> batch = parts.lessor().withoutRenewals(() -> writer.nextBatch(hasOverdueKeys()));
         if (batch.isPresent() && batch.get() instanceof ReplicaBatch.Changing changing) {
             makeRoomFor(changing.entry().payload().remaining()); // It is written by the next sync.
         }

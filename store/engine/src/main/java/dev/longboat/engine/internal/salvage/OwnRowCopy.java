@@ -23,6 +23,7 @@ final class OwnRowCopy {
     private final RowSorter rows;
     private final Map<Long, Change.Put> leases = new HashMap<>();
     private final Map<Long, Long> deadlines = new HashMap<>();
+    private DeadlineRows.Reading reading = DeadlineRows.Reading.NONE;
     private byte[] lastKey = {};
     private long authorsNamed;
     private long authorsSeen;
@@ -51,7 +52,10 @@ final class OwnRowCopy {
             // unless the clock has passed that second twice.
             second = isNewest || !hasCorrections ? put : second;
         } else if (DeadlineRows.isKey(key)) {
-            deadlines.putIfAbsent(DeadlineRows.lease(key), DeadlineRows.millis(change));
+            long id = DeadlineRows.lease(key);
+            if (deadlines.putIfAbsent(id, DeadlineRows.millis(change)) == null && id == DeadlineRows.UPTIME) {
+                reading = DeadlineRows.Reading.of(change);
+            }
         } else if (isNewest && change instanceof Change.Put put) {
             if (LeaseRows.isLease(key)) {
                 leases.put(LeaseRows.lease(key), put);
@@ -97,19 +101,28 @@ final class OwnRowCopy {
     /// Adds the last rows, and returns the totals of the new store.
     ///
     /// @param replayed how far the manifest and the entries lead
-    /// @param mayLackRenewals if so, each lease gets its whole time again, so that none ends early
+    /// @param mayLackRenewals if so, each lease gets its whole time again, so that none ends early.
+    ///     But a deadline in real time stays, as it does in a restore
     Totals end(Applied replayed, long revision, long keys, boolean mayLackRenewals) throws IOException {
         endSecond();
         Totals totals = replayed.totals();
         long commitTime = newestSecond.revision() > replayed.revision() ? newestSecond.stamp() : totals.commitTime();
         Moment at = new Moment(revision, 0, 0, commitTime, 0, 0);
-        long uptime = deadlines.getOrDefault(DeadlineRows.UPTIME, 0L);
-        if (mayLackRenewals && !deadlines.isEmpty()) {
-            leases.forEach((id, lease) -> deadlines.put(id, uptime + lease.lease()));
+        Long uptime = deadlines.remove(DeadlineRows.UPTIME);
+        if (uptime != null) {
+            add(DeadlineRows.uptime(uptime, reading, replayed.index(), at));
         }
-        for (Map.Entry<Long, Long> deadline : deadlines.entrySet()) {
-            if (deadline.getKey() == DeadlineRows.UPTIME || leases.containsKey(deadline.getKey())) {
-                add(DeadlineRows.deadline(deadline.getKey(), deadline.getValue(), replayed.index(), at));
+        for (Map.Entry<Long, Change.Put> each : leases.entrySet()) {
+            Change.Put lease = each.getValue();
+            Long deadline = deadlines.get(each.getKey());
+            if (LeaseRows.Kind.of(lease) == LeaseRows.Kind.EXPIRING) {
+                long granted = lease.at().stamp() + reading.realMillis() - reading.wallMillis();
+                deadline = deadline == null ? Long.valueOf(Math.max(0, granted + lease.lease())) : deadline;
+            } else if (mayLackRenewals && (uptime != null || !deadlines.isEmpty())) {
+                deadline = (uptime == null ? 0 : uptime) + lease.lease();
+            }
+            if (deadline != null) {
+                add(DeadlineRows.deadline(each.getKey(), deadline, replayed.index(), at));
             }
         }
         if (authorsSeen > authorsNamed) {

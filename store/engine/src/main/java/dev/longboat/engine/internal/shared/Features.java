@@ -40,13 +40,16 @@ public record Features(long bits) {
     /// Rules of retention for prefixes, and reverts that leave prefixes out.
     public static final Features PREFIX_RETENTION = new Features(ManifestState.PREFIX_RETENTION);
 
+    /// Leases of puts whose deadline is in real time.
+    public static final Features REAL_DEADLINES = new Features(ManifestState.REAL_DEADLINES);
+
     /// What release 1.5.0 announces, and waits to hear from the others. A node that lacks any of it
     /// is refused, so these need no check. The bits 0x100, 0x800, 0x1000 and 0x10000 are in no
     /// manifest.
     public static final Features REQUIRED = new Features(0x7d974);
 
     /// What this release announces.
-    public static final Features SUPPORTED = REQUIRED;
+    public static final Features SUPPORTED = REQUIRED.union(REAL_DEADLINES);
 
     /// Whether this set has every feature of another one.
     public boolean containsAll(Features other) {

@@ -2,6 +2,7 @@ package dev.longboat.engine.internal.txn;
 
 import dev.longboat.api.InvalidRequestException;
 import dev.longboat.engine.internal.lsm.TransactionBudget;
+import dev.longboat.rows.Author;
 import dev.longboat.rows.Effect;
 import dev.longboat.rows.EntryCodec;
 import dev.longboat.rows.StoredKeys;
@@ -14,6 +15,7 @@ import java.util.List;
 final class Effects {
     private final List<Effect> onKeys = new ArrayList<>();
     private final List<Effect> onLeases = new ArrayList<>();
+    private List<Effect> prelude = List.of();
     private final TransactionBudget budget;
     private final long bytesMax;
     private long bytes;
@@ -30,7 +32,22 @@ final class Effects {
     ///
     /// @throws InvalidRequestException when the effects are too large for one entry
     void add(Effect effect) {
-        long more = EntryCodec.bytesMax(effect);
+        count(EntryCodec.bytesMax(effect));
+        (StoredKeys.isOwn(effect.storedKey()) ? onLeases : onKeys).add(effect);
+    }
+
+    /// Adds an effect to the transaction that comes just before this one; see [Evaluation].
+    void addToPrelude(Effect effect) {
+        count(EntryCodec.bytesMax(effect) + (prelude.isEmpty() ? EntryCodec.headBytesMax(Author.NOBODY) : 0));
+        prelude = prelude.isEmpty() ? new ArrayList<>() : prelude;
+        prelude.add(effect);
+    }
+
+    List<Effect> prelude() {
+        return prelude;
+    }
+
+    private void count(long more) {
         bytes += more;
         if (bytes > bytesMax) {
             throw new InvalidRequestException(
@@ -39,7 +56,6 @@ final class Effects {
                             + " bytes; change fewer keys at once, or let a Sweep go through them");
         }
         budget.write(more);
-        (StoredKeys.isOwn(effect.storedKey()) ? onLeases : onKeys).add(effect);
     }
 
     /// The most bytes that the transaction may take in an entry.
@@ -47,9 +63,9 @@ final class Effects {
         return bytesMax;
     }
 
-    /// Whether one more effect fits into the entry.
-    boolean hasRoomFor(Effect effect) {
-        return bytes + EntryCodec.bytesMax(effect) <= bytesMax;
+    /// Whether more effects fit into the entry.
+    boolean haveRoomFor(List<Effect> more) {
+        return bytes + more.stream().mapToLong(EntryCodec::bytesMax).sum() <= bytesMax;
     }
 
     /// Returns how many effects on keys there are. This is also the place of the next one.

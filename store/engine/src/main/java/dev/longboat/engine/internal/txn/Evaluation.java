@@ -45,6 +45,10 @@ import org.jspecify.annotations.Nullable;
 /// Evaluates the operations of one transaction in order, so that each sees what those before it
 /// have done. It collects their effects and the answer to each. Confined to the store-journal
 /// thread.
+///
+/// An erase must not make a version current whose lease has ended, and a transaction changes a key
+/// only once. So the key is deleted by a *prelude*: a transaction of nobody, which is committed
+/// together with this one and takes the revision before it.
 final class Evaluation {
     private final ProposalView view;
     private final Author author;
@@ -54,6 +58,8 @@ final class Evaluation {
     private final Effects effects;
     private final LeaseEvaluation leases;
     private final long revokedBytesMax;
+    private final boolean hasPrelude;
+    private boolean needsPrelude;
     private boolean deferred;
 
     /// Whether a purge or an erase has removed something that a program has written.
@@ -65,11 +71,19 @@ final class Evaluation {
     /// @param author who commits the transaction
     /// @param leasesMax the most leases that the store may have
     /// @param effectBytesMax the most bytes that the transaction may take in an entry
-    Evaluation(ProposalView view, Author author, LeaseRights rights, int leasesMax, long effectBytesMax) {
+    /// @param hasPrelude whether an earlier evaluation has found that it [#needsPrelude]
+    Evaluation(
+            ProposalView view,
+            Author author,
+            LeaseRights rights,
+            int leasesMax,
+            long effectBytesMax,
+            boolean hasPrelude) {
+        this.hasPrelude = hasPrelude;
         this.view = view;
         this.author = author;
         this.revokedBytesMax = effectBytesMax / 2;
-        this.revision = view.inFlight().revision() + 1;
+        this.revision = view.inFlight().revision() + (hasPrelude ? 2 : 1);
         this.effects = new Effects(EntryCodec.headBytesMax(author), effectBytesMax, view.budget());
         this.leases = new LeaseEvaluation(view, effects, author, rights, revision, leasesMax);
     }
@@ -103,6 +117,15 @@ final class Evaluation {
     /// applied.
     boolean isDeferred() {
         return deferred;
+    }
+
+    /// Whether the transaction was given up, and must be evaluated again with a prelude.
+    boolean needsPrelude() {
+        return needsPrelude;
+    }
+
+    boolean hasPrelude() {
+        return hasPrelude;
     }
 
     /// Runs the steps and returns the answer to each. The list is incomplete if the transaction
@@ -377,14 +400,35 @@ final class Evaluation {
         boolean hides = erase.revision() <= view.reach().of(key.stored()).horizon()
                 || (left.isEmpty() && view.reach().limitsVersions());
         long from = hides ? 1 : erase.revision();
-        Moment last = without.get().last();
-        remove(key, new KeyState(live, last), new Change.Removal(momentOfRemoval(last), from, erase.revision()), left);
-        site().erased(key, erase.revision(), hides);
+        KeyState before = new KeyState(live, without.get().last());
         if (left.isPresent() && live.isPresent() && live.get().version().revision() == erase.revision()) {
-            leases.revive(left.get().version(), live.get().version());
+            KeyVersion uncovered = left.get().version();
+            if (view.inFlight().touches(uncovered.lease())) {
+                deferred = true;
+                return OperationResult.Removed.NOTHING;
+            } else if (!leases.revive(uncovered)) {
+                if (!hasPrelude) {
+                    deferred = needsPrelude = true;
+                    return OperationResult.Removed.NOTHING;
+                }
+                before = deleteInPrelude(key, before);
+                left = Optional.empty();
+            }
         }
+        remove(key, before, new Change.Removal(momentOfRemoval(before.last()), from, erase.revision()), left);
+        site().erased(key, erase.revision(), hides);
         left.ifPresent(again -> leases.attachAgain(again.version()));
         return new OperationResult.Removed(live.stream().toList(), 1);
+    }
+
+    private KeyState deleteInPrelude(Key key, KeyState before) {
+        Moment last = before.last();
+        long stamp = Math.max(view.inFlight().commitTime(), last.stamp() + 1);
+        Moment at = new Moment(
+                revision - 1, effects.prelude().size(), last.ordinal(), stamp, last.revision(), last.removalRevision());
+        effects.addToPrelude(Effect.of(key, new Change.Delete(ranked(key, at)), -1));
+        before.live().ifPresent(old -> leases.replaced(old.version()));
+        return new KeyState(Optional.empty(), at);
     }
 
     /// Returns whether the transaction must wait because a key of the range or a new horizon is in

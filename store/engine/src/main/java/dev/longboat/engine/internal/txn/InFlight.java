@@ -8,8 +8,10 @@ import dev.longboat.engine.internal.read.SiteKeyHistory;
 import dev.longboat.engine.internal.read.SiteKeys;
 import dev.longboat.engine.internal.shared.Features;
 import dev.longboat.rows.Author;
+import dev.longboat.rows.DeadlineRows;
 import dev.longboat.rows.Effect;
 import dev.longboat.rows.EntryCodec;
+import dev.longboat.rows.Moment;
 import dev.longboat.rows.Stored;
 import dev.longboat.rows.Transacted;
 import dev.longboat.rows.UpdateTags;
@@ -40,6 +42,8 @@ public final class InFlight implements AutoCloseable {
     private final long index;
     private final long uptimeMillis;
     private final long slackMillis;
+    private final DeadlineRows.Reading time;
+    private final boolean hasRealDeadlines;
     private final KeyStates states = new KeyStates();
     private final List<Transacted> transactions = new ArrayList<>();
     private final List<SegmentPins.Range> pins = new ArrayList<>();
@@ -62,6 +66,9 @@ public final class InFlight implements AutoCloseable {
     /// The leases that the transactions grant to end with their last key.
     private final Set<Lease> implicit = new HashSet<>();
 
+    /// The deadlines of the expiring leases that are granted or renewed, by the id of the lease.
+    private final Map<Long, Long> deadlines = new HashMap<>();
+
     /// The implicit leases that keys leave, and of which it is still open whether they hold others.
     private final List<Lease> mayBeEmpty = new ArrayList<>();
 
@@ -74,7 +81,10 @@ public final class InFlight implements AutoCloseable {
     private long horizon;
 
     /// @param index the index that the entry will have
-    public InFlight(long baseRevision, long commitTime, long index, Uptime uptime) {
+    /// @param hasRealDeadlines whether the entry may need [Features#REAL_DEADLINES]
+    public InFlight(long baseRevision, long commitTime, long index, Uptime uptime, boolean hasRealDeadlines) {
+        this.time = uptime.real().read();
+        this.hasRealDeadlines = hasRealDeadlines;
         this.baseRevision = baseRevision;
         this.commitTime = commitTime;
         this.index = index;
@@ -90,6 +100,26 @@ public final class InFlight implements AutoCloseable {
     /// The [Uptime] of the entry.
     long uptimeMillis() {
         return uptimeMillis;
+    }
+
+    /// The `RealTime` of the entry.
+    long realMillis() {
+        return time.realMillis();
+    }
+
+    /// Returns the effect that stores both times.
+    Effect times(Moment at) {
+        return DeadlineRows.uptime(uptimeMillis, hasRealDeadlines ? time : DeadlineRows.Reading.NONE, index, at);
+    }
+
+    /// Whether the lease of a put gets a deadline in real time.
+    boolean hasRealDeadlines() {
+        return hasRealDeadlines;
+    }
+
+    /// The deadlines of the expiring leases that are granted or renewed, by the id of the lease.
+    Map<Long, Long> deadlines() {
+        return deadlines;
     }
 
     /// How much later than necessary the deadline of a renewed lease is.
@@ -165,6 +195,7 @@ public final class InFlight implements AutoCloseable {
     /// Notes that an effect which belongs to no transaction ends a lease.
     void end(long lease) {
         leases.put(lease, Optional.empty());
+        deadlines.remove(lease);
         leasesAdded--;
     }
 
@@ -232,6 +263,9 @@ public final class InFlight implements AutoCloseable {
 
     /// Adds an evaluated transaction that changes something.
     void add(Evaluation evaluation) {
+        if (evaluation.hasPrelude()) {
+            transactions.add(new Transacted(Author.NOBODY, evaluation.effects().prelude()));
+        }
         transactions.add(
                 new Transacted(evaluation.author(), evaluation.effects().all()));
         if (evaluation.author().isNew()) {
@@ -255,6 +289,11 @@ public final class InFlight implements AutoCloseable {
 
     private void add(LeaseEvaluation done) {
         leases.putAll(done.changed());
+        done.changed().keySet().forEach(deadlines::remove);
+        if (!done.deadlines().isEmpty()) {
+            deadlines.putAll(done.deadlines());
+            features = features.union(Features.REAL_DEADLINES);
+        }
         leasesAdded += done.added();
         done.attached()
                 .forEach((lease, keys) ->

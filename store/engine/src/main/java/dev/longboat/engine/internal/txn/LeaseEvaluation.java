@@ -12,7 +12,10 @@ import dev.longboat.api.internal.LeaseRights;
 import dev.longboat.engine.internal.lsm.Leases;
 import dev.longboat.rows.Author;
 import dev.longboat.rows.DeadlineRows;
+import dev.longboat.rows.Effect;
+import dev.longboat.rows.FormerLease;
 import dev.longboat.rows.LeaseRows;
+import dev.longboat.rows.LeaseRows.Kind;
 import dev.longboat.rows.Moment;
 import java.io.IOException;
 import java.time.Duration;
@@ -30,7 +33,7 @@ import java.util.Set;
 ///
 /// A lease is *implicit* if a put has granted it for the time to live of its key. It ends in the
 /// transaction that takes its last key away, so a key can be written again and again without
-/// leaving leases behind.
+/// leaving leases behind. Its deadline is in real time, unless a node of an earlier release is there.
 final class LeaseEvaluation {
     /// The most keys that a transaction looks at to find out which leases it has emptied. The rest
     /// is left to `EmptyLeases`, so that no transaction is refused for this.
@@ -55,6 +58,9 @@ final class LeaseEvaluation {
     private final Map<Long, List<Key>> attached = new HashMap<>();
 
     private final List<Lease> implicit = new ArrayList<>(0);
+
+    /// The deadlines of the expiring leases that the transaction has granted, by id.
+    private final Map<Long, Long> deadlines = new HashMap<>();
 
     /// The implicit leases that keys have left. After [#finish], only those of which it is still
     /// open whether they hold others.
@@ -109,6 +115,11 @@ final class LeaseEvaluation {
         return left;
     }
 
+    /// The deadlines of the expiring leases that the transaction has granted, by id.
+    Map<Long, Long> deadlines() {
+        return deadlines;
+    }
+
     /// Whether the effects include the `Uptime`.
     boolean storesUptime() {
         return storesUptime;
@@ -116,15 +127,15 @@ final class LeaseEvaluation {
 
     /// Grants a lease that stays until it is revoked or its time is up.
     Lease grant(long id, long ttlMillis) {
-        return grant(id, ttlMillis, false);
+        return grant(id, ttlMillis, Kind.GRANTED);
     }
 
     /// Grants the lease for the time to live of a key. It is implicit: it ends with its last key.
     void grantForKey(long id, long ttlMillis) {
-        grant(id, ttlMillis, true);
+        grant(id, ttlMillis, view.inFlight().hasRealDeadlines() ? Kind.EXPIRING : Kind.IMPLICIT);
     }
 
-    private Lease grant(long id, long ttlMillis, boolean isImplicit) {
+    private Lease grant(long id, long ttlMillis, Kind kind) {
         checkUnchanged(id);
         if (view.lease(id).isPresent()) {
             throw new InvalidRequestException(
@@ -132,27 +143,31 @@ final class LeaseEvaluation {
         }
         hasGranted = true;
         Lease lease = new Lease(id, Duration.ofMillis(ttlMillis), at.revision(), author.name());
-        add(lease, isImplicit);
+        InFlight inFlight = view.inFlight();
+        add(lease, kind, (kind == Kind.EXPIRING ? inFlight.realMillis() : inFlight.uptimeMillis()) + ttlMillis);
         return lease;
     }
 
-    private void add(Lease lease, boolean isImplicit) {
+    private void add(Lease lease, Kind kind, long deadline) {
         changed.put(lease.id(), Optional.of(lease));
         added++;
-        effects.add(LeaseRows.granted(lease, isImplicit, at));
-        if (isImplicit) {
+        effects.add(LeaseRows.granted(lease, kind, at));
+        if (kind != Kind.GRANTED) {
             implicit.add(lease);
         }
-        if (Leases.isLong(lease)) {
-            storeDeadline(lease, view.inFlight().uptimeMillis());
+        if (kind == Kind.EXPIRING) {
+            deadlines.put(lease.id(), deadline);
+        }
+        if (kind == Kind.EXPIRING || Leases.isLong(lease)) {
+            storeDeadline(lease, deadline);
         }
     }
 
-    private void storeDeadline(Lease lease, long uptimeMillis) {
+    private void storeDeadline(Lease lease, long deadline) {
         InFlight inFlight = view.inFlight();
-        effects.add(DeadlineRows.deadline(lease.id(), uptimeMillis + lease.ttl().toMillis(), inFlight.index(), at));
+        effects.add(DeadlineRows.deadline(lease.id(), deadline, inFlight.index(), at));
         if (!storesUptime && !inFlight.storesUptime()) {
-            effects.add(DeadlineRows.uptime(uptimeMillis, inFlight.index(), at));
+            effects.add(inFlight.times(at));
             storesUptime = true;
         }
     }
@@ -189,16 +204,24 @@ final class LeaseEvaluation {
         attach(holding(version), version.key());
     }
 
-    /// Grants an implicit lease once more when an erase brings back a version whose lease ended as
-    /// the key left it. Otherwise the key would stay for ever. If the lease's time to live is not
-    /// known any more, that of the erased version stands in for it.
-    void revive(KeyVersion version, KeyVersion erased) throws IOException {
+    /// Makes sure that a version which becomes current again ends when it would have. If its lease
+    /// ended as the key left it, that is granted once more, with its old deadline. Nothing in
+    /// flight may touch the lease.
+    ///
+    /// @return false if the lease has ended for good, so that the version must not be current
+    boolean revive(KeyVersion version) throws IOException {
         long id = version.lease();
-        if (id != 0 && !changed.containsKey(id) && view.lease(id).isEmpty()) {
-            view.formerTtl(version)
-                    .or(() -> implicitLeaseOf(erased).map(Lease::ttl))
-                    .ifPresent(ttl -> add(new Lease(id, ttl, version.revision(), author.name()), true));
+        if (id == 0 || holding(version) != 0) {
+            return true;
         }
+        Optional<FormerLease> former =
+                changed.containsKey(id) || view.lease(id).isPresent() ? Optional.empty() : view.formerLease(version);
+        former.ifPresent(found -> {
+            effects.add(found.withdrawn(at));
+            Lease lease = new Lease(id, found.lease().ttl(), found.lease().revision(), author.name());
+            add(lease, Kind.EXPIRING, found.deadlineMillis());
+        });
+        return former.isPresent();
     }
 
     /// Notes that a version may no longer be the newest of its key.
@@ -239,12 +262,15 @@ final class LeaseEvaluation {
         if (revoked.contains(lease.id()) || attached.containsKey(lease.id())) {
             return true;
         }
-        if (!effects.hasRoomFor(LeaseRows.ended(lease.id(), at))) {
+        Optional<Effect> former = view.leaving(lease).map(it -> it.stored(at));
+        Effect ended = LeaseRows.ended(lease.id(), at);
+        if (!effects.haveRoomFor(former.map(it -> List.of(it, ended)).orElse(List.of(ended)))) {
             return false;
         }
         if (view.holdsAny(lease, key -> mayHold(lease, key, own))) {
             return looksLeft >= 0;
         }
+        former.ifPresent(effects::add);
         end(lease.id());
         return true;
     }

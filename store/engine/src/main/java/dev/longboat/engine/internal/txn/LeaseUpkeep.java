@@ -24,7 +24,7 @@ public final class LeaseUpkeep {
         /// Stores the `Uptime`.
         record SaveUptime() implements Task {}
 
-        /// Stores the deadline of a long lease that has been renewed.
+        /// Stores the deadline of a long or an expiring lease that has been renewed.
         record SaveRenewal(Lease lease) implements Task {}
 
         /// Ends a lease that was made for a key's time to live, if it holds no key.
@@ -75,13 +75,18 @@ public final class LeaseUpkeep {
     }
 
     private void saveUptime() {
-        inFlight.addOwn(DeadlineRows.uptime(inFlight.uptimeMillis(), inFlight.index(), at));
+        inFlight.addOwn(inFlight.times(at));
     }
 
-    /// The deadline is later than it must be, so that the next renewals need no write.
+    /// A deadline in real time is exact. Any other is later than it must be, so that the next
+    /// renewals need no write.
     private void saveRenewal(Lease lease) {
         if (exists(lease)) {
             long deadline = inFlight.uptimeMillis() + lease.ttl().toMillis() + inFlight.slackMillis();
+            if (view.expires(lease.id())) {
+                deadline = inFlight.realMillis() + lease.ttl().toMillis();
+                inFlight.deadlines().put(lease.id(), deadline);
+            }
             inFlight.addOwn(DeadlineRows.deadline(lease.id(), deadline, inFlight.index(), at));
             saveUptime();
         }
@@ -95,6 +100,7 @@ public final class LeaseUpkeep {
         try {
             HeldKeys held = view.heldKeys(lease, 1, Long.MAX_VALUE);
             if (held.keys().isEmpty() && !held.more()) {
+                view.leaving(lease).ifPresent(former -> inFlight.addOwn(former.stored(at)));
                 end(lease.id());
             }
             return !held.keys().isEmpty() || !held.more();

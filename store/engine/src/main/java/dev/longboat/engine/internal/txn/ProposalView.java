@@ -28,6 +28,7 @@ import dev.longboat.engine.internal.shared.Features;
 import dev.longboat.manifest.Past;
 import dev.longboat.rows.Author;
 import dev.longboat.rows.Change;
+import dev.longboat.rows.FormerLease;
 import dev.longboat.rows.LeaseRows;
 import dev.longboat.rows.Moment;
 import dev.longboat.rows.RangeSet;
@@ -36,13 +37,13 @@ import dev.longboat.rows.RowSource;
 import dev.longboat.rows.VersionReader;
 import dev.longboat.table.Interest;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -229,13 +230,34 @@ public final class ProposalView {
         return inFlight.leases().containsKey(lease.id()) ? inFlight.isImplicit(lease) : leases.isImplicit(lease.id());
     }
 
-    /// Returns the time to live of the implicit lease that a version was put on, which has ended.
-    /// The result is empty for any other lease, and once a merge has left out the lease's row.
-    Optional<Duration> formerTtl(KeyVersion version) throws IOException {
+    /// Returns the deadline of an expiring lease that exists after what is in flight. It is empty
+    /// for any other lease, and if damage hides it.
+    OptionalLong deadline(long id) {
+        Long flying = inFlight.deadlines().get(id);
+        if (flying != null) {
+            return OptionalLong.of(flying);
+        }
+        return expires(id) ? leases.deadlineMillis(id) : OptionalLong.empty();
+    }
+
+    /// Whether a lease that exists after what is in flight has a deadline in real time.
+    boolean expires(long id) {
+        return inFlight.leases().containsKey(id) ? inFlight.deadlines().containsKey(id) : leases.expires(id);
+    }
+
+    /// Returns what is to be remembered of a lease that ends with its last key; empty if it has no
+    /// deadline ahead.
+    Optional<FormerLease> leaving(Lease lease) {
+        long deadline = deadline(lease.id()).orElse(0);
+        return deadline > inFlight.realMillis() ? Optional.of(new FormerLease(lease, deadline)) : Optional.empty();
+    }
+
+    /// Returns the former lease of a version, if its deadline is known and lies ahead. Nothing in
+    /// flight may touch that lease.
+    Optional<FormerLease> formerLease(KeyVersion version) throws IOException {
         try {
-            return UnreadableException.unlessDamaged(() -> LeaseRows.find(set, version.lease(), version.revision()))
-                    .filter(LeaseRows::isImplicit)
-                    .map(row -> Duration.ofMillis(row.lease()));
+            return UnreadableException.unlessDamaged(() -> FormerLease.of(version, set))
+                    .filter(former -> former.deadlineMillis() > inFlight.realMillis());
         } catch (UnreadableException _) {
             return Optional.empty();
         }

@@ -23,8 +23,10 @@ import dev.longboat.engine.internal.read.SiteKeys;
 import dev.longboat.engine.internal.shared.PurgeMark;
 import dev.longboat.engine.internal.space.JobStep;
 import dev.longboat.engine.internal.space.SpaceGuard;
+import dev.longboat.rows.Author;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.Effect;
+import dev.longboat.rows.FormerLease;
 import dev.longboat.rows.StoredKeys;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -122,9 +124,13 @@ public final class Proposer {
         if (corrected.isPresent() && !inFlight.isEmpty()) {
             return new Outcome.Deferred(); // Those in flight have been stamped with the wrong time.
         }
-        Evaluation evaluation = new Evaluation(
-                view, view.author(transaction.author()), transaction.leaseRights(), leasesMax, effectBytesMax);
-        List<OperationResult> results = evaluation.run(chosen.operations(), !PurgeMark.isOmittedFrom(transaction));
+        boolean marksPurges = !PurgeMark.isOmittedFrom(transaction);
+        Evaluation evaluation = begin(transaction, false);
+        List<OperationResult> results = evaluation.run(chosen.operations(), marksPurges);
+        if (evaluation.needsPrelude()) {
+            evaluation = begin(transaction, true);
+            results = evaluation.run(chosen.operations(), marksPurges);
+        }
         Effects effects = evaluation.effects();
         if (evaluation.isDeferred()) {
             return new Outcome.Deferred();
@@ -143,6 +149,11 @@ public final class Proposer {
         }
         Commit commit = new Commit(inFlight.revision(), !effects.isEmpty(), chosen.held(), answered);
         return new Outcome.Evaluated(commit, view.budget().needed());
+    }
+
+    private Evaluation begin(Transaction transaction, boolean hasPrelude) {
+        Author author = view.author(transaction.author());
+        return new Evaluation(view, author, transaction.leaseRights(), leasesMax, effectBytesMax, hasPrelude);
     }
 
     /// Whether a task of upkeep must wait for the next entry.
@@ -220,7 +231,8 @@ public final class Proposer {
         if (effects.stream()
                 .anyMatch(effect -> effect.change() instanceof Change.Put
                         && !(isUrgent && isNote(effect))
-                        && !isSettlement(effect))) {
+                        && !isSettlement(effect)
+                        && !FormerLease.isKey(effect.storedKey()))) {
             refusal = space.admit(() -> JobStep.of(effects), bytes);
         } else if (isUrgent) {
             refusal = space.refusalOfRemovals(entryBytes);

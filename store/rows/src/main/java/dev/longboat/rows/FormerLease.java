@@ -1,0 +1,76 @@
+package dev.longboat.rows;
+
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.Lease;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/// An [expiring][LeaseRows.Kind#EXPIRING] lease that has ended before its time, because its last
+/// key was overwritten or deleted. A version that becomes current again finds its deadline here.
+/// These rows lie apart from those of leases, so that no start reads them. Immutable.
+///
+/// ```
+/// key      keyspace 0 · 'x' · id u64, big-endian
+/// payload  a put's, its create revision that of the grant, its `version` the deadline, its `lease`
+///          the time to live, its value empty; a delete's when the lease has come back
+/// ```
+///
+/// @param deadlineMillis in the store's real time; see [DeadlineRows]
+public record FormerLease(Lease lease, long deadlineMillis) {
+    private static final byte KIND = 'x';
+    private static final int KEY_BYTES = 2 + Long.BYTES;
+
+    /// How long a row stays in a store that keeps a number of versions, and so has no horizon.
+    private static final long KEPT_MILLIS = TimeUnit.DAYS.toMillis(1);
+
+    /// Returns the former lease of a version; empty if that was revoked, has expired or is
+    /// forgotten.
+    public static Optional<FormerLease> of(KeyVersion version, RowSource set) throws IOException {
+        return set.find(key(version.lease()), Long.MAX_VALUE).orElse(null) instanceof Change.Put row
+                        && row.createRevision() <= version.revision()
+                        && version.revision() <= row.at().revision()
+                ? Optional.of(new FormerLease(
+                        new Lease(version.lease(), Duration.ofMillis(row.lease()), row.createRevision()),
+                        row.version()))
+                : Optional.empty();
+    }
+
+    /// Returns the effect that stores this.
+    public Effect stored(Moment at) {
+        Stored empty = new Stored.Inline(new byte[0]);
+        return new Effect(
+                key(lease.id()),
+                new Change.Put(at, lease.revision(), deadlineMillis, lease.ttl().toMillis(), empty),
+                0);
+    }
+
+    /// Returns the effect that withdraws this, because the lease exists again.
+    public Effect withdrawn(Moment at) {
+        return new Effect(key(lease.id()), new Change.Delete(at), 0);
+    }
+
+    /// Whether this is the stored key of such a row.
+    public static boolean isKey(byte[] storedKey) {
+        return storedKey.length == KEY_BYTES && storedKey[0] == StoredKeys.SYSTEM && storedKey[1] == KIND;
+    }
+
+    /// Whether a version may still come back that needs a row.
+    public static boolean isNeeded(Change row, Reach reach, long realMillis, long lastCommitTime) {
+        return row instanceof Change.Put put
+                && put.version() > realMillis
+                && row.at().revision() >= reach.horizon()
+                && reach.versionsMax() > 1
+                && (!reach.limitsVersions() || row.at().stamp() > lastCommitTime - KEPT_MILLIS);
+    }
+
+    private static byte[] key(long lease) {
+        return ByteBuffer.allocate(KEY_BYTES)
+                .put(StoredKeys.SYSTEM)
+                .put(KIND)
+                .putLong(lease)
+                .array();
+    }
+}
