@@ -509,8 +509,8 @@ record_retention() {
     await has_forgotten session/a $((revisions[1] - 1))
     fill | run
     stop
-    start data "$port" --retention-for session/=3650d --retention-for mail/=3650d
-    run <<<'set session/a third'
+    start data "$port"
+    run <<<$'retention --retention-for session/=3650d,mail/=3650d\nset session/a third'
     note_moment
     stop KILL
     pack retention data

@@ -49,7 +49,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The disk of {{ $labels.instance }} has less than 512 MiB free, or will be full within a day."
-          description: Add space, or keep less history with --retention.
+          description: Add space, or keep less history with lbclient retention.
 
       - alert: LongboatDamagedFiles
         expr: longboat_condition{condition="damage"} == 1 or on (job, instance) longboat_damaged_files > 0

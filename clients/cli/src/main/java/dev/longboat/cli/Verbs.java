@@ -34,6 +34,7 @@ import dev.longboat.cli.verbs.history.EraseVerb;
 import dev.longboat.cli.verbs.history.HistoryVerb;
 import dev.longboat.cli.verbs.history.HorizonVerb;
 import dev.longboat.cli.verbs.history.PurgeVerb;
+import dev.longboat.cli.verbs.history.RetentionVerb;
 import dev.longboat.cli.verbs.history.RevertVerb;
 import dev.longboat.cli.verbs.history.TimelineVerb;
 import dev.longboat.cli.verbs.history.TrimVerb;
@@ -126,7 +127,13 @@ public final class Verbs {
                             AuditVerb.class)),
             new VerbGroup(
                     Phrase.of("Remove history permanently"),
-                    List.of(EraseVerb.class, TrimVerb.class, PurgeVerb.class, HorizonVerb.class, VacuumVerb.class)),
+                    List.of(
+                            EraseVerb.class,
+                            TrimVerb.class,
+                            PurgeVerb.class,
+                            HorizonVerb.class,
+                            RetentionVerb.class,
+                            VacuumVerb.class)),
             new VerbGroup(
                     Phrase.of("Use this program"),
                     List.of(ShellVerb.class, CompletionVerb.class, VersionVerb.class, HelpVerb.class)));

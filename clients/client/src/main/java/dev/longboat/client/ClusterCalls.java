@@ -1,5 +1,6 @@
 package dev.longboat.client;
 
+import dev.longboat.api.Retention;
 import dev.longboat.client.internal.WriteBackCalls;
 import dev.longboat.proto.internal.AdviceGrpc;
 import dev.longboat.proto.v1.ClusterChange;
@@ -10,11 +11,15 @@ import dev.longboat.proto.v1.DescribeNodeRequest;
 import dev.longboat.proto.v1.ListConditionsRequest;
 import dev.longboat.proto.v1.ListConditionsResponse;
 import dev.longboat.proto.v1.NodeHash;
+import dev.longboat.proto.v1.RetentionOptions;
 import dev.longboat.proto.v1.RotateCaRequest;
+import dev.longboat.proto.v1.SettingsGrpc;
 import dev.longboat.proto.v1.VacuumRequest;
 import io.grpc.MethodDescriptor;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -129,6 +134,36 @@ public final class ClusterCalls {
     /// Hands the lead over to this voter.
     public ClusterChanged transfer(String node) {
         return change(ClusterChange.newBuilder().setTransfer(node));
+    }
+
+    /// Returns what the store keeps of its past, as the values of the server's options `retention`,
+    /// `retention-for`, `etcd-history` and `deleted-keys`. It needs the right to read all keys.
+    public Map<String, String> retention() {
+        return configureRetention(Map.of());
+    }
+
+    /// Changes the retention of the store. What a shorter one forgets is gone for good. It needs
+    /// the right `ADMIN` on all keys.
+    ///
+    /// @param retention its age is whole seconds
+    public void configureRetention(Retention retention) {
+        String text = switch (retention) {
+            case Retention.All unused -> "all";
+            case Retention.Versions(int count) -> "newest-" + count;
+            case Retention.Age(Duration age) when age.toNanosPart() == 0 -> age.toSeconds() + "s";
+            case Retention.Age(Duration age) -> throw new IllegalArgumentException(age + " is not whole seconds");
+        };
+        configureRetention(Map.of("retention", text));
+    }
+
+    /// Like [#configureRetention(Retention)], for any of the values of [#retention()], such as
+    /// `Map.of("retention-for", "session/=1h")`. Returns all values afterwards.
+    public Map<String, String> configureRetention(Map<String, String> values) {
+        return calls.run(new UnaryCall<>(
+                SettingsGrpc.getRetentionMethod(),
+                values.isEmpty() ? Effect.READ : Effect.WRITE,
+                RetentionOptions.newBuilder().putAllValues(values).build(),
+                RetentionOptions::getValuesMap));
     }
 
     /// Has every node write its files anew, without the values that have been purged, erased or

@@ -3,6 +3,7 @@ package dev.longboat.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.longboat.client.LongboatClient;
 import dev.longboat.engine.Store;
 import dev.longboat.proto.v1.ReportedCondition;
 import dev.longboat.server.config.Setting;
@@ -73,6 +74,7 @@ final class ClusterOptionsTest {
         restart("n1", LONG);
         patiently().until(() -> kept("n1").equals(KEEPS_MUCH));
 
+        restart("n3", Map.of());
         restart("n3", SHORT);
         assertOnlyWarns("n3");
 
@@ -85,7 +87,15 @@ final class ClusterOptionsTest {
         restartWithout("n2", "OPTIONS", SHORT);
         assertOnlyWarns("n2");
 
-        restartWithout("n1", "OPTIONS", SHORT); // The upgrade has brought these options to all nodes.
+        restartWithout("n1", "OPTIONS", SHORT); // All nodes have these options now.
+        assertOnlyWarns("n1");
+
+        try (LongboatClient client =
+                LongboatClient.connect(node("n3").server().listening().names().getFirst())) {
+            Map<String, String> order = new HashMap<>();
+            SHORT.forEach((option, value) -> order.put(option.key(), value));
+            assertThat(client.cluster().configureRetention(order)).isEqualTo(order);
+        }
         patiently()
                 .until(() -> kept("n2").equals(KEEPS_LITTLE) && warnings("n2").isEmpty());
     }

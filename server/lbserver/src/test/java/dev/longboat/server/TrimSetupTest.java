@@ -2,10 +2,14 @@ package dev.longboat.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.longboat.api.Retention;
 import dev.longboat.api.RetentionRule;
 import dev.longboat.api.TrimSettings;
+import dev.longboat.client.ClusterCalls;
+import dev.longboat.client.LongboatClient;
+import dev.longboat.client.LongboatException;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.engine.internal.shared.StorePorts;
@@ -29,7 +33,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,27 +67,46 @@ final class TrimSetupTest {
     }
 
     @Test
-    @Tag("ci")
-    void rules_outliveARefusedStart_andMakeWayForTheRetentionOfAnother(@TempDir Path data) throws Exception {
+    void start_keepsTheStoredRetention_andNamesTheOrderThatShortensIt(@TempDir Path data) throws Exception {
         String usual = "LISTEN=127.0.0.1 PORT=0 HTTP_PORT=off MEMORY=32MiB BALLAST=0 DATA=" + data;
-        assertThat(rulesAfter(usual + " RETENTION_FOR=a/=1d DELETED_KEYS=drop")).isEqualTo("[a/=86400s]");
-
-        for (String retention : List.of("", " RETENTION=1h")) {
-            assertThatThrownBy(() -> rulesAfter(usual + " RETENTION_FOR=none SITE=bergen" + retention))
-                    .hasMessageContaining("cannot be a site");
+        try (RunningServer server = RunningServer.start(config(usual + " RETENTION=30d RETENTION_FOR=a/=1d"), "test")) {
+            server.store().put("a", "1");
         }
-        assertThatThrownBy(() -> rulesAfter(usual + " RETENTION=1h")).hasMessageContaining("a/=86400s");
+        ServerConfig shorter = config(usual + " RETENTION=1h RETENTION_FOR=a/=1m ETCD_HISTORY=1m DELETED_KEYS=drop");
+        Map<String, String> stored =
+                Map.of("retention", "30d", "retention-for", "a/=1d", "etcd-history", "all", "deleted-keys", "keep");
+        Map<String, String> order =
+                Map.of("retention", "1h", "retention-for", "a/=1m", "etcd-history", "1m", "deleted-keys", "drop");
 
-        assertThat(rulesAfter(usual + " RETENTION=1h RETENTION_FOR=a/=1m")).isEqualTo("[a/=60s]");
-        assertThat(rulesAfter(usual + " RETENTION=newest-1 RETENTION_FOR=none")).isEqualTo("[]");
-    }
+        try (RunningServer server = RunningServer.start(shorter, "test");
+                LongboatClient client =
+                        LongboatClient.connect(server.listening().names().getFirst())) {
+            ClusterCalls calls = client.cluster();
+            assertThat(calls.retention()).isEqualTo(stored);
+            await().untilAsserted(
+                            () -> assertThat(calls.conditions())
+                                    .filteredOn(it -> it.name().equals("options_differ"))
+                                    .hasSize(4)
+                                    .allMatch(
+                                            it -> it.nextStep()
+                                                    .contains(
+                                                            "lbclient retention 1h --retention-for a/=1m --deleted-keys drop --etcd-history 1m")));
 
-    private static String rulesAfter(String settings) throws Exception {
-        ServerConfig config = config(settings);
-        try (RunningServer server = RunningServer.start(config, "test")) {
-            assertThat(server.store().settings().retention())
-                    .isEqualTo(config.retention().orElse(Retention.all()));
-            return server.store().prefixHorizons().rules().toString();
+            for (Map<String, String> wrong : List.of(
+                    Map.of("retention", "1h", "deleted-keys", "drop"),
+                    Map.of("retention", ""),
+                    Map.of("retention", "10d", "retention-for", "=1h"),
+                    Map.of("retention", "10d", "etcd-history", "soon"),
+                    Map.of("retension", "1h"))) {
+                assertThatThrownBy(() -> calls.configureRetention(wrong)).isInstanceOf(LongboatException.class);
+                assertThat(calls.retention()).isEqualTo(stored);
+            }
+
+            assertThat(calls.configureRetention(order)).isEqualTo(order);
+            calls.configureRetention(new Retention.Age(Duration.ofMinutes(5)));
+        }
+        try (RunningServer server = RunningServer.start(config(usual), "test")) {
+            assertThat(server.store().settings().retention()).isEqualTo(new Retention.Age(Duration.ofMinutes(5)));
         }
     }
 
@@ -107,12 +129,13 @@ final class TrimSetupTest {
     }
 
     @Test
-    void storeWithHistory_forgetsNothingUntilItIsAsked() throws ConfigException {
+    void storeWithHistory_forgetsNothingUntilItIsOrdered() throws ConfigException {
         store.put("a", "1");
         store.delete("a");
+
         assertThat(start("ETCD_PORT=0")).isEqualTo(TrimSettings.defaults());
-        assertThat(start("DELETED_KEYS=drop")).isEqualTo(new TrimSettings(Optional.empty(), true));
-        assertThat(start("ETCD_HISTORY=1d")).isEqualTo(new TrimSettings(DAY, true));
+        assertThat(start("DELETED_KEYS=drop ETCD_HISTORY=1d")).isEqualTo(TrimSettings.defaults());
+        store.configureTrimming(new TrimSettings(DAY, true));
         assertThat(start("DELETED_KEYS=keep ETCD_HISTORY=as-is")).isEqualTo(new TrimSettings(DAY, false));
     }
 
@@ -141,7 +164,7 @@ final class TrimSetupTest {
     @Test
     void storeThatKeepsFewVersions_doesNotServeTheEtcdApi() {
         store.configure(store.settings().withRetention(Retention.newest()));
-        assertThatThrownBy(() -> start("ETCD_PORT=0")).hasMessageContaining("give --retention all");
+        assertThatThrownBy(() -> start("ETCD_PORT=0")).hasMessageContaining("lbclient retention all");
     }
 
     @Test

@@ -176,8 +176,13 @@ public final class Access implements Authenticator, AutoCloseable {
 
     /// Notes in the audit trail that the store was given settings, if there are users.
     public void noteSettings(String detail) {
+        noteSettings(Principal.EVERYBODY, detail);
+    }
+
+    /// Notes in the audit trail that somebody has changed settings, if there are users.
+    public void noteSettings(Principal by, String detail) {
         if (isOn()) {
-            trail.note(Principal.EVERYBODY, "settings", detail);
+            trail.note(by, "settings", detail);
         }
     }
 

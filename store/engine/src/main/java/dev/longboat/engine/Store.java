@@ -55,6 +55,7 @@ import dev.longboat.engine.internal.core.Request;
 import dev.longboat.engine.internal.core.StoreCore;
 import dev.longboat.engine.internal.core.StoreImages;
 import dev.longboat.engine.internal.shared.Caller;
+import dev.longboat.engine.internal.shared.HistorySettings;
 import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.optimistic.AbstractStore;
 import dev.longboat.optimistic.Structures;
@@ -469,6 +470,20 @@ public final class Store extends AbstractStore {
         core.beginAlone("a change of the settings");
         compressor.check(settings);
         parts.leader().perform(new Request.Configure(settings), core);
+    }
+
+    /// Returns all settings by which the store forgets.
+    ///
+    /// @hidden
+    public HistorySettings historySettings() {
+        return new HistorySettings(settings().retention(), prefixHorizons().rules(), trimSettings());
+    }
+
+    /// Changes those of the [#historySettings()] that differ.
+    ///
+    /// @hidden
+    public void configureHistory(HistorySettings wanted) {
+        StoreRules.configure(this, wanted);
     }
 
     /// Begins the upload of a large value.

@@ -149,6 +149,7 @@ final class StoreOpening implements FrameVisitor {
     private Optional<MissingCommits.ShortJournal> shortJournal = Optional.empty();
 
     private boolean hasJumped;
+    private final boolean isConverted;
 
     private StoreOpening(
             DataDirectory directory,
@@ -166,7 +167,7 @@ final class StoreOpening implements FrameVisitor {
         try {
             Disk disk = directory.disk();
             MissingCommits.checkManifest(disk);
-            upgrade(directory.identity().store(), ports, options, OlderFormat::log);
+            isConverted = upgrade(directory.identity().store(), ports, options, OlderFormat::log);
             manifest = owned(Manifest.open(disk, directory.identity().store()));
             checkKind();
             valueCache = owned(new SlabCache(ports.isInMemory() ? 0 : budget.valueCacheBytes()));
@@ -255,6 +256,9 @@ final class StoreOpening implements FrameVisitor {
                     new StoreOpening(directory, ports.apply(directory), options, compressions, replicator);
             Optional<Store> store = opening.open(withBallast);
             if (store.isPresent()) {
+                if (opening.isConverted) {
+                    store.get().core().noteConverted();
+                }
                 return WishedSettings.grant(store.get(), options);
             }
             withBallast = withBallast && opening.hasJumped;
@@ -574,9 +578,9 @@ final class StoreOpening implements FrameVisitor {
 
     /// Upgrades the store on the disk of the ports, if it has an older format. The caller holds its
     /// lock.
-    static void upgrade(UUID store, StorePorts ports, StoreOptions options, Consumer<String> progress)
+    static boolean upgrade(UUID store, StorePorts ports, StoreOptions options, Consumer<String> progress)
             throws IOException {
-        Upgrade.runIfNeeded(
+        return Upgrade.runIfNeeded(
                 ports.disk(),
                 store,
                 new Upgrade.Options(options.journal(), options.tables(), ports.clock(), ports.randomness(), progress));

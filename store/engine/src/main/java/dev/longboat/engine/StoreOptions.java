@@ -19,8 +19,9 @@ import java.util.function.Function;
 ///
 /// Most options belong to the process that opens the store. Some are wishes for settings that the
 /// store keeps itself: [Builder#retention], [Builder#retentionFor], [Builder#dropsDeletedKeys],
-/// [Builder#leasesMax] and [Builder#compression]. Without a wish, a setting stays as it is.
-/// Immutable.
+/// [Builder#leasesMax] and [Builder#compression]. Without a wish, a setting stays as it is. A wish
+/// by which the store would forget more counts only for a new store. Any other store keeps its
+/// setting, and logs the call that changes it. Immutable.
 ///
 /// ```java
 /// StoreOptions options = StoreOptions.builder()
@@ -400,8 +401,8 @@ public final class StoreOptions {
             return this;
         }
 
-        /// How much of the past the store keeps from now on. A new store keeps everything. What an
-        /// earlier retention gave up does not come back.
+        /// How much of the past the store keeps; by default everything. Only [Store#configure]
+        /// shortens the retention of an existing store.
         public Builder retention(Retention policy) {
             return wish(settings -> settings.withRetention(policy));
         }
@@ -414,15 +415,16 @@ public final class StoreOptions {
             return retentionRules(all);
         }
 
-        /// The rules that the store has from now on, as by [Store#configureRetentionRules]. An
-        /// empty list removes all.
+        /// The rules that the store has; an empty list removes all. Only
+        /// [Store#configureRetentionRules] adds or shortens a rule of an existing store.
         public Builder retentionRules(List<RetentionRule> all) {
             rules = Optional.of(List.copyOf(all));
             return this;
         }
 
-        /// Whether the store drops deleted keys at their horizon from now on; see
-        /// [TrimSettings#dropsDeletedKeys]. A new store does not.
+        /// Whether the store drops deleted keys at their horizon; see
+        /// [TrimSettings#dropsDeletedKeys]. Only [Store#configureTrimming] makes an existing store
+        /// begin with that.
         public Builder dropsDeletedKeys(boolean drops) {
             dropsDeletedKeys = Optional.of(drops);
             return this;

@@ -3,17 +3,53 @@ package dev.longboat.engine;
 import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.Key;
 import dev.longboat.api.RetentionRule;
+import dev.longboat.engine.internal.base.Failures;
 import dev.longboat.engine.internal.commit.TrimChange;
+import dev.longboat.engine.internal.lsm.AppliedState;
+import dev.longboat.engine.internal.shared.HistorySettings;
+import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// The calls of a [Store] that concern its rules for prefixes. Holds no state.
+/// The calls of a [Store] that concern its retention and its rules for prefixes. Holds no state.
 final class StoreRules {
     private static final System.Logger LOGGER = System.getLogger("dev.longboat.engine");
 
     private StoreRules() {}
+
+    /// Does what [Store#configureHistory] says. Each step leaves settings that go together, and a
+    /// refusal comes before the first change.
+    static void configure(Store store, HistorySettings wanted) {
+        AppliedState state = store.parts.state();
+        HistorySettings present = store.historySettings();
+        boolean changesTrim = !wanted.trim().equals(present.trim());
+        boolean changesRules = !wanted.rules().equals(present.rules());
+        try {
+            if (changesTrim) {
+                var _ = new TrimChange.Configure(wanted.trim()).after(state);
+            }
+            if (changesRules) {
+                var _ = new TrimChange.Rules(wanted.rules()).after(state, wanted.retention());
+            }
+        } catch (IOException e) {
+            throw Failures.ofRead(e);
+        }
+        boolean rulesGoFirst = TrimChange.refusalOf(wanted.retention(), state).isPresent();
+        if (changesRules && rulesGoFirst) {
+            configure(store, wanted.rules());
+        }
+        if (!wanted.retention().equals(present.retention())) {
+            store.configure(store.settings().withRetention(wanted.retention()));
+        }
+        if (changesTrim) {
+            store.configureTrimming(wanted.trim());
+        }
+        if (changesRules && !rulesGoFirst) {
+            configure(store, wanted.rules());
+        }
+    }
 
     /// Does what [Store#configureRetentionRules] says.
     static void configure(Store store, List<RetentionRule> rules) {
@@ -25,11 +61,11 @@ final class StoreRules {
                     Level.WARNING,
                     "the names of deleted keys stay for ever, also under "
                             + rules.stream().map(RetentionRule::prefix).toList()
-                            + ": to free their space, set --deleted-keys drop, or dropsDeletedKeys in Java");
+                            + ": to free their space, run lbclient retention --deleted-keys drop, or call configureTrimming in Java");
         }
     }
 
-    /// Returns what may be a mistake in a change of the rules, such as an old file at one node.
+    /// Returns what may be a mistake in a change of the rules.
     static List<String> warnings(List<RetentionRule> before, List<RetentionRule> rules) {
         List<String> warnings = new ArrayList<>();
         for (RetentionRule old : before) {

@@ -19,6 +19,7 @@ import dev.longboat.engine.internal.commit.RevertAttempt;
 import dev.longboat.engine.internal.commit.TrimChange;
 import dev.longboat.engine.internal.core.SiteEpochs;
 import dev.longboat.engine.internal.shared.Caller;
+import dev.longboat.engine.internal.shared.HistorySettings;
 import dev.longboat.engine.internal.shared.RuleWait;
 import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.engine.internal.site.SiteStore;
@@ -195,9 +196,10 @@ final class PrefixRetentionTest {
         Retention hour = new Retention.Age(Duration.ofHours(1));
         reopen(tiny().retentionFor("tmp/", Duration.ofDays(1)));
 
-        assertThatThrownBy(() -> reopen(tiny().retention(hour))).hasMessageContaining("tmp/=86400s");
+        assertThatThrownBy(() -> store.configure(store.settings().withRetention(hour)))
+                .hasMessageContaining("tmp/=86400s");
 
-        reopen(tiny().retention(hour).retentionFor("tmp/", MINUTE));
+        store.configureHistory(new HistorySettings(hour, List.of(RULE), store.trimSettings()));
         assertThat(store.settings().retention()).isEqualTo(hour);
         reopen(tiny().retention(Retention.all()).retentionFor("tmp/", Duration.ofDays(1)));
         assertThat(store.prefixHorizons().rules()).containsExactly(RetentionRule.of("tmp/", Duration.ofDays(1)));
@@ -213,13 +215,15 @@ final class PrefixRetentionTest {
         store.flush();
         long journalBytes = store.statistics().journalBytes();
 
-        reopen(tiny().retentionFor("tmp/", MINUTE));
+        store.configureRetentionRules(List.of(RULE));
+        reopen(tiny());
         store.put("config", "1");
         pass(90);
         assertThat(store.statistics().journalBytes()).isLessThan(journalBytes / 3);
         assertThat(rowsIn(RULE.keys())).isEqualTo(101);
 
-        reopen(tiny().dropsDeletedKeys(true));
+        reopen(tiny());
+        store.configureTrimming(store.trimSettings().withDropsDeletedKeys(true));
         pass(20);
         assertThat(rowsIn(RULE.keys())).isEqualTo(1);
         assertThat(store.get("tmp/live")).isPresent();
@@ -294,18 +298,18 @@ final class PrefixRetentionTest {
                 .hasMessageContaining("overlap");
         assertThatThrownBy(() -> store.trimTo(RULE.prefix(), 1)).hasMessageContaining("no rule");
         reopen(tiny().retention(Retention.newest()));
-        assertThatThrownBy(
-                        () -> reopen(tiny().leasesMax(1).dropsDeletedKeys(true).retentionFor("tmp/", MINUTE)))
+        assertThatThrownBy(() -> store.configureHistory(new HistorySettings(
+                        Retention.newest(), List.of(RULE), store.trimSettings().withDropsDeletedKeys(true))))
                 .hasMessageContaining("newest-1");
         reopen(tiny().retentionRules(List.of()));
-        assertThat(store.settings().leasesMax()).isGreaterThan(1);
         assertThat(store.parts.manifest().state().features()).isZero();
 
         reopen(tiny().retention(Retention.all()).retentionFor("tmp/", MINUTE));
         assertThat(store.parts.manifest().state().features()).isEqualTo(ManifestState.TRIM_STATE | 0x40000);
         assertThatThrownBy(() -> SiteEpochs.checkMayBeSite(store.core())).hasMessageContaining("cannot be a site");
-        assertThatThrownBy(() -> reopen(tiny().retention(Retention.newest()))).hasMessageContaining("tmp/=60s");
-        reopen(tiny().retention(Retention.newest()).retentionRules(List.of()));
+        assertThatThrownBy(() -> store.configure(store.settings().withRetention(Retention.newest())))
+                .hasMessageContaining("tmp/=60s");
+        store.configureHistory(new HistorySettings(Retention.newest(), List.of(), store.trimSettings()));
         assertThat(store.settings().retention()).isEqualTo(Retention.newest());
     }
 
@@ -338,7 +342,7 @@ final class PrefixRetentionTest {
                 .hasMessageContaining("too many prefixes");
 
         store.trimTo(2);
-        reopen(tiny().retentionFor("tmp/", MINUTE));
+        store.configureRetentionRules(List.of(RULE));
         assertThat(store.parts.state().trimState().prefixes()).hasSize(1);
     }
 

@@ -183,10 +183,8 @@ final class StoreClockTest implements Clock {
     void clockThatIsYearsAheadAtAStart_endsNoHistory() throws IOException {
         spoil(Duration.ZERO);
         error = YEARS;
-        StoreOptions ageing = StoreOptions.tiny().toBuilder()
-                .retention(new Retention.Age(Duration.ofHours(1)))
-                .build();
-        try (Store store = Store.open(new StorePorts(disk, this, new SimRandomness(1), false), ageing)) {
+        try (Store store = open()) {
+            store.configure(store.settings().withRetention(new Retention.Age(Duration.ofHours(1))));
             work(store, 12);
             assertThat(store.oldestRevision()).isOne();
             real.advance(Duration.ofHours(1));
@@ -214,10 +212,8 @@ final class StoreClockTest implements Clock {
             store.put("k", "younger");
             var _ = StoreClock.of(store).correct();
         }
-        StoreOptions ageing = StoreOptions.tiny().toBuilder()
-                .retention(new Retention.Age(Duration.ofHours(1)))
-                .build();
-        try (Store store = Store.open(new StorePorts(disk, this, new SimRandomness(1), false), ageing)) {
+        try (Store store = open()) {
+            store.configure(store.settings().withRetention(new Retention.Age(Duration.ofHours(1))));
             for (int minutes = 10; minutes <= 90; minutes += 10) {
                 real.advance(Duration.ofMinutes(10));
                 store.put("other", "");

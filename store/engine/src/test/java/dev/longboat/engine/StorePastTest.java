@@ -178,7 +178,9 @@ final class StorePastTest {
             first = put(store, "ONE");
             put(store, "TWO");
         }
-        open(Retention.newest()).close();
+        try (Store store = open(Retention.all())) {
+            store.configure(store.settings().withRetention(Retention.newest()));
+        }
         try (Store store = open(Retention.all())) {
             assertThat(at(store, first)).isEqualTo("TRIMMED");
         }
@@ -309,13 +311,13 @@ final class StorePastTest {
 
     @Test
     void wishes_changeWhatTheyName_andNothingElse() {
-        try (Store store = open(new Retention.Versions(3))) {
+        try (Store store = open(Retention.newest())) {
             store.configure(store.settings().withLeasesMax(5));
         }
-        try (Store store = open(Retention.newest())) {
+        try (Store store = open(new Retention.Versions(3))) {
             assertThat(store.settings())
                     .isEqualTo(StoreSettings.defaults()
-                            .withRetention(Retention.newest())
+                            .withRetention(new Retention.Versions(3))
                             .withLeasesMax(5));
         }
     }

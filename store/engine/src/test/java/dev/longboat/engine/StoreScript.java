@@ -63,9 +63,9 @@ final class StoreScript implements ScriptInterpreter, AutoCloseable {
     }
 
     private Store open(Retention retention) {
-        return Store.open(
-                new StorePorts(disk, clock, new SimRandomness(7), false),
-                OPTIONS.toBuilder().retention(retention).build());
+        Store opened = Store.open(new StorePorts(disk, clock, new SimRandomness(7), false), OPTIONS);
+        opened.configure(opened.settings().withRetention(retention));
+        return opened;
     }
 
     @Override

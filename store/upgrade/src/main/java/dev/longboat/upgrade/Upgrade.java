@@ -87,9 +87,10 @@ public final class Upgrade {
     /// Upgrades the store in the root of a disk if it has the older format, or finishes an upgrade
     /// that was interrupted. The old files are left for the opening of the store to delete.
     ///
+    /// @return whether the store had the older format
     /// @throws DamagedFileException when the old store is damaged; it is as it was (UP3)
     /// @throws DiskFullException when there is no room for the new files; it is as it was (UP3)
-    public static void runIfNeeded(Disk disk, UUID store, Options options) throws IOException {
+    public static boolean runIfNeeded(Disk disk, UUID store, Options options) throws IOException {
         StagingDirectory staging = new StagingDirectory(disk);
         Optional<OldStore> old = OldStore.on(disk, store);
         if (old.isPresent()) {
@@ -101,6 +102,7 @@ public final class Upgrade {
             }
             staging.delete();
         }
+        return old.isPresent();
     }
 
     private static void run(OldStore old, StagingDirectory staging, Options options) throws IOException {

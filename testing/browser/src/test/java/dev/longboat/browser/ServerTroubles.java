@@ -140,7 +140,7 @@ final class ServerTroubles {
 
     static Trouble reachedQuota(Installation at) throws Exception {
         RunningServer server = at.server("data", Map.of(Setting.QUOTA, "48MiB"));
-        assertThatThrownBy(() -> overwrite(server, 96)).hasMessageContaining("--retention");
+        assertThatThrownBy(() -> overwrite(server, 96)).hasMessageContaining("lbclient retention");
         return endedByTrim(at, server);
     }
 

@@ -247,11 +247,10 @@ final class RecordedStatesTest {
         }
     }
 
-    /// A node applies a shorter retention only if its file `OPTIONS` shows that the option has
-    /// changed.
+    /// A node notes in its file `OPTIONS` that it has dealt with a changed option.
     @ParameterizedTest
     @MethodSource("options")
-    void node_remembersItsLastOptions_soAChangedOneCounts(Recording recording) throws IOException {
+    void node_remembersItsLastOptions_andNotesAChangedOne(Recording recording) throws IOException {
         List<Integer> ports = Ports.free(6);
         String nodes = "--cluster=n1=127.0.0.1:%d,n2=127.0.0.1:%d,n3=127.0.0.1:%d"
                 .formatted(ports.get(3), ports.get(4), ports.get(5));

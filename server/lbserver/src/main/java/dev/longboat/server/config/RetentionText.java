@@ -66,7 +66,7 @@ public final class RetentionText {
     }
 
     /// Says why a text is no policy, as the end of a sentence.
-    static String fault(String text) {
+    public static String fault(String text) {
         return Durations.readings(text)
                 .map(both -> "which is ambiguous; write " + both.asMinutes() + " for minutes or " + both.asMonths()
                         + " for months")

@@ -115,8 +115,8 @@ public enum Setting {
             "retention",
             "POLICY",
             "as-is",
-            "what the store keeps of the past from now on: all, newest-N versions of each key, or an age such as 12h or"
-                    + " 30d; as-is changes nothing, and a new store keeps all. What a policy forgets is gone permanently"),
+            "what the store keeps of the past: all, newest-N versions of each key, or an age such as 12h or"
+                    + " 30d; as-is changes nothing, and a new store keeps all. Only lbclient retention shortens the history of an existing store"),
     RETENTION_FOR(
             "retention-for",
             "PREFIX=AGE",

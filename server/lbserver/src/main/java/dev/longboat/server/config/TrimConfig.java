@@ -21,7 +21,7 @@ public record TrimConfig(
     /// Reads the settings.
     ///
     /// @param fault is told what is wrong with a setting
-    static TrimConfig read(Map<Setting, Given> given, BiConsumer<Setting, String> fault) {
+    public static TrimConfig read(Map<Setting, Given> given, BiConsumer<Setting, String> fault) {
         return new TrimConfig(
                 text(given, Setting.ETCD_HISTORY).flatMap(text -> history(text, fault)),
                 text(given, Setting.DELETED_KEYS).flatMap(text -> drops(text, given.containsKey(Setting.SITE), fault)),
@@ -68,11 +68,6 @@ public record TrimConfig(
             fault.accept(Setting.DELETED_KEYS, "is drop, but a site must keep deleted keys for the other sites");
         }
         return Optional.of(word.equals("drop"));
-    }
-
-    /// Whether this leaves everything as it is.
-    public boolean isEmpty() {
-        return history.isEmpty() && dropsDeletedKeys.isEmpty() && rules.isEmpty();
     }
 
     /// Returns settings with what this asks for.

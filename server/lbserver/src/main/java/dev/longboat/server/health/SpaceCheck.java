@@ -132,18 +132,18 @@ public final class SpaceCheck implements HealthCheck {
             shrink = ", or remove keys permanently with `lbclient purge`.";
         } else if (isHistoryShared || freesSpaceItself()) {
             shrink = ", or give up the history permanently with `lbclient horizon " + store.revision()
-                    + "` and `lbclient vacuum`. --retention bounds it "
+                    + "` and `lbclient vacuum`. `lbclient retention AGE` bounds it "
                     + (freesSpaceItself() ? "if no client compacts." : "from then on.");
         } else {
             shrink =
-                    ", or give up the history permanently with `lbclient trim --all` and `lbclient vacuum`. --retention bounds it from then on.";
+                    ", or give up the history permanently with `lbclient trim --all` and `lbclient vacuum`. `lbclient retention AGE` bounds it from then on.";
         }
         String drop = store.trimSettings().dropsDeletedKeys()
                 ? ""
-                : " If deleted keys fill a store that is no site, start it with `--deleted-keys drop`, and move the horizon.";
+                : " If deleted keys fill a store that is no site, run `lbclient retention --deleted-keys drop`, and move the horizon.";
         String rule = store.settings().retention() instanceof Retention.Versions
                 ? ""
-                : " If a few prefixes take most writes, `--retention-for PREFIX=AGE` shortens only their history, except at a site.";
+                : " If a few prefixes take most writes, `lbclient retention --retention-for PREFIX=AGE` shortens only their history, except at a site.";
         return List.of(new HealthFinding(type, message, grow + shrink + rule + drop));
     }
 

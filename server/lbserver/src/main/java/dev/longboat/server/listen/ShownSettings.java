@@ -18,6 +18,10 @@ import java.util.stream.Stream;
 final class ShownSettings {
     private static final Given FALLBACK = new Given("", "");
 
+    /// The store may keep more than these ask for.
+    private static final List<Setting> OF_HISTORY =
+            List.of(Setting.RETENTION, Setting.RETENTION_FOR, Setting.DELETED_KEYS, Setting.ETCD_HISTORY);
+
     private ShownSettings() {}
 
     /// Returns every setting with the place where it was given.
@@ -54,7 +58,7 @@ final class ShownSettings {
             StoreSettings store,
             TrimSettings trim,
             List<RetentionRule> rules) {
-        if (!text.equals("auto") && !text.equals("as-is")) {
+        if (!text.equals("auto") && !text.equals("as-is") && !OF_HISTORY.contains(setting)) {
             return "";
         }
         return switch (setting) {

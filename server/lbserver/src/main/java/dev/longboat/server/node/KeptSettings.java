@@ -5,6 +5,7 @@ import dev.longboat.api.RetentionRule;
 import dev.longboat.api.StoreSettings;
 import dev.longboat.api.TrimSettings;
 import dev.longboat.engine.Store;
+import dev.longboat.engine.internal.shared.HistorySettings;
 import dev.longboat.server.config.RetentionText;
 import dev.longboat.server.config.ServerConfig;
 import dev.longboat.server.config.Setting;
@@ -26,6 +27,9 @@ record KeptSettings(StoreSettings settings, TrimSettings trim, List<RetentionRul
             Setting.ETCD_HISTORY,
             Setting.COMPRESSION,
             Setting.LEASES);
+
+    /// Those of them by which a store forgets.
+    static final List<Setting> OF_HISTORY = OPTIONS.subList(0, 4);
 
     /// The settings of a store that has never been given any.
     static final KeptSettings DEFAULTS = new KeptSettings(StoreSettings.defaults(), TrimSettings.defaults(), List.of());
@@ -80,6 +84,27 @@ record KeptSettings(StoreSettings settings, TrimSettings trim, List<RetentionRul
         return new KeptSettings(others, trim, rules);
     }
 
+    HistorySettings history() {
+        return new HistorySettings(settings.retention(), rules, trim);
+    }
+
+    /// Returns as much of these settings as forgets nothing that the stored ones would keep.
+    KeptSettings keepingAllOf(KeptSettings stored) {
+        HistorySettings longer = history().keepingAllOf(stored.history());
+        return new KeptSettings(settings.withRetention(longer.retention()), longer.trim(), longer.rules());
+    }
+
+    /// Returns the options that ask for some of these settings, as a shell takes them.
+    String text(List<Setting> options) {
+        return options.stream()
+                .map(option -> option.option() + " " + quoted(text(option)))
+                .collect(Collectors.joining(" "));
+    }
+
+    private static String quoted(String word) {
+        return word.matches("[\\w/=,.:-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+    }
+
     /// Returns these settings with other trim settings.
     KeptSettings with(TrimSettings others) {
         return new KeptSettings(settings, others, rules);
@@ -117,35 +142,5 @@ record KeptSettings(StoreSettings settings, TrimSettings trim, List<RetentionRul
 
     private static String text(Duration age) {
         return RetentionText.told(age).replace(" min", "m").replace(" ", "");
-    }
-
-    /// Whether a store that changes from other settings to these may forget something that it
-    /// would have kept.
-    boolean forgetsMoreThan(KeptSettings before) {
-        return forgetsMore(settings.retention(), before.settings.retention())
-                || isShorter(trim.compactedHistory(), before.trim.compactedHistory())
-                || (trim.dropsDeletedKeys() && !before.trim.dropsDeletedKeys())
-                || rules.stream().anyMatch(rule -> before.rules.stream().noneMatch(old -> covers(old, rule)));
-    }
-
-    /// Even a change to more versions costs history, because the past before it becomes unreadable.
-    private static boolean forgetsMore(Retention next, Retention before) {
-        return (next instanceof Retention.Versions || before instanceof Retention.Versions)
-                ? !next.equals(before)
-                : isShorter(age(next), age(before));
-    }
-
-    private static Optional<Duration> age(Retention retention) {
-        return retention instanceof Retention.Age(Duration age) ? Optional.of(age) : Optional.empty();
-    }
-
-    /// An empty age is unlimited.
-    private static boolean isShorter(Optional<Duration> age, Optional<Duration> other) {
-        return age.isPresent() && (other.isEmpty() || age.get().compareTo(other.get()) < 0);
-    }
-
-    /// Whether the old rule forgets all that the new one does.
-    private static boolean covers(RetentionRule old, RetentionRule rule) {
-        return old.keys().contains(rule.prefix()) && old.age().compareTo(rule.age()) <= 0;
     }
 }

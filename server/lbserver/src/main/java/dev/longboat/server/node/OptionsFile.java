@@ -8,7 +8,6 @@ import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.EnumMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -20,12 +19,13 @@ import java.util.Optional;
 /// format 1
 /// etcd
 /// settled retention 30d
-/// open retention-for cfg%2F%3D1m
+/// settled retention-for cfg%2F%3D1m
 /// crc32c (eight hexadecimal digits)
 /// ```
 ///
 /// @param hadEtcd whether the node has dealt with the defaults for a store with the keys of etcd
-record OptionsFile(boolean hadEtcd, Map<Setting, Line> lines) {
+/// @param settled the values of the options that the node has dealt with
+record OptionsFile(boolean hadEtcd, Map<Setting, String> settled) {
     static final String NAME = "OPTIONS";
 
     /// That of a node which was last started without any such option.
@@ -34,19 +34,6 @@ record OptionsFile(boolean hadEtcd, Map<Setting, Line> lines) {
     private static final String HEAD = "Longboat options\nformat 1\n";
     private static final String ETCD = "etcd";
     private static final int BYTES_MAX = 64 << 10;
-
-    /// What has become of an option.
-    enum Outcome {
-        /// The cluster has had this value while the node ran with it.
-        SETTLED,
-        /// The cluster may or may not have had this value.
-        OPEN,
-        /// The option was new, and the cluster has refused it.
-        REFUSED
-    }
-
-    /// One option.
-    record Line(Outcome outcome, String value) {}
 
     /// Returns empty if the file is missing, damaged or of a later release. The node then does not
     /// know its last options, which is safe.
@@ -61,12 +48,11 @@ record OptionsFile(boolean hadEtcd, Map<Setting, Line> lines) {
     }
 
     private static OptionsFile decode(String text) {
-        Map<Setting, Line> lines = new EnumMap<>(Setting.class);
+        Map<Setting, String> lines = new EnumMap<>(Setting.class);
         for (String[] words : text.lines().map(line -> line.split(" ", 3)).toList()) {
             for (Setting option : KeptSettings.OPTIONS) {
-                if (words.length == 3 && words[1].equals(option.key())) {
-                    Outcome outcome = Outcome.valueOf(words[0].toUpperCase(Locale.ROOT));
-                    lines.put(option, new Line(outcome, URLDecoder.decode(words[2], StandardCharsets.UTF_8)));
+                if (words.length == 3 && words[0].equals("settled") && words[1].equals(option.key())) {
+                    lines.put(option, URLDecoder.decode(words[2], StandardCharsets.UTF_8));
                 }
             }
         }
@@ -74,14 +60,11 @@ record OptionsFile(boolean hadEtcd, Map<Setting, Line> lines) {
     }
 
     /// Replaces the file durably. If that fails, as on a full disk, it deletes the old file, with
-    /// which the next start would take these options for changed ones.
+    /// which the next start would miss a change back to the old options.
     void write(Disk disk) throws IOException {
         StringBuilder body = new StringBuilder(HEAD).append(hadEtcd ? ETCD + "\n" : "");
-        lines.forEach((option, line) -> body.append("%s %s %s\n"
-                .formatted(
-                        line.outcome().name().toLowerCase(Locale.ROOT),
-                        option.key(),
-                        URLEncoder.encode(line.value(), StandardCharsets.UTF_8))));
+        settled.forEach((option, value) -> body.append(
+                "settled %s %s\n".formatted(option.key(), URLEncoder.encode(value, StandardCharsets.UTF_8))));
         try {
             SealedText.write(disk, NAME, SealedText.of(body.toString()));
         } catch (IOException e) {

@@ -4,7 +4,6 @@ import dev.longboat.api.StoreException;
 import dev.longboat.disk.LinuxDisk;
 import dev.longboat.peers.EntranceException;
 import dev.longboat.peers.Member;
-import dev.longboat.proto.v1.ClusterStatus;
 import dev.longboat.raft.Node;
 import dev.longboat.server.config.ConfigException;
 import dev.longboat.server.config.ServerConfig;
@@ -27,7 +26,6 @@ import java.util.concurrent.TimeoutException;
 public final class RunningNode implements Running {
     private static final System.Logger LOGGER = System.getLogger("dev.longboat.server.RunningNode");
     private static final long LOOK_MILLIS = 200;
-    private static final long REVIEW_MILLIS = 1000;
 
     /// How often services try to open again, because a connection may hold their port for a moment.
     private static final int REOPENINGS_MAX = 25;
@@ -118,10 +116,9 @@ public final class RunningNode implements Running {
             List<String> invitations = invite(member);
             Node node = member.node().join();
             new TrimSetup(config).check(node.store());
-            ClusterSetup setup =
-                    new ClusterSetup(config, LinuxDisk.at(config.data()), arrival(config, node, hadCluster));
+            ClusterSetup setup = new ClusterSetup(config, LinuxDisk.at(config.data()), !hadCluster);
             if (setup.isUrgent(node.store())) {
-                setup.attempt(node.store(), node::featuresInUse);
+                setup.attempt(node.store());
             }
             WarmUp.run(config, member, stop);
             NodeServices services = NodeServices.openFirst(config, version, member, startup);
@@ -142,21 +139,6 @@ public final class RunningNode implements Running {
             return Member.hasCluster(config.data());
         } catch (IOException _) {
             return true;
-        }
-    }
-
-    private static ClusterSetup.Arrival arrival(ServerConfig config, Node node, boolean hadCluster) {
-        if (hadCluster) {
-            return ClusterSetup.Arrival.RESTARTED;
-        }
-        try {
-            return Node.clusterAt(LinuxDisk.at(config.data()))
-                            .filter(cluster -> cluster.founders().contains(node.id()))
-                            .isPresent()
-                    ? ClusterSetup.Arrival.FOUNDED
-                    : ClusterSetup.Arrival.JOINED;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 
@@ -206,8 +188,10 @@ public final class RunningNode implements Running {
                     due = CompletableFuture.anyOf(closing, services.exchanged());
                 } else if (startup.rootUser().isPending()) {
                     startup.rootUser().createInCluster(server().protection().access());
-                } else if (!closing.isDone() && member.here().getReady()) {
-                    configure();
+                } else if (!closing.isDone()
+                        && setup.isPending()
+                        && member.here().getReady()) {
+                    setup.attempt(server().store());
                 }
             }
         } catch (ConfigException
@@ -225,8 +209,6 @@ public final class RunningNode implements Running {
         try {
             if (setup.isPending() || startup.rootUser().isPending()) {
                 due.get(LOOK_MILLIS, TimeUnit.MILLISECONDS);
-            } else if (setup.needsReview()) {
-                due.get(REVIEW_MILLIS, TimeUnit.MILLISECONDS);
             } else {
                 due.get();
             }
@@ -253,19 +235,6 @@ public final class RunningNode implements Running {
                     throw e;
                 }
             }
-        }
-    }
-
-    private void configure() {
-        if (setup.isPending()) {
-            setup.attempt(server().store(), member.node().join()::featuresInUse);
-        }
-        if (setup.needsReview()) {
-            setup.review(
-                    server().store(),
-                    member.status()
-                            .exceptionally(_ -> ClusterStatus.getDefaultInstance())
-                            .join());
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.longboat.server.node;
 
-import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.StoreException;
 import dev.longboat.calls.ByteBudget;
 import dev.longboat.calls.CallResources;
@@ -166,21 +165,7 @@ public final class RunningServer implements Running {
     }
 
     private static Backing open(ServerConfig config, StartRepair repair) throws ConfigException {
-        Store store;
-        try {
-            store = repair.open(storeOptions(config));
-        } catch (InvalidRequestException e) {
-            if (config.trim().rules().isEmpty()) {
-                throw e;
-            }
-            // The old rules refuse the retention, but must stay if this start is refused too.
-            try (Store before = repair.open(optionsButRetention(config).build())) {
-                TrimSetup trim = new TrimSetup(config);
-                trim.check(before);
-                trim.makeWayForRetention(before);
-            }
-            store = repair.open(storeOptions(config));
-        }
+        Store store = repair.open(storeOptions(config));
         try {
             new TrimSetup(config).begin(store);
         } catch (ConfigException | RuntimeException e) {
@@ -245,6 +230,7 @@ public final class RunningServer implements Running {
             prepared.builder()
                     .addService(new AdviceService(resources, () -> store.space().ruleWaits()));
             prepared.builder().addService(new RecordingService(resources, store, config.follow()));
+            prepared.builder().addService(new SettingsService(resources, store, config));
             listeners.add(Port.GRPC, prepared.start(config, resources, around, tls));
             new EtcdServer.Prepared(config, resources, backing, tls, metrics, around)
                     .start(listening, prepared)
@@ -253,6 +239,9 @@ public final class RunningServer implements Running {
                     .start(startup.webPort(), prepared)
                     .ifPresent(web -> listeners.add(Port.HTTP, web));
             health.add(new CopyHealth(store, config.follow(), Clock.system()::wallMillis));
+            if (backing.member().isEmpty()) {
+                health.add(() -> new TrimSetup(config).findings(store));
+            }
             health.start();
             Calls shared = new Calls(threads, draining, metrics, health, Duration.ofSeconds(config.drainSeconds()));
             copy.ifPresent(it -> it.start(resources.membership()));
@@ -334,13 +323,8 @@ public final class RunningServer implements Running {
                 .scheduleWithFixedDelay(stallTimeout::look, LOOK.toMillis(), LOOK.toMillis(), TimeUnit.MILLISECONDS);
     }
 
+    /// What the store forgets is left to [TrimSetup].
     static StoreOptions storeOptions(ServerConfig config) {
-        StoreOptions.Builder options = optionsButRetention(config);
-        config.retention().ifPresent(options::retention);
-        return options.build();
-    }
-
-    private static StoreOptions.Builder optionsButRetention(ServerConfig config) {
         long ballastBytes = config.ballastBytes() == ServerConfig.BALLAST_THAT_SUITS_THE_DISK
                 ? DiskShare.ballastBytes(DiskShare.bytes(config.data(), 0))
                 : config.ballastBytes();
@@ -360,7 +344,7 @@ public final class RunningServer implements Running {
                 options.compression(name);
             }
         });
-        return options;
+        return options.build();
     }
 
     public Store store() {

@@ -6,6 +6,7 @@ import dev.longboat.api.RetentionRule;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.TrimSettings;
 import dev.longboat.api.View;
+import dev.longboat.calls.ConditionType;
 import dev.longboat.engine.Snapshot;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.internal.core.SiteEpochs;
@@ -13,14 +14,15 @@ import dev.longboat.engine.internal.site.SiteStore;
 import dev.longboat.server.config.ConfigException;
 import dev.longboat.server.config.RetentionText;
 import dev.longboat.server.config.ServerConfig;
-import dev.longboat.server.config.TrimConfig;
+import dev.longboat.server.config.Setting;
+import dev.longboat.server.health.HealthFinding;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// Gives a store the [TrimSettings] and the rules for prefixes that a start asks for. A new store
-/// that serves or follows etcd gets defaults with which it does not grow for ever. Another store
-/// keeps what it has, so that no client wipes its history unasked. Immutable.
+/// Gives a store the [KeptSettings] that a start asks for. Only a new store takes an option by which
+/// it forgets more, and one that serves or follows etcd gets defaults with which it does not grow
+/// for ever. Another store keeps what it has until `lbclient retention` changes it. Immutable.
 public final class TrimSetup {
     private static final System.Logger LOGGER = System.getLogger("dev.longboat.server.TrimSetup");
     private static final Duration NEW_HISTORY = Duration.ofHours(24);
@@ -37,37 +39,31 @@ public final class TrimSetup {
     public void begin(Store store) throws ConfigException {
         check(store);
         try {
-            KeptSettings present = KeptSettings.of(store);
-            KeptSettings start = holdsEtcdKeys() && isNew(store) ? present.with(ofNewStore(store)) : present;
-            configure(store, present, start.with(config, KeptSettings.OPTIONS));
+            boolean isNew = store.core().isNew();
+            var _ = configure(store, KeptSettings.OF_HISTORY, isNew, holdsEtcdKeys() && isNew(store));
         } catch (StoreException e) {
             LOGGER.log(System.Logger.Level.ERROR, "what the store forgets stays as it is: {0}", e.getMessage());
         }
+        warn(store);
     }
 
     boolean holdsEtcdKeys() {
         return config.etcd().isPresent() || config.follow().isPresent();
     }
 
-    /// Replaces the rules of a store now, if they would refuse the retention that is asked for.
-    void makeWayForRetention(Store store) {
-        try {
-            var _ = RetentionRule.checked(
-                    store.prefixHorizons().rules(), config.retention().orElse(Retention.all()));
-        } catch (IllegalArgumentException _) {
-            config.trim().rules().ifPresent(rules -> configureRules(store, rules));
-        }
-    }
-
     /// Refuses like [#begin], and changes nothing.
     void check(Store store) throws ConfigException {
-        Retention retention = config.retention().orElse(store.settings().retention());
+        KeptSettings present = KeptSettings.of(store);
+        KeptSettings asked = present.with(config, Setting.RETENTION);
+        Retention retention = (store.core().isNew() ? asked : asked.keepingAllOf(present))
+                .settings()
+                .retention();
         if (holdsEtcdKeys() && retention instanceof Retention.Versions) {
             throw fault((config.etcd().isPresent() ? "etcd-port" : "follow") + ": in this store, "
                     + RetentionText.told(retention)
-                    + ", so watches would skip versions; give --retention all, or an age");
+                    + ", so watches would skip versions; start without this option, and run lbclient retention all");
         }
-        checkRules(store, retention);
+        checkRules(store, asked.settings().retention());
         if (config.site().isPresent()) {
             try {
                 SiteEpochs.checkMayBeSite(store.core());
@@ -108,37 +104,73 @@ public final class TrimSetup {
         }
     }
 
-    /// Returns the trim settings for a new store that holds the keys of etcd.
-    TrimSettings ofNewStore(Store store) {
-        return config.trim().over(new TrimSettings(Optional.of(NEW_HISTORY), !isSite(store)));
-    }
-
-    /// Gives a store the trim settings and the rules that are wanted, where it has others.
+    /// Gives a store what some options ask for, and returns whether that has changed anything.
     ///
-    /// @param present what the store had when that was decided
-    void configure(Store store, KeptSettings present, KeptSettings wanted) {
-        if (!wanted.trim().equals(present.trim())) {
-            store.configureTrimming(wanted.trim());
-            LOGGER.log(
-                    System.Logger.Level.INFO,
-                    "from now on, {0}",
-                    TrimConfig.told(wanted.trim(), store.settings().retention()));
-        }
-        if (!wanted.rules().equals(present.rules())) {
-            configureRules(store, wanted.rules());
-        }
+    /// @param isNew whether the store may forget more by them
+    /// @param getsDefaults whether it gets the defaults for the keys of etcd
+    boolean configure(Store store, List<Setting> options, boolean isNew, boolean getsDefaults) {
+        KeptSettings present = KeptSettings.of(store);
+        KeptSettings start = getsDefaults
+                ? present.with(config.trim().over(new TrimSettings(Optional.of(NEW_HISTORY), !isSite(store))))
+                : present;
+        KeptSettings asked = start.with(config, options);
+        return apply(store, isNew ? asked : asked.keepingAllOf(start)).isPresent();
     }
 
-    private static void configureRules(Store store, List<RetentionRule> rules) {
-        store.configureRetentionRules(rules);
-        LOGGER.log(System.Logger.Level.INFO, "from now on, {0}", RetentionText.told(rules));
-        store.trimSettings()
+    /// Gives a store these settings, and returns the changed ones as options; empty for none.
+    static Optional<String> apply(Store store, KeptSettings wanted) {
+        KeptSettings present = KeptSettings.of(store);
+        if (wanted.equals(present)) {
+            return Optional.empty();
+        }
+        store.configureHistory(wanted.history());
+        if (!wanted.settings().equals(store.settings())) {
+            store.configure(wanted.settings());
+        }
+        String changed = wanted.text(differing(KeptSettings.OPTIONS, wanted, present));
+        LOGGER.log(System.Logger.Level.INFO, "the store now has the settings {0}", changed);
+        wanted.trim()
                 .compactedHistory()
-                .filter(history -> rules.stream().anyMatch(rule -> rule.age().compareTo(history) > 0))
+                .filter(history ->
+                        wanted.rules().stream().anyMatch(rule -> rule.age().compareTo(history) > 0))
                 .ifPresent(history -> LOGGER.log(
                         System.Logger.Level.WARNING,
                         "a rule cannot keep compacted history for longer than --etcd-history, which is {0}",
                         RetentionText.told(history)));
+        return Optional.of(changed);
+    }
+
+    private static List<Setting> differing(List<Setting> options, KeptSettings one, KeptSettings other) {
+        return options.stream()
+                .filter(option -> !one.text(option).equals(other.text(option)))
+                .toList();
+    }
+
+    /// Logs the [#findings].
+    void warn(Store store) {
+        findings(store).forEach(it -> LOGGER.log(System.Logger.Level.WARNING, "{0} {1}", it.message(), it.nextStep()));
+    }
+
+    /// Returns a finding for each option that differs from the store's setting.
+    List<HealthFinding> findings(Store store) {
+        KeptSettings present = KeptSettings.of(store);
+        KeptSettings asked = present.with(config, KeptSettings.OPTIONS);
+        List<Setting> ofHistory = differing(KeptSettings.OF_HISTORY, asked, present);
+        String order = "lbclient retention " + asked.text(ofHistory).replaceFirst("^--retention ", "");
+        String message = store.core().isReplica()
+                ? "This node was started with %s %s, but the cluster keeps %s."
+                : "This server was started with %s %s, but the store keeps %s.";
+        return differing(KeptSettings.OPTIONS, asked, present).stream()
+                .map(option -> new HealthFinding(
+                        ConditionType.OPTIONS_DIFFER,
+                        option.option(),
+                        message.formatted(option.option(), asked.text(option), present.text(option)),
+                        ofHistory.contains(option)
+                                ? "Correct or remove the option, or order it with `" + order
+                                        + "`. A start never shortens the history."
+                                : "Correct or remove the option. If you want this value, start this node once"
+                                        + " without the option, and then with it again."))
+                .toList();
     }
 
     boolean isSite(Store store) {

@@ -10,17 +10,13 @@ import dev.longboat.disk.Disk;
 import dev.longboat.disk.SealedText;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.engine.internal.shared.Features;
 import dev.longboat.engine.internal.shared.StorePorts;
-import dev.longboat.proto.v1.ClusterStatus;
 import dev.longboat.server.config.ConfigException;
 import dev.longboat.server.config.ConfigReading;
 import dev.longboat.server.config.Given;
 import dev.longboat.server.config.Machine;
 import dev.longboat.server.config.Setting;
 import dev.longboat.server.config.Settings;
-import dev.longboat.server.health.HealthFinding;
-import dev.longboat.server.node.ClusterSetup.Arrival;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
@@ -44,27 +40,26 @@ final class ClusterSetupTest {
 
     private final Disk n1 = new SimDisk();
     private final Disk n2 = new SimDisk();
-    private Features inUse = Features.SUPPORTED;
 
     /// @param options such as `ETCD_PORT=0 RETENTION=all`
-    private static ClusterSetup begin(Disk node, Arrival arrival, String options) throws ConfigException {
+    private static ClusterSetup begin(Disk node, boolean isFirstStart, String options) throws ConfigException {
         Map<Setting, Given> given = new EnumMap<>(Setting.class);
         for (String pair : options.split(" ", -1)) {
             String[] parts = pair.split("=", 2);
             given.put(Setting.valueOf(parts[0]), new Given(parts[1], "test"));
         }
         return new ClusterSetup(
-                ConfigReading.config(new Settings(given, List.of(), List.of()), Machine.here()), node, arrival);
+                ConfigReading.config(new Settings(given, List.of(), List.of()), Machine.here()), node, isFirstStart);
     }
 
-    private ClusterSetup start(Disk node, Arrival arrival, String options) throws ConfigException {
-        ClusterSetup setup = begin(node, arrival, options);
-        setup.attempt(store, () -> inUse);
+    private ClusterSetup start(Disk node, boolean isFirstStart, String options) throws ConfigException {
+        ClusterSetup setup = begin(node, isFirstStart, options);
+        setup.attempt(store);
         return setup;
     }
 
     private ClusterSetup restart(Disk node, String options) throws ConfigException {
-        return start(node, Arrival.RESTARTED, options);
+        return start(node, false, options);
     }
 
     private String kept(Setting option) {
@@ -74,27 +69,39 @@ final class ClusterSetupTest {
     @ParameterizedTest
     @CsvSource({
         "RETENTION, 1h, 30d",
-        "RETENTION, 30d, 1h",
-        "RETENTION, newest-3, all",
+        "RETENTION, newest-1, all",
         "RETENTION_FOR, a%b/=1m, a%b/=30d",
         "RETENTION_FOR, 'a/=1m,ü=/=1h', none",
         "ETCD_HISTORY, 1m, all",
-        "DELETED_KEYS, drop, keep",
-        "COMPRESSION, lz4, none",
-        "LEASES, 10, 500"
+        "DELETED_KEYS, drop, keep"
     })
-    void option_countsOnlyWhenItHasChanged(Setting option, String old, String next) throws ConfigException {
-        start(n1, Arrival.FOUNDED, option + "=" + old);
-        start(n2, Arrival.FOUNDED, option + "=" + old);
+    void oldOption_neverShortensTheHistory_andTheNodeNamesTheOrder(Setting option, String old, String next)
+            throws ConfigException {
+        start(n1, true, option + "=" + old);
+        start(n2, true, option + "=" + old);
+        assertThat(kept(option)).isEqualTo(old);
         assertThat(restart(n1, option + "=" + next).findings(store)).isEmpty();
 
+        restart(n2, "PORT=0");
         ClusterSetup again = restart(n2, option + "=" + old);
 
         assertThat(kept(option)).isEqualTo(next);
-        assertThat(again.findings(store))
-                .extracting(HealthFinding::message)
-                .containsExactly("This node was started with " + option.option() + " " + old
-                        + ", but the cluster keeps " + next + ".");
+        assertThat(again.findings(store)).singleElement().satisfies(finding -> {
+            assertThat(finding.message()).contains(option.option() + " " + old, "keeps " + next);
+            assertThat(finding.nextStep()).contains("`lbclient retention ", old);
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"RETENTION, 30d, 1h", "COMPRESSION, lz4, none", "LEASES, 10, 500"})
+    void optionThatForgetsNoMore_countsOnlyWhenItHasChanged(Setting option, String old, String next)
+            throws ConfigException {
+        start(n2, true, option + "=" + old);
+        start(n1, true, option + "=" + next);
+
+        restart(n2, option + "=" + old);
+        assertThat(kept(option)).isEqualTo(next);
+
         restart(n2, "PORT=0");
         restart(n2, option + "=" + old);
         assertThat(kept(option)).isEqualTo(old);
@@ -102,8 +109,8 @@ final class ClusterSetupTest {
 
     @Test
     void unchangedOption_doesNotCount_inAnotherSpelling_orBesideAChangedOne() throws ConfigException {
-        start(n2, Arrival.FOUNDED, "RETENTION_FOR=a/=1h,b/=1m");
-        start(n1, Arrival.FOUNDED, "RETENTION_FOR=a/=30d");
+        start(n2, true, "RETENTION_FOR=a/=1h,b/=1m");
+        start(n1, true, "RETENTION_FOR=a/=30d");
 
         restart(n2, "RETENTION_FOR=b/=60s,a/=60m RETENTION=1d LEASES=7");
         assertThat(kept(Setting.RETENTION_FOR)).isEqualTo("a/=30d");
@@ -121,7 +128,7 @@ final class ClusterSetupTest {
         "RETENTION, newest-3, all, false",
         "RETENTION, 1h, all, true",
         "RETENTION_FOR, a/=1h, a/=1m, false",
-        "RETENTION_FOR, a/=1h, a=1d, false",
+        "RETENTION_FOR, a/=1h, a=1m, false",
         "RETENTION_FOR, none, a/=1d, false",
         "RETENTION_FOR, a/=1h, a/b=1h, true",
         "RETENTION_FOR, a/=1h, none, true",
@@ -134,33 +141,31 @@ final class ClusterSetupTest {
     })
     void nodeThatRemembersNothing_appliesOnlyWhatForgetsNoMore(Setting option, String has, String asks, boolean counts)
             throws ConfigException {
-        start(n1, Arrival.FOUNDED, option + "=" + has);
+        start(n1, true, option + "=" + has);
         store.put("a", "1");
 
-        start(n2, Arrival.JOINED, option + "=" + asks);
+        start(n2, true, option + "=" + asks);
         restart(n2, option + "=" + asks);
 
         assertThat(kept(option)).isEqualTo(counts ? asks : has);
     }
 
     @Test
-    void optionThatNoNodeCanHaveOverruled_counts() throws ConfigException {
-        start(n1, Arrival.JOINED, "RETENTION=1d");
-        assertThat(kept(Setting.RETENTION)).isEqualTo("1d");
-
+    void optionOfAllNodes_doesNotShortenAnExistingHistory() throws ConfigException {
         store.put("a", "1");
-        inUse = Features.NONE;
-        restart(n2, "RETENTION_FOR=a=1h");
-        assertThat(kept(Setting.RETENTION_FOR)).isEqualTo("a=1h");
+        start(n1, true, "RETENTION=1h RETENTION_FOR=a=1m");
+        restart(n2, "RETENTION=1h RETENTION_FOR=a=1m");
+
+        assertThat(KeptSettings.of(store)).isEqualTo(KeptSettings.DEFAULTS);
     }
 
     @Test
     void crashAfterApplying_doesNotLetTheOptionCountAgain() throws Exception {
-        start(n1, Arrival.FOUNDED, "RETENTION=1d");
-        start(n2, Arrival.FOUNDED, "RETENTION=1d");
-        ClusterSetup crashing = begin(n2, Arrival.RESTARTED, "RETENTION=1h");
+        start(n1, true, "RETENTION=1d");
+        start(n2, true, "RETENTION=1d");
+        ClusterSetup crashing = begin(n2, false, "RETENTION=1h");
         byte[] before = SealedText.read(n2, OptionsFile.NAME, 4096);
-        crashing.attempt(store, () -> inUse);
+        crashing.attempt(store);
         SealedText.write(n2, OptionsFile.NAME, before);
         restart(n1, "RETENTION=30d");
 
@@ -170,15 +175,16 @@ final class ClusterSetupTest {
     }
 
     @Test
-    void damagedFile_isWrittenAgain_andNoOptionCountsAsChanged() throws Exception {
-        start(n1, Arrival.FOUNDED, "RETENTION=30d");
+    void damagedFile_isWrittenAgain_andNoOptionShortensTheHistory() throws Exception {
+        start(n1, true, "RETENTION=30d");
         SealedText.write(n2, OptionsFile.NAME, "Longboat options\nformat 1\n".getBytes(StandardCharsets.UTF_8));
 
         restart(n2, "ETCD_PORT=0 RETENTION=30d RETENTION_FOR=cfg/=1m");
 
         assertThat(kept(Setting.RETENTION_FOR)).isEqualTo("none");
         assertThat(text(n2))
-                .isEqualTo("Longboat options\nformat 1\netcd\nsettled retention 30d\nopen retention-for cfg%2F%3D1m\n");
+                .isEqualTo(
+                        "Longboat options\nformat 1\netcd\nsettled retention 30d\nsettled retention-for cfg%2F%3D1m\n");
     }
 
     private static String text(Disk node) throws IOException {
@@ -186,54 +192,21 @@ final class ClusterSetupTest {
     }
 
     @Test
-    void heldOption_countsOnceAllNodesHoldIt() throws ConfigException {
+    void refusedOption_isTriedAgainAtTheNextStart() throws ConfigException {
+        start(n1, true, "RETENTION=1h");
         store.put("a", "1");
-        ClusterSetup first = restart(n1, "RETENTION=1h");
-        ClusterSetup settled = start(new SimDisk(), Arrival.FOUNDED, "RETENTION=1h");
-        start(new SimDisk(), Arrival.FOUNDED, "RETENTION=all");
+        restart(n2, "RETENTION_FOR=a/=1d");
+        assertThat(kept(Setting.RETENTION_FOR)).isEqualTo("none");
 
-        for (ClusterSetup other : List.of(settled, restart(new SimDisk(), "RETENTION=2h"), restart(n2, "PORT=0"))) {
-            first.review(store, status(first, other));
-            assertThat(first.isPending()).isFalse();
-        }
-
-        first.review(store, status(first, restart(new SimDisk(), "RETENTION=60m")));
-        first.attempt(store, () -> inUse);
-        assertThat(kept(Setting.RETENTION)).isEqualTo("1h");
-    }
-
-    private ClusterStatus status(ClusterSetup... nodes) {
-        ClusterStatus.Builder status = ClusterStatus.newBuilder();
-        for (ClusterSetup node : nodes) {
-            var state = status.addNodesBuilder();
-            node.findings(store)
-                    .forEach(it -> state.addConditionsBuilder()
-                            .setMessage(it.message())
-                            .setNextStep(it.nextStep()));
-        }
-        return status.build();
-    }
-
-    @Test
-    void refusedOption_isTriedAgain_onlyWithAnotherRetention() throws ConfigException {
-        start(n1, Arrival.FOUNDED, "RETENTION_FOR=a/=1d");
-        start(n2, Arrival.FOUNDED, "RETENTION=1h");
-        restart(n1, "RETENTION_FOR=none");
-
-        restart(n2, "RETENTION=1h");
-        assertThat(kept(Setting.RETENTION)).isEqualTo("all");
-        restart(n2, "RETENTION=1h LEASES=10");
-        assertThat(kept(Setting.RETENTION)).isEqualTo("all");
-
-        restart(n2, "RETENTION=1h RETENTION_FOR=none");
-        assertThat(kept(Setting.RETENTION)).isEqualTo("1h");
+        restart(n2, "RETENTION=30d RETENTION_FOR=a/=1d");
+        assertThat(kept(Setting.RETENTION_FOR)).isEqualTo("a/=1d");
     }
 
     @Test
     void defaultsForEtcd_doNotComeBackWithARestart() throws ConfigException {
-        start(n1, Arrival.FOUNDED, "ETCD_PORT=0");
+        start(n1, true, "ETCD_PORT=0");
         assertThat(kept(Setting.ETCD_HISTORY)).isEqualTo("1d");
-        start(n2, Arrival.FOUNDED, "ETCD_HISTORY=all DELETED_KEYS=keep");
+        start(n2, true, "ETCD_HISTORY=all DELETED_KEYS=keep");
 
         restart(n1, "ETCD_PORT=0");
 

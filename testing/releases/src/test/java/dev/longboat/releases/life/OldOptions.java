@@ -23,6 +23,7 @@ record OldOptions() implements Event {
         // An option counts only if it has changed, so a life never gives the same age twice.
         String shorter = (2 + store.starts()) + "d";
         String longer = (200 + store.starts()) + "d";
+        store.run("retention " + shorter);
         change(store, nodes.get(2), shorter);
         change(store, nodes.get(0), longer);
 

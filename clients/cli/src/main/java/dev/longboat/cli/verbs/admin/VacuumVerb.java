@@ -21,7 +21,7 @@ import picocli.CommandLine.Command;
             "Each node writes its files anew while it serves, and the command waits for that. Later backups",
             "do not have these values; earlier ones do. Exit code 12 if a node is down or has failed to do it."
         },
-        footer = {"", "Examples:", "  lbclient purge api/token && lbclient vacuum"})
+        footer = {"", "Examples:", "  lbclient trim --all && lbclient vacuum"})
 public final class VacuumVerb implements Verb {
     private static final Duration PAUSE = Duration.ofMillis(200);
     private static final int POLLS_PER_REPORT = 25;

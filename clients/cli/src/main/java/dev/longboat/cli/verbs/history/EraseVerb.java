@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Remove one version of a key permanently; the others stay.",
             "If it is the newest, the key goes back to the version before it, or ends if none is kept. The",
-            "value stays in the store's files and in new backups until lbclient vacuum."
+            "store then removes the value from its files."
         },
         footer = {"", "Examples:", "  lbclient erase config --rev 41 --dry-run", "  lbclient erase config --rev 41"})
 public final class EraseVerb implements Verb {

@@ -16,8 +16,7 @@ import picocli.CommandLine.Option;
         description = {
             "Remove keys with all their versions, also those of keys that were deleted before.",
             "However many there are: in batches of up to 1,024 keys, each at one revision. Others may write",
-            "meanwhile. The values stay in the store's files and in new backups until lbclient vacuum; the",
-            "names of the keys stay even then."
+            "meanwhile. The store then removes the values from its files, but not the names of the keys."
         },
         footer = {
             "",

@@ -29,8 +29,10 @@ public sealed interface TrimChange {
             return Optional.empty();
         } catch (IllegalArgumentException _) {
             String limit = retention instanceof Retention.Versions(int count) ? "newest-" + count : "that short";
-            return Optional.of(conflict("the retention cannot be " + limit + " while the store has the rules " + rules
-                    + ": replace them by --retention-for, where none removes all, or by retentionRules in Java"));
+            return Optional.of(
+                    conflict(
+                            "the retention cannot be " + limit + " while the store has the rules " + rules
+                                    + ": replace them by --retention-for, where none removes all, or by configureRetentionRules in Java"));
         }
     }
 

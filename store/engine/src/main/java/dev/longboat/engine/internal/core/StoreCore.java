@@ -68,11 +68,15 @@ public final class StoreCore {
     /// The revision that the directory had when the store was opened.
     final long openedRevision;
 
+    private final boolean openedWithoutEntries;
+    private volatile boolean isConverted;
+
     public StoreCore(OpenStore parts, long openedRevision, LargeValues large, StoreOptions options, StorePorts ports) {
         this.parts = parts;
         this.transactor =
                 parts.replicator() instanceof ReplicaWriter replica ? replica.host.transactor() : new Transactor();
         this.openedRevision = openedRevision;
+        this.openedWithoutEntries = parts.state().index() == 0;
         this.scrub = new Scrub(parts, ports.clock(), ports.threads());
         this.intake = new Intake(
                 parts.writer(),
@@ -283,6 +287,16 @@ public final class StoreCore {
     /// wants. The reader then needs no `Store.barrier` before it reads [#locally]. Never blocks.
     public boolean canAnswer(View view, Freshness wanted) {
         return parts.reads().canAnswer(view, wanted);
+    }
+
+    /// Whether the store has no stored settings that the options of its start could overrule: it has
+    /// never been written or configured, or has just been converted from a format without them.
+    public boolean isNew() {
+        return isConverted || (openedWithoutEntries && parts.state().revision() == 1);
+    }
+
+    public void noteConverted() {
+        isConverted = true;
     }
 
     /// Whether this is the store of a node in a cluster.

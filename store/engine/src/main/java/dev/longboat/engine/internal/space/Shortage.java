@@ -107,9 +107,9 @@ public final class Shortage {
             return refusal;
         }
         String advice = hasCompacted
-                ? "--etcd-history all keeps what clients have compacted: give it a time, or run lbclient horizon "
+                ? "--etcd-history all keeps what clients have compacted: run lbclient retention --etcd-history 1h, or lbclient horizon "
                         + compacted
-                : "all history is kept: lbclient health tells its share, and --retention bounds it";
+                : "all history is kept: lbclient health tells its share, and lbclient retention bounds it";
         return new ResourceExhaustedException(
                 refusal.reason(), refusal.getMessage() + "; " + advice, refusal.actual(), refusal.limit());
     }
