@@ -1,9 +1,11 @@
 package dev.longboat.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.longboat.api.Commit;
 import dev.longboat.api.HistoryPage;
 import dev.longboat.api.HistoryQuery;
 import dev.longboat.api.Key;
@@ -16,11 +18,13 @@ import dev.longboat.api.Revert;
 import dev.longboat.api.Reverted;
 import dev.longboat.api.Revisions;
 import dev.longboat.api.StoreException.Kind;
+import dev.longboat.api.Sweep;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.Undo;
 import dev.longboat.api.Undone;
 import dev.longboat.api.View;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.concurrent.StoreMap;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -186,5 +190,46 @@ abstract class HistoryContract extends LeaseContract {
         assertThat(store().revert(KeyRange.prefix(prefix), revision))
                 .isEqualTo(new Reverted(0, 0, 0, 0, 0, 1, List.of(Key.of(prefix + "session"))));
         assertThat(contents(prefix)).isEmpty();
+    }
+
+    @Test
+    void commitThatChangesNothing_hasNoRevisionToUndo() {
+        String prefix = filled("a");
+        long earlier = store().revision();
+
+        Commit commit = store().commit(Transaction.of(Operation.delete(prefix + "missing")));
+
+        assertThatThrownBy(() -> store().undo(commit.revision())).hasMessageContaining("has changed nothing");
+        assertThat(commit.storeRevision()).isGreaterThanOrEqualTo(earlier);
+        assertThat(contents(prefix)).isEqualTo("a=1");
+    }
+
+    @Test
+    void emptySelector_readsEveryKey_butChangesNone() {
+        String prefix = filled("a");
+        long revision = store().revision();
+
+        for (KeyRange blank : List.of(
+                KeyRange.prefix(""), KeyRange.prefix(new byte[0]), KeyRange.from(""), KeyRange.between("", "z"))) {
+            assertThat(store().count(RangeQuery.of(blank))).isPositive();
+            for (Sweep sweep : List.of(new Sweep.Delete(), new Sweep.Purge(), new Sweep.Keep(1), new Sweep.Before(1))) {
+                assertFails(Kind.INVALID, () -> store().sweep(blank, sweep));
+                assertFails(Kind.INVALID, () -> store().commit(Transaction.of(sweep.on(blank))));
+            }
+            assertFails(Kind.INVALID, () -> store().atomically(() -> store().sweep(blank, new Sweep.Delete())));
+            assertFails(Kind.INVALID, () -> store().takeFirst(blank));
+            assertFails(Kind.INVALID, () -> store().revert(blank, revision - 1));
+            assertFails(
+                    Kind.INVALID,
+                    () -> store().undo(Undo.of(Revisions.of(revision)).within(blank)));
+        }
+        StoreMap<String, String> map = texts(prefix);
+        for (var view : List.of(
+                map.startingWith(""), map.from(""), map.from("").below("z").reversed())) {
+            assertThat(view).hasSize(1);
+            assertThatThrownBy(view::clear).hasMessageContaining("is empty");
+            assertThatThrownBy(view.keySet()::clear).hasMessageContaining("is empty");
+        }
+        assertThat(contents(prefix)).isEqualTo("a=1");
     }
 }

@@ -36,8 +36,14 @@ final class ShownCommandsTest {
         assertThat(commands).anyMatch(command -> command.startsWith("undo "));
 
         try (ServedStore server = ServedStore.start(directory.resolve("data"))) {
-            assertThat(run(commands, server)).isEqualTo(shown);
+            assertThat(withoutTimes(run(commands, server))).isEqualTo(withoutTimes(shown));
         }
+    }
+
+    private static List<String> withoutTimes(List<String> lines) {
+        return lines.stream()
+                .map(line -> line.replaceAll("\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d", "TIME"))
+                .toList();
     }
 
     /// Returns the lines of all `console` blocks, with continued lines joined.
@@ -62,7 +68,8 @@ final class ShownCommandsTest {
                         "dev.longboat.cli.LbClient",
                         "--endpoint=" + server.endpoint(),
                         "--timeout=2m",
-                        "shell")
+                        "shell",
+                        "--keep-going")
                 .redirectInput(
                         Files.write(directory.resolve("commands"), commands).toFile())
                 .redirectErrorStream(true);

@@ -50,7 +50,7 @@ abstract class TransactionContract extends ReadWriteContract {
 
         long revision = version(prefix + "c").revision();
         assertThat(List.of(first, second))
-                .extracting(Commit::revision, Commit::succeeded, Commit::changed)
+                .extracting(Commit::storeRevision, Commit::succeeded, Commit::changed)
                 .containsExactly(tuple(revision, true, true), tuple(revision, false, false));
         assertThat(((OperationResult.Delete) first.results().getFirst()).keys()).isOne();
         assertThat(((OperationResult.Put) first.results().getLast()).written()).isEqualTo(version(prefix + "c"));

@@ -263,7 +263,7 @@ public final class LbClient {
             }
             return switch (last.commandSpec().userObject()) {
                 case Verb verb -> run(verb).number();
-                case ShellVerb _ -> shell(parsed, last);
+                case ShellVerb shell -> shell(parsed, last, shell.keepsGoing());
                 case HelpVerb help -> help(named(parsed.commandSpec(), help.verb()));
                 default ->
                     throw new UsageException(
@@ -333,6 +333,9 @@ public final class LbClient {
     private ExitStatus run(Verb verb) throws IOException {
         ClassicWords words = options.words(here.words().language());
         OutputFormat format = words == null ? format(verb) : null;
+        if (options.endsRowsWithNul() && format != OutputFormat.raw) {
+            throw new UsageException("%s needs %s", "--null", "-o raw");
+        }
         StandardOutput stdout = new StandardOutput(here.out());
         target = verb.target(options);
         LongboatClient client = connections.to(target.servers(), options.clientOptions(target));
@@ -347,7 +350,7 @@ public final class LbClient {
         return code;
     }
 
-    private int shell(ParseResult parsed, ParseResult verb) throws IOException {
+    private int shell(ParseResult parsed, ParseResult verb, boolean keepsGoing) throws IOException {
         List<String> given = new ArrayList<>();
         for (ParseResult part : List.of(parsed, verb)) {
             for (OptionSpec option : part.matchedOptions()) {
@@ -358,7 +361,8 @@ public final class LbClient {
                                 : option.longestName() + "=" + values.getLast());
             }
         }
-        return new Shell(here, new InShell(connections), given).run(options.target());
+        given.removeIf(ShellVerb.KEEP_GOING::equals);
+        return new Shell(here, new InShell(connections), given).run(options.target(), keepsGoing);
     }
 
     private OutputFormat format(Verb verb) {
@@ -380,7 +384,7 @@ public final class LbClient {
             case json -> new JsonReport(stdout, here.zone(), JsonReport.Listing.ARRAY);
             case ndjson -> new JsonReport(stdout, here.zone(), JsonReport.Listing.LINES);
             case csv -> new CsvReport(stdout, here);
-            case raw -> new RawReport(stdout, here.zone());
+            case raw -> new RawReport(stdout, here.zone(), options.endsRowsWithNul());
             case table, env, properties, yaml, json_tree ->
                 new TableReport(stdout, here.zone(), here.words(), ValueView.of(here.outIsTerminal(), here.env()));
         };

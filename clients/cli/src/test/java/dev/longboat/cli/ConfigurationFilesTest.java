@@ -199,7 +199,6 @@ final class ConfigurationFilesTest {
         store.put("app/a", "1");
         assertThat(importing("# nothing", "--replace --prefix app/")).isEqualTo(2);
         assertThat(importing("B=1", "--replace --prefix app")).isEqualTo(2);
-        assertThat(importing("B=1", "--replace")).isEqualTo(2);
         assertThat(served.err()).contains("--yes");
         assertThat(keys()).containsExactly("app/a");
         assertThat(importing("", "--replace --prefix app/ --yes")).isZero();
@@ -212,7 +211,7 @@ final class ConfigurationFilesTest {
         store.put("app/B", "x".repeat(9 << 20));
         assertThat(read("B=1", "--prefix app/")).containsExactly("app/B,1");
         assertThat(read("A=1\nB=", "--replace --prefix app/"))
-                .containsExactly("app/B,,changed,(9437184 bytes)", "app/A,1,unchanged,");
+                .containsExactly("app/B,,changed,\"(9437184 bytes)\"", "app/A,1,unchanged,");
 
         Thread.currentThread().interrupt();
         int code = importing("A=1", "--replace --prefix app/");

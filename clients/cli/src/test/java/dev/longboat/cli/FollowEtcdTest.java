@@ -142,7 +142,7 @@ final class FollowEtcdTest {
         caughtUp(start()).close();
         long firstPart = version("many/0").revision();
         // Leaves the keys and the checkpoint as the first of the three transactions did.
-        assertThat(served.lbclient("revert", "--prefix", "", "--rev", Long.toString(firstPart)))
+        assertThat(served.lbclient("revert", "--all", "--rev", Long.toString(firstPart)))
                 .describedAs(served.err())
                 .isZero();
         assertThat(start().untilItSays("somebody else has changed").exitCode()).isEqualTo(4);

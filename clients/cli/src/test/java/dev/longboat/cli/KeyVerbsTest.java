@@ -425,7 +425,7 @@ final class KeyVerbsTest {
     void script_keepsTheLineEndsBetweenQuotes() throws IOException {
         Files.writeString(file, "then set a 'x\ry\r\n\u00e9'\r\nthen set b 2\r\n");
         told("txn", "--file", file.toString());
-        assertThat(told("get", "a", "b")).isEqualTo("a\tx\ry\r\n\u00e9\nb\t2\n");
+        assertThat(told("get", "a", "b", "--null")).isEqualTo("a\tx\ry\r\n\u00e9\0b\t2\0");
     }
 
     @Test

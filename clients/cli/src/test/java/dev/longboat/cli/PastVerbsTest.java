@@ -68,11 +68,12 @@ final class PastVerbsTest {
         Operation put = Operation.put("k", "two");
         served.store().commit(Transaction.of(put).by("ada"));
         served.store().commit(Transaction.of(Operation.delete("k")).by("eva"));
-        assertThat(told("history", "k", "-o", "table")).isEqualTo("""
-                        KEY  REVISION  VERSION  BYTES  BY   VALUE
-                        k    %d         deleted  -      eva
-                        k    %d         2        3      ada  two
-                        k    %d         1        3           one
+        assertThat(told("history", "k", "-o", "table").replaceAll("[\\d-]{10} [\\d:]{8}", "yyyy-mm-dd hh:mm:ss"))
+                .isEqualTo("""
+                        KEY  REVISION  VERSION  BYTES  WRITTEN              BY   VALUE
+                        k    %d         deleted  -      yyyy-mm-dd hh:mm:ss  eva
+                        k    %d         2        3      yyyy-mm-dd hh:mm:ss  ada  two
+                        k    %d         1        3      yyyy-mm-dd hh:mm:ss       one
                         """.formatted(first + 2, first + 1, first));
         assertThat(told("history", "k", "--by", "ada", "--limit", "1")).isEqualTo("k\ttwo\n");
         assertThat(served.lbclient("history", "k", "--by", "bob")).isEqualTo(3);

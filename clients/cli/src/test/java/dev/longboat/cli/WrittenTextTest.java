@@ -44,7 +44,7 @@ final class WrittenTextTest {
     }
 
     private int shell(String script) {
-        return served.piping(script.getBytes(UTF_8)).lbclient(env, "shell");
+        return served.piping(script.getBytes(UTF_8)).lbclient(env, "shell", "--keep-going");
     }
 
     private Optional<String> stored(String key) {
@@ -138,7 +138,7 @@ final class WrittenTextTest {
         Files.writeString(home.resolve("t"), "\ufeffIF a Exists\r\nTHEN SET b ñ\r\n", charset);
         byte[] script = "\ufeffSET a año\r\n\ufefftxn --file ~/t -o JSON\r\nGET GET\r\nEXIT\r\ndel a".getBytes(charset);
 
-        assertThat(served.piping(script).lbclient(env, "shell")).isEqualTo(3);
+        assertThat(served.piping(script).lbclient(env, "shell", "--keep-going")).isEqualTo(3);
 
         assertThat(served.err()).isEqualTo("lbclient: stdin:3: not found: GET\n");
         assertThat(stored("a")).contains("año");
@@ -217,53 +217,6 @@ final class WrittenTextTest {
         assertThat(served.err()).contains("byte order mark", "lbclient user passwd root");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"--prefix", "--from"})
-    void emptyArgumentOfASweep_asksAtATerminal_andWarnsInAScript(String option) {
-        shell("set a 1\nset a 2");
-        long revision = served.store().revision();
-
-        for (String verb : List.of("purge", "trim")) {
-            assertThat(served.typing("no\n").lbclient(verb, option, "")).isEqualTo(2);
-            assertThat(served.err()).contains("every key", "Go on?", "nothing was changed");
-        }
-        assertThat(served.store().revision()).isEqualTo(revision);
-        assertThat(served.typing("Yes\n").lbclient("trim", option, "")).isZero();
-        assertThat(served.store().revision()).isGreaterThan(revision);
-
-        assertThat(served.lbclient("purge", option, "")).isZero();
-        assertThat(served.err()).contains("warning: " + option + " is empty").doesNotContain("Go on?");
-        assertThat(stored("a")).isEmpty();
-    }
-
-    @Test
-    void emptyArgumentOfASweep_withStandardErrorRedirected_asksAtTheTerminal() {
-        shell("set a 1");
-
-        assertThat(served.typing("n\n").redirectingErr().lbclient("purge", "--prefix", ""))
-                .isEqualTo(2);
-        assertThat(served.out()).contains("every key", "Go on?");
-        assertThat(stored("a")).contains("1");
-        assertThat(served.typing("yes\n").redirectingErr().lbclient("purge", "--prefix", ""))
-                .isZero();
-        assertThat(stored("a")).isEmpty();
-    }
-
-    @Test
-    void emptyPrefixOfADelete_asksAPerson_andWarnsAScript() {
-        for (String line : List.of("del,--prefix,", "purge,--keep-history,--prefix,", "txn,then delprefix ''")) {
-            shell("set a 1");
-            assertThat(served.typing("no\n").lbclient(line.split(",", -1))).isEqualTo(2);
-            assertThat(stored("a")).isPresent();
-            assertThat(served.lbclient(line.split(",", -1))).isZero();
-            assertThat(served.err()).contains("warning", "every key");
-            assertThat(stored("a")).isEmpty();
-        }
-        shell("set a 1");
-        assertThat(served.typing("").lbclient("del", "--all")).isZero();
-        assertThat(stored("a")).isEmpty();
-    }
-
     @Test
     void txn_takesTheOtherNamesOfVerbs() {
         shell("set b 1\nset c 1");
@@ -295,7 +248,7 @@ final class WrittenTextTest {
     }
 
     @Test
-    void csv_isEscapedForATerminal_andExactForAProgram_withAWarningOfFormulas() {
+    void csv_isEscapedForATerminal_andExactForAProgram() {
         shell("set k/a -e '\\x1b[2J'\nset k/b -- -5");
 
         served.typing("").lbclient("get", "--prefix", "k/", "-o", "csv");
@@ -303,10 +256,5 @@ final class WrittenTextTest {
         served.lbclient("get", "--prefix", "k/", "-o", "csv");
         assertThat(served.out()).contains("\033[2J");
         assertThat(served.err()).isEmpty();
-
-        shell("set k/c =1+1\nset k/d @x");
-        served.lbclient("get", "--prefix", "k/", "-o", "csv");
-        assertThat(served.out()).contains(",=1+1,");
-        assertThat(served.err()).containsOnlyOnce("formula");
     }
 }

@@ -4,6 +4,7 @@ import dev.longboat.api.HistoryPage;
 import dev.longboat.api.HistoryQuery;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyEvent;
+import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Sweep;
 import dev.longboat.client.internal.SweepQuery;
@@ -103,8 +104,10 @@ final class HistoryCalls {
     }
 
     static UnaryCall<?, ?, SweepQuery.Batch> sweep(SweepQuery query, Optional<Key> from) {
-        SweepRequest.Builder request =
-                SweepRequest.newBuilder().setFrom(WireEncoder.key(from)).setDryRun(query.dryRun());
+        SweepRequest.Builder request = SweepRequest.newBuilder()
+                .setFrom(WireEncoder.key(from))
+                .setDryRun(query.dryRun())
+                .setAll(query.keys().equals(KeyRange.all()));
         WireEncoder.select(query.keys(), request::setPrefix, request::setRange);
         switch (query.sweep()) {
             case Sweep.Delete unused -> request.setDelete(true);

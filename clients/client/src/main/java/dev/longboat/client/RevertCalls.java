@@ -1,5 +1,6 @@
 package dev.longboat.client;
 
+import dev.longboat.api.KeyRange;
 import dev.longboat.api.Revert;
 import dev.longboat.api.RevertPreview;
 import dev.longboat.api.Reverted;
@@ -40,6 +41,7 @@ final class RevertCalls {
     private static RevertRequest.Builder request(Revert revert) {
         RevertRequest.Builder request = RevertRequest.newBuilder()
                 .setRevision(revert.revision())
+                .setAll(revert.keys().equals(KeyRange.all()))
                 .setKeepNewer(revert.keepsNewer())
                 .setUnchangedSince(revert.unchangedSince())
                 .addAllSkipPrefixes(WireEncoder.keys(revert.leftOut()));

@@ -113,7 +113,8 @@ final class TransactionWire {
                     steps.get().setRange(WireEncoder.range(keys, View.NEWEST).setKeysOnly(true));
                     steps.get().setRange(WireEncoder.range(keys, View.NEWEST));
                 }
-                DeleteRangeRequest.Builder delete = steps.get().getDeleteRangeBuilder();
+                DeleteRangeRequest.Builder delete =
+                        steps.get().getDeleteRangeBuilder().setAll(keys.equals(KeyRange.all()));
                 WireEncoder.select(keys, delete::setPrefix, delete::setRange);
             }
             case Operation.Get(Key key) -> steps.get().setGet(WireEncoder.get(key, View.NEWEST, false));

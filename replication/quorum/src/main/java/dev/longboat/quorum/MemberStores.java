@@ -97,6 +97,6 @@ record MemberStores(Node node) {
         List<OperationResult> results = commit.results().stream()
                 .map(result -> result.map(pair -> lasting(origin, pair)))
                 .toList();
-        return new Commit(commit.revision(), commit.changed(), commit.succeeded(), results);
+        return new Commit(commit.storeRevision(), commit.changed(), commit.succeeded(), results);
     }
 }

@@ -38,8 +38,8 @@ final class LargeReplyGateTest {
 
             trio.await(behind);
             assertThat(reads)
-                    .allSatisfy(read -> assertThat(read.join().revision())
-                            .isLessThan(behind.join().revision()));
+                    .allSatisfy(read -> assertThat(read.join().storeRevision())
+                            .isLessThan(behind.join().storeRevision()));
         }
     }
 
@@ -80,7 +80,7 @@ final class LargeReplyGateTest {
 
             Reverted reverted = follower.revert(KeyRange.all(), revision);
 
-            assertThat(read).isCompletedWithValueMatching(commit -> commit.revision() < reverted.revision());
+            assertThat(read).isCompletedWithValueMatching(commit -> commit.storeRevision() < reverted.revision());
         }
     }
 }

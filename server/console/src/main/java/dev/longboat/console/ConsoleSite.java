@@ -208,6 +208,8 @@ final class ConsoleSite implements Site {
             return call.answer(question);
         } catch (NotFoundException e) {
             return Refusal.notFound(String.valueOf(e.getMessage()));
+        } catch (Preconditions.FailedException e) {
+            return Refusal.preconditionFailed(String.valueOf(e.getMessage()));
         }
     }
 }

@@ -75,6 +75,11 @@ record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
     }
 
     Object write(Question question) {
+        if (question.has("revisions")) {
+            question.requireNoEmptyPrefix();
+        } else {
+            question.requireNamedKeys();
+        }
         return answer(question, Planning::write);
     }
 

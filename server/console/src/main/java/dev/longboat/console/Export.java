@@ -9,6 +9,7 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.View;
 import dev.longboat.formats.Format;
+import dev.longboat.formats.Pair;
 import dev.longboat.formats.PairWriter;
 import dev.longboat.web.Answer;
 import dev.longboat.web.Visitor;
@@ -18,6 +19,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,8 +56,12 @@ record Export(
     }
 
     /// @param quotedLiterals how many values would be strings only because `typed` is not given
+    /// @param folderEntries how many keys would be left out because they only mark a folder
     private record Preview(
-            @JsonUnwrapped ExportSize size, Optional<Long> quotedLiterals, Optional<List<PrefixName>> leftOut) {}
+            @JsonUnwrapped ExportSize size,
+            Optional<Long> quotedLiterals,
+            Optional<Long> folderEntries,
+            Optional<List<PrefixName>> leftOut) {}
 
     /// Tells what an export would have, or why there can be none.
     static Object preview(Question question) {
@@ -69,12 +75,13 @@ record Export(
                             size,
                             Json.ifNotZero(held.read(snapshot, export.parts(), export.stripped)
                                     .quotedLiterals()),
+                            Json.ifNotZero(held.folderEntries()),
                             export.leftOut.shown());
                 } catch (IOException e) {
                     throw new UncheckedIOException(e);
                 }
             }
-            return new Preview(size, Optional.empty(), export.leftOut.shown());
+            return new Preview(size, Optional.empty(), Optional.empty(), export.leftOut.shown());
         }
     }
 
@@ -90,7 +97,10 @@ record Export(
         byte[] prefix = question.prefix();
         if (stripped > 0
                 && stripped == prefix.length
-                && snapshot.get(Key.of(prefix)).isPresent()) {
+                && snapshot.get(Key.of(prefix))
+                        .filter(pair -> !format.isConfiguration()
+                                || !Pair.isFolderEntry(prefix, pair.value().size()))
+                        .isPresent()) {
             throw Json.malformed("a key is equal to the prefix, and has no name without it; keep the prefix");
         }
         return ExportSize.of(snapshot, parts());
@@ -113,7 +123,9 @@ record Export(
                 if (format.isConfiguration()) {
                     try (HeldExport held = held(new BufferedOutputStream(new Body(output, mustEnd), PART_BYTES))) {
                         PairWriter writer = visitor.longWork().take(() -> held.read(snapshot, parts(), stripped));
-                        output.begin(type(), headers(size));
+                        Map<String, String> headers = new HashMap<>(headers(size));
+                        headers.put("Longboat-Folder-Entries", String.valueOf(held.folderEntries()));
+                        output.begin(type(), headers);
                         writer.finish();
                     }
                 } else {

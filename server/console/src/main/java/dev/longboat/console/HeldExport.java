@@ -7,6 +7,7 @@ import dev.longboat.api.KeyValue;
 import dev.longboat.calls.ConnectionBudget;
 import dev.longboat.calls.Limits;
 import dev.longboat.calls.RefusedException;
+import dev.longboat.formats.Pair;
 import dev.longboat.formats.PairWriter;
 import java.io.IOException;
 import java.util.List;
@@ -19,6 +20,7 @@ final class HeldExport implements AutoCloseable {
     private final ConnectionBudget budget;
     private final PairWriter writer;
     private long reserved;
+    private long folderEntries;
 
     HeldExport(ConnectionBudget budget, PairWriter writer) {
         this.budget = budget;
@@ -35,6 +37,10 @@ final class HeldExport implements AutoCloseable {
         try (KeyCursor cursor = new PartsCursor(parts, snapshot::range)) {
             while (cursor.next()) {
                 KeyValue pair = cursor.current();
+                if (Pair.isFolderEntry(pair.key().bytes(), pair.version().valueBytes())) {
+                    folderEntries++;
+                    continue;
+                }
                 byte[] name = PairWriter.stripped(pair.key().bytes(), stripped);
                 long bytes = name.length + pair.version().valueBytes();
                 bytesTotal += bytes;
@@ -49,6 +55,11 @@ final class HeldExport implements AutoCloseable {
         } catch (IOException e) {
             throw Json.malformed(String.valueOf(e.getMessage()));
         }
+    }
+
+    /// Returns how many keys were left out because they only mark a folder.
+    long folderEntries() {
+        return folderEntries;
     }
 
     private void reserve(long bytes) {

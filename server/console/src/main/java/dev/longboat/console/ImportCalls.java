@@ -141,7 +141,7 @@ final class ImportCalls {
         if (!question.flag("yes") && danger.isPresent()) {
             String why = switch (danger.get()) {
                 case NO_KEYS -> "the file has no keys, so replace deletes the whole folder";
-                case NO_PREFIX, NO_FOLDER -> "the prefix does not end with /, so replace also deletes in other folders";
+                case NO_FOLDER -> "the prefix does not end with /, so replace also deletes in other folders";
                 case PREFIX_TWICE -> "the keys of the file begin with the prefix already, and would get it twice";
             };
             throw Json.malformed(why + "; give yes=true if that is meant");
@@ -149,6 +149,7 @@ final class ImportCalls {
     }
 
     private static Imported replace(Question question, ImportFile file) {
+        question.requireNamedKeys();
         requireConfirmed(
                 question, ImportPlan.Danger.of(question.prefix(), file.pairs().size()));
         ImportPlan<KeyValue> difference;

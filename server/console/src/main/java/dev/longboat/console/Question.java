@@ -61,6 +61,7 @@ record Question(Request request, Map<String, String> parameters) {
                             "key_base64",
                             "prefix",
                             "prefix_base64",
+                            "all",
                             "at",
                             "keep_newer",
                             "skip_forgotten",
@@ -76,6 +77,7 @@ record Question(Request request, Map<String, String> parameters) {
                             "key_base64",
                             "prefix",
                             "prefix_base64",
+                            "all",
                             "keep_newer",
                             "skip_forgotten")),
             Map.entry("POST /kube/restore", List.of("key", "at", "replace", "exclude", "plan")),
@@ -118,7 +120,7 @@ record Question(Request request, Map<String, String> parameters) {
             Map.entry("DELETE /value/raw", List.of("key", "key_base64", "if_revision")),
             Map.entry(
                     "POST /import",
-                    Stream.concat(IMPORT.stream(), Stream.of("yes", "unchanged_since"))
+                    Stream.concat(IMPORT.stream(), Stream.of("yes", "all", "unchanged_since"))
                             .toList()),
             Map.entry("POST /import/preview", IMPORT),
             Map.entry("GET /export", EXPORT),
@@ -163,6 +165,7 @@ record Question(Request request, Map<String, String> parameters) {
     static Question of(Request request) {
         String route = request.method() + " " + request.path();
         boolean isRead = request.method().equals("GET");
+        Preconditions.refuseOthers(route, request);
         boolean isInAddress = isRead || QUERIES.containsKey(route);
         if (!isInAddress && !request.query().isEmpty()) {
             throw Json.malformed("the parameters of " + route + " belong in a JSON body, not in the address");
@@ -354,7 +357,27 @@ record Question(Request request, Map<String, String> parameters) {
 
     /// Returns the key or the prefix that is asked for, or all keys.
     KeyRange keys() {
-        return bytes("key").map(key -> KeyRange.only(Key.of(key))).orElseGet(() -> KeyRange.prefix(prefix()));
+        return bytes("key")
+                .map(key -> KeyRange.only(Key.of(key)))
+                .orElseGet(() -> KeyRange.prefix(prefix()).confirmed());
+    }
+
+    /// Refuses to change every key unless `all` says so, because a prefix may be empty by mistake.
+    void requireNamedKeys() {
+        boolean isAll = keys().equals(KeyRange.all());
+        if (isAll != flag("all")) {
+            throw Json.malformed(
+                    isAll
+                            ? "name a key or a prefix that is not empty, or give all=true to mean every key"
+                            : "all=true means every key; leave the key and the prefix out");
+        }
+    }
+
+    /// Refuses an empty prefix where a missing one stands for all keys of some revisions.
+    void requireNoEmptyPrefix() {
+        if (bytes("prefix").isPresent() && prefix().length == 0) {
+            throw Json.malformed("the prefix is empty; to mean every key of these revisions, leave it out");
+        }
     }
 
     /// Returns where a page begins; empty for the first page.

@@ -98,9 +98,7 @@ record RevertCalls(CommitTimes times) {
             Optional<List<PrefixName>> leftOut) {}
 
     static Object revert(Question question) {
-        if (question.bytes("key").isEmpty() && question.bytes("prefix").isEmpty()) {
-            throw Json.malformed("name the key or the prefix that is to go back; the prefix of all keys is empty");
-        }
+        question.requireNamedKeys();
         Revert revert = wish(question);
         LeftOut out = LeftOut.ifAsked(question, revert.revision());
         Reverted reverted = question.store().revert(revert.without(out.prefixes()));
@@ -130,6 +128,7 @@ record RevertCalls(CommitTimes times) {
             Optional<Long> revision, long keys, long left, Rows leftKeys, Optional<List<PrefixName>> leftOut) {}
 
     static Object undo(Question question) {
+        question.requireNoEmptyPrefix();
         LeftOut out = LeftOut.ifAsked(question, revisions(question).first() - 1);
         boolean isOneWhole = out.prefixes().isEmpty()
                 && !question.has("revisions")

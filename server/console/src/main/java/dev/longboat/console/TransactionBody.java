@@ -1,7 +1,6 @@
 package dev.longboat.console;
 
 import dev.longboat.api.Condition;
-import dev.longboat.api.KeyRange;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
 import dev.longboat.calls.Failure;
@@ -25,7 +24,7 @@ final class TransactionBody {
     private static final List<String> CONDITION =
             List.of("key", "key_base64", "is", "exists", "revision", "version", "value", "value_base64");
     private static final List<String> PUT = List.of("op", "key", "key_base64", "value", "value_base64", "lease", "ttl");
-    private static final List<String> DELETE = List.of("op", "key", "key_base64", "prefix", "prefix_base64");
+    private static final List<String> DELETE = List.of("op", "key", "key_base64", "prefix", "prefix_base64", "all");
     private static final List<String> GET = List.of("op", "key", "key_base64");
 
     private final Question question;
@@ -130,7 +129,8 @@ final class TransactionBody {
             }
             case "delete" -> {
                 item.checkNothingIsIgnored("a delete", DELETE);
-                yield new Operation.Delete(item.bytes("prefix").isPresent() ? item.keys() : KeyRange.only(item.key()));
+                item.requireNamedKeys();
+                yield new Operation.Delete(item.keys());
             }
             case "get" -> {
                 item.checkNothingIsIgnored("a get", GET);

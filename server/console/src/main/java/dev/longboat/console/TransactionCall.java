@@ -2,24 +2,19 @@ package dev.longboat.console;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.longboat.api.Commit;
-import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
-import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
 import dev.longboat.api.Transaction;
 import dev.longboat.calls.ConnectionBudget;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.web.Turns;
 import dev.longboat.web.Visitor;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 
 /// Commits a transaction. Immutable; holds no state.
 final class TransactionCall {
-    private static final System.Logger LOGGER = System.getLogger(TransactionCall.class.getName());
-
     private TransactionCall() {}
 
     /// What a transaction has done.
@@ -27,7 +22,7 @@ final class TransactionCall {
     /// @param succeeded whether its conditions held
     /// @param revision that of the change; empty if nothing changed (I5)
     /// @param results one for each operation that was run
-    private record Outcome(boolean succeeded, Optional<Long> revision, Optional<List<String>> warnings, Rows results) {}
+    private record Outcome(boolean succeeded, Optional<Long> revision, Rows results) {}
 
     /// The result of a put.
     private record Stored(long version, Optional<Long> lease) {}
@@ -56,8 +51,7 @@ final class TransactionCall {
     static Object commit(Question question) {
         Transaction transaction = TransactionBody.read(question);
         if (!TransactionBody.hasGet(transaction)) {
-            Commit commit = question.commit(transaction);
-            return outcome(commit, warnings(question, transaction, commit));
+            return outcome(question.commit(transaction));
         }
         Visitor visitor = question.request().visitor();
         ConnectionBudget budget = visitor.connectionBudget();
@@ -67,8 +61,7 @@ final class TransactionCall {
         }
         try {
             Commit commit = question.commit(transaction);
-            Optional<List<String>> warnings = warnings(question, transaction, commit);
-            return visitor.reading().take(() -> outcome(commit, warnings));
+            return visitor.reading().take(() -> outcome(commit));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new CancellationException("the client has left, or the server is stopping");
@@ -77,25 +70,7 @@ final class TransactionCall {
         }
     }
 
-    /// Tells the caller and the log of a delete with an empty prefix, which often comes from a
-    /// variable that is not set.
-    private static Optional<List<String>> warnings(Question question, Transaction transaction, Commit commit) {
-        List<Operation> done = commit.succeeded() ? transaction.then() : transaction.otherwise();
-        if (!done.contains(new Operation.Delete(KeyRange.prefix("")))) {
-            return Optional.empty();
-        }
-        String warning = "a delete with an empty prefix has deleted every key";
-        if (commit.changed()) {
-            warning += "; an undo of revision " + commit.revision() + " brings back those without a time to live";
-            String user = question.store().principal().name();
-            LOGGER.log(
-                    System.Logger.Level.WARNING,
-                    "POST /transaction" + (user.isEmpty() ? "" : " by " + user) + ": " + warning);
-        }
-        return Optional.of(List.of(warning));
-    }
-
-    private static Outcome outcome(Commit commit, Optional<List<String>> warnings) {
+    private static Outcome outcome(Commit commit) {
         ValueReading values = ValueReading.asked();
         Rows rows = Rows.main();
         for (OperationResult result : commit.results()) {
@@ -115,10 +90,7 @@ final class TransactionCall {
             }
         }
         return new Outcome(
-                commit.succeeded(),
-                commit.changed() ? Optional.of(commit.revision()) : Optional.empty(),
-                warnings,
-                rows);
+                commit.succeeded(), commit.changed() ? Optional.of(commit.revision()) : Optional.empty(), rows);
     }
 
     private static void add(KeyValue pair, ValueReading values, Rows rows) {

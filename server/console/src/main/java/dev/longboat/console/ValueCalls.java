@@ -191,7 +191,12 @@ final class ValueCalls {
         List<Condition> conditions = new ArrayList<>(others);
         question.condition("if_revision")
                 .ifPresent(seen -> conditions.add(Condition.on(key).revision(Condition.Is.EQUAL, seen)));
-        return question.commit(new Transaction(conditions, List.of(operation), List.of(Operation.get(key))));
+        conditions.addAll(Preconditions.on(key, question.request()));
+        Commit commit = question.commit(new Transaction(conditions, List.of(operation), List.of(Operation.get(key))));
+        if (!commit.succeeded()) {
+            Preconditions.check(question.request(), revisionNow(commit) != 0);
+        }
+        return commit;
     }
 
     private static Written written(Commit commit, Optional<Long> lease) {

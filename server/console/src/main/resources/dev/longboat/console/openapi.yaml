@@ -17,6 +17,8 @@ info:
     - **Rights.** Lists and counts leave out what the caller may not read. A request that names it is refused.
     - Answers about the store have an `ETag` that changes with every write. Whoever sends it back in
       `If-None-Match` gets a `304` at no cost as long as nothing was written.
+    - **Conditional headers.** A `PUT` or `DELETE` of one key obeys `If-None-Match: *` and `If-Match: *`, or answers
+      `412`. Other conditions in headers are refused, except those by which a cache asks again.
     - **Lengths.** A document has 4 MiB at most. If keys are very long, lists end earlier than they would otherwise,
       and say where to go on. The body of a request has 64 KiB at most, or 16 MiB if it has values, or less if the
       server has little memory. What can never fit is refused with `VALUE_TOO_LARGE`, which names the limit.
@@ -266,6 +268,7 @@ paths:
                       key_base64: {type: string}
                       prefix: {type: string, description: For a delete of all keys that begin with it.}
                       prefix_base64: {type: string}
+                      all: {type: boolean, description: For a delete of every key.}
                       value: {type: string}
                       value_base64: {type: string}
                       lease: {type: integer}
@@ -341,6 +344,7 @@ paths:
         - $ref: '#/components/parameters/allow_partial'
         - $ref: '#/components/parameters/replace'
         - {name: 'yes', in: query, description: Allows `replace` with an empty file or a prefix that lacks a final slash or would move stored keys one level down., schema: {type: boolean}}
+        - {name: all, in: query, description: Allows `replace` without a prefix., schema: {type: boolean}}
         - name: unchanged_since
           in: query
           description: |
@@ -402,6 +406,7 @@ paths:
           description: the file
           headers:
             Longboat-Revision: {description: The revision that was read., schema: {type: integer}}
+            Longboat-Folder-Entries: {description: How many empty keys that end with a slash a configuration leaves out., schema: {type: integer}}
             Longboat-Leased-Keys: {description: How many keys lose their lease in the file., schema: {type: integer}}
           content: {application/x-ndjson: {}, application/json: {}, text/csv: {}, application/yaml: {}, text/plain: {}}
         default: {$ref: '#/components/responses/Refusal'}
@@ -469,8 +474,9 @@ paths:
               properties:
                 key: {type: string}
                 key_base64: {type: string}
-                prefix: {type: string, description: Must be there if there is no key; it is empty for all keys.}
+                prefix: {type: string}
                 prefix_base64: {type: string}
+                all: {type: boolean, description: 'Means every key, in place of a key or a prefix.'}
                 at: {type: string}
                 keep_newer: {type: boolean, description: Keeps keys that did not exist then.}
                 skip_forgotten: {type: boolean}
@@ -560,6 +566,7 @@ paths:
                 key_base64: {type: string}
                 prefix: {type: string}
                 prefix_base64: {type: string}
+                all: {type: boolean, description: 'With `at`, means every key.'}
                 keep_newer: {type: boolean}
                 skip_forgotten: {type: boolean}
       responses:
@@ -1286,7 +1293,6 @@ components:
       required: [succeeded, results]
       properties:
         succeeded: {type: boolean, description: Whether all conditions held.}
-        warnings: {type: array, items: {type: string}, description: Tells of a delete with an empty prefix.}
         revision: {type: integer, description: The revision of the change. Missing if nothing changed.}
         results:
           type: array
@@ -1366,6 +1372,7 @@ components:
         value_bytes: {type: integer}
         leased: {type: integer, description: How many keys have a lease. Leases are not exported.}
         longest_bytes: {type: integer, description: The length of the longest value.}
+        folder_entries: {type: integer, description: How many empty keys that end with a slash a configuration leaves out.}
         quoted_literals: {type: integer, description: How many values are strings only because `typed` is not given.}
         left_out: {$ref: '#/components/schemas/LeftOut'}
 

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -155,15 +156,43 @@ final class ImportExportTest {
     }
 
     @Test
-    void deleteWithAnEmptyPrefix_isDone_withAWarning() {
-        console.store.put("a", "1");
-        assertThat(curl.transact("{'else': [{'op': 'delete', 'prefix': ''}]}")
-                        .document()
-                        .has("warnings"))
-                .isFalse();
-        assertThat(curl.transact("{'then': [{'op': 'delete', 'prefix': ''}]}").at("/warnings/0"))
-                .contains("every key", "revision " + console.store.revision());
-        assertThat(console.store.get("a")).isEmpty();
+    void everyKey_isChangedOnlyWithAll() {
+        long revision = console.store.put("a", "1").revision();
+        for (ThrowingCallable call : List.<ThrowingCallable>of(
+                () -> curl.transact("{'then': [{'op': 'delete', 'prefix': ''}]}"),
+                () -> curl.transact("{'else': [{'op': 'delete', 'prefix_base64': ''}]}"),
+                () -> curl.transact("{'then': [{'op': 'delete', 'prefix': 'a', 'all': true}]}"),
+                () -> curl.send("POST", "/revert", "prefix", "", "at", "r1"),
+                () -> curl.send("POST", "/undo", "prefix", "", "revision", revision),
+                () -> curl.send("POST", "/etcd/revert", "prefix", "", "at", "r1", "plan", "any"),
+                () -> curl.upload("POST", "/import", "B=1", "prefix", "", "replace", true, "yes", true))) {
+            assertThatThrownBy(call).hasMessageContaining("every key");
+        }
+        assertThat(console.store.revision()).isEqualTo(revision);
+
+        assertThat(curl.transact("{'then': [{'op': 'delete', 'all': true}]}").number("/results/0/deleted"))
+                .isOne();
+        assertThat(curl.send("POST", "/revert", "all", true, "at", "r" + revision)
+                        .number("/created"))
+                .isOne();
+        assertThat(curl.upload("POST", "/import", "B=1", "replace", true, "all", true)
+                        .number("/deleted"))
+                .isOne();
+    }
+
+    @Test
+    void entriesOfFolders_areLeftOutOfAConfiguration_andCounted() {
+        console.store.put("cfg/", "");
+        console.store.put("cfg/inner/", "");
+        console.store.put("cfg/port", "80");
+
+        Told file = curl.get("/export", "prefix", "cfg/", "format", "yaml");
+
+        assertThat(file.body()).asString().isEqualTo("---\nport: \"80\"\n");
+        assertThat(file.header("Longboat-Folder-Entries")).isEqualTo("2");
+        assertThat(curl.get("/export/preview", "prefix", "cfg/", "format", "env")
+                        .number("/folder_entries"))
+                .isEqualTo(2);
     }
 
     @Test

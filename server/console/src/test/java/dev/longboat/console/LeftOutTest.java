@@ -110,8 +110,8 @@ final class LeftOutTest {
 
     @Test
     void revert_leavesItOutIfAsked() {
-        assertIsRefused(() -> page.send("POST", "/revert", "prefix", "", "at", "r4"));
-        assertThat(page.send("POST", "/revert", "prefix", "", "at", "r4", "skip_forgotten", true)
+        assertIsRefused(() -> page.send("POST", "/revert", "all", true, "at", "r4"));
+        assertThat(page.send("POST", "/revert", "all", true, "at", "r4", "skip_forgotten", true)
                         .at(LEFT_OUT))
                 .isEqualTo(LEASES);
         assertIsBackButForTheLeases();

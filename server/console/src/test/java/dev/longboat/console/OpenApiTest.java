@@ -112,7 +112,7 @@ final class OpenApiTest {
     @Tag("ci")
     void everyAnswer_hasExactlyTheFieldsOfItsSchema() throws Exception {
         Caller root = console.root();
-        checked("POST", "/transaction", root.transact("{'then': [{'op': 'delete', 'prefix': ''}]}"));
+        checked("POST", "/transaction", root.transact("{'then': [{'op': 'delete', 'all': true}]}"));
         fill();
         long then = console.store.revision();
         change(root, then);
@@ -199,7 +199,7 @@ final class OpenApiTest {
         send(root, "DELETE", "/value", "key", "ended");
         send(root, "DELETE", "/value", "key", "gone/1");
         long reverted =
-                send(root, "POST", "/revert", "prefix", "", "at", "r" + then).number("/revision");
+                send(root, "POST", "/revert", "all", true, "at", "r" + then).number("/revision");
         send(root, "PUT", "/value", "key", "changed", "value", "4");
         send(root, "PUT", "/value", "key_base64", "/w==", "value", "4");
         send(root, "POST", "/undo", "revision", reverted);
@@ -276,7 +276,7 @@ final class OpenApiTest {
                 .forEach(path -> get(root, path, "at", then, "skip_forgotten", true));
         get(root, "/undo", "revisions", last, "skip_forgotten", true);
         send(root, "POST", "/undo", "revision", last, "skip_forgotten", true);
-        send(root, "POST", "/revert", "prefix", "", "at", then, "skip_forgotten", true);
+        send(root, "POST", "/revert", "all", true, "at", then, "skip_forgotten", true);
         other.store
                 .core()
                 .compactAsync(last, new dev.longboat.engine.internal.shared.Caller())
@@ -316,6 +316,8 @@ final class OpenApiTest {
                                 root,
                                 "POST",
                                 "/etcd/revert",
+                                "all",
+                                true,
                                 "at",
                                 "r" + then,
                                 "plan",
@@ -365,6 +367,7 @@ final class OpenApiTest {
             checked("POST", path, root.upload("POST", path, "A=1\nB", "name", ".env", "prefix", "q/", "replace", true));
         }
         get(root, "/export/preview");
+        console.store.put("q/", "");
         get(root, "/export/preview", "prefix", "q/", "format", "yaml");
         checked("DELETE", "/value/raw", root.upload("DELETE", "/value/raw", "", "key", "p/a"));
     }
@@ -478,7 +481,7 @@ final class OpenApiTest {
     void change_withAParameterThatWouldBeIgnored_isRefused() {
         Caller page = console.anybody();
         put("a", "1");
-        assertThatThrownBy(() -> page.send("POST", "/revert", "prefix", "", "at", "r1", "dry_run", true))
+        assertThatThrownBy(() -> page.send("POST", "/revert", "all", true, "at", "r1", "dry_run", true))
                 .hasMessageContaining("POST /revert has no field dry_run");
         assertThatThrownBy(() -> page.send("PUT", "/value", "key", "a", "value", "2", "if_rev", 1))
                 .hasMessageContaining("if_revision");

@@ -143,7 +143,7 @@ final class PlainRoutesTest {
                         "{'if': [{'key': 'a', 'revision': 0, 'version': 0}]}",
                         "a condition has one of",
                         "{'then': [PUT, {'op': 'delete'}]}",
-                        "then[1]: the key is missing",
+                        "then[1]: name a key or a prefix",
                         "{'then': [{'op': 'get', 'key': 'a', 'at': 'r1'}]}",
                         "a get has no field at",
                         "{'then': [{'op': 'set', 'key': 'a'}]}",
@@ -245,5 +245,43 @@ final class PlainRoutesTest {
         assertThatThrownBy(() -> ExportSize.checkLength(version))
                 .isInstanceOf(RefusedException.class)
                 .hasMessageContaining("the value of \\xff is longer");
+    }
+
+    @Test
+    void conditionOnExistenceInAHeader_isObeyed() {
+        Caller creating = curl.with("if-none-match", "*");
+        Caller replacing = curl.with("if-match", "*");
+
+        assertThat(replacing.upload("PUT", "/value/raw", "0", "key", "k").status())
+                .isEqualTo(412);
+        assertThat(creating.upload("PUT", "/value/raw", "1", "key", "k").status())
+                .isEqualTo(200);
+        assertThat(creating.upload("PUT", "/value/raw", "2", "key", "k").status())
+                .isEqualTo(412);
+        assertThat(creating.send("PUT", "/value", "key", "k", "value", "2").status())
+                .isEqualTo(412);
+        assertThat(creating.send("DELETE", "/value", "key", "k").status()).isEqualTo(412);
+        assertThat(curl.get("/value", "key", "k").at("/value")).isEqualTo("1");
+        assertThat(replacing.send("DELETE", "/value", "key", "k").status()).isEqualTo(200);
+    }
+
+    @Test
+    void headerThatWouldBeIgnored_isRefused() {
+        long revision = console.store.put("k", "1").revision();
+        Map.of(
+                        "if-match", "\"2\"",
+                        "if-none-match", "\"2\"",
+                        "if-unmodified-since", "Thu, 01 Jan 1970 00:00:00 GMT",
+                        "if-range", "\"2\"",
+                        "content-range", "bytes 1-1/2",
+                        "content-encoding", "gzip")
+                .forEach((name, value) -> assertThatThrownBy(
+                                () -> curl.with(name, value).upload("PUT", "/value/raw", "2", "key", "k"))
+                        .hasMessageContaining("cannot obey the header " + name));
+        assertThatThrownBy(() -> curl.with("if-none-match", "*").upload("POST", "/import", "k=2"))
+                .hasMessageContaining("cannot obey");
+        assertThatThrownBy(() -> curl.with("if-match", "\"1\"").get("/value/raw", "key", "k"))
+                .hasMessageContaining("cannot obey");
+        assertThat(console.store.revision()).isEqualTo(revision);
     }
 }

@@ -108,7 +108,7 @@ final class ElectionService implements BindableService {
                                 key, NewValue.of(request.getValue().toByteArray()), leader.getLease())),
                 commit -> {
                     if (commit.succeeded()) {
-                        responder.done(Reply.of(context.headers().part(commit.revision())));
+                        responder.done(Reply.of(context.headers().part(commit.storeRevision())));
                     } else {
                         responder.fail(NOT_LEADER);
                     }
@@ -134,6 +134,6 @@ final class ElectionService implements BindableService {
         Writing.commit(
                 responder,
                 () -> Candidacy.deletion(Keys.of(leader.getKey()), leader.getRev()),
-                commit -> responder.done(Reply.of(context.headers().part(commit.revision()))));
+                commit -> responder.done(Reply.of(context.headers().part(commit.storeRevision()))));
     }
 }

@@ -21,7 +21,7 @@ public final class KeyRanges {
         }
         // No key comes before the zero byte, and rights on all keys begin at no bytes.
         byte[] from = isZeroByte(key) ? new byte[0] : key.toByteArray();
-        return isZeroByte(end) ? KeyRange.from(from) : KeyRange.between(from, end.toByteArray());
+        return (isZeroByte(end) ? KeyRange.from(from) : KeyRange.between(from, end.toByteArray())).confirmed();
     }
 
     private static boolean isZeroByte(ByteString bytes) {

@@ -110,7 +110,7 @@ final class LeaseService implements BindableService {
                 responder,
                 () -> Transaction.of(new Operation.Grant(id, TimeUnit.SECONDS.toMillis(seconds))),
                 commit -> responder.done(Reply.of(LeaseGrantResponse.newBuilder()
-                        .setHeader(context.headers().at(commit.revision()))
+                        .setHeader(context.headers().at(commit.storeRevision()))
                         .setID(id)
                         .setTTL(seconds)
                         .build())));
@@ -146,8 +146,8 @@ final class LeaseService implements BindableService {
                         throw EtcdError.PERMISSION_DENIED.refusal();
                     }
                     return result.ended()
-                            ? CompletableFuture.completedFuture(commit.revision())
-                            : revokeRest(id, commit.revision(), responder);
+                            ? CompletableFuture.completedFuture(commit.storeRevision())
+                            : revokeRest(id, commit.storeRevision(), responder);
                 });
     }
 

@@ -54,6 +54,6 @@ final class LockService implements BindableService {
         Writing.commit(
                 responder,
                 () -> Transaction.of(new Operation.Delete(KeyRange.only(Keys.of(request.getKey())))),
-                commit -> responder.done(Reply.of(context.headers().part(commit.revision()))));
+                commit -> responder.done(Reply.of(context.headers().part(commit.storeRevision()))));
     }
 }

@@ -58,7 +58,7 @@ final class TxnOutcome {
 
     /// Returns the outcome of an exact translation.
     static TxnOutcome of(Commit commit, PendingResponse response) {
-        TxnOutcome outcome = new TxnOutcome(response, commit.revision(), commit.changed());
+        TxnOutcome outcome = new TxnOutcome(response, commit.storeRevision(), commit.changed());
         outcome.add(commit.succeeded(), commit.results());
         return outcome;
     }
@@ -69,7 +69,7 @@ final class TxnOutcome {
     static TxnOutcome of(TxnPlan plan, Optional<Commit> commit, PendingResponse response) {
         TxnOutcome outcome = new TxnOutcome(
                 response,
-                commit.map(Commit::revision).orElse(plan.revision()),
+                commit.map(Commit::storeRevision).orElse(plan.revision()),
                 commit.map(Commit::changed).orElse(false));
         outcome.branches.addAll(plan.branches());
         outcome.ranges.addAll(plan.ranges());

@@ -151,7 +151,7 @@ final class RecordedService implements AutoCloseable {
                 reads.add(range.pairs().stream().map(RecordedService::pair).toList());
             }
         }
-        return new StoreAnswer(result.revision(), result.succeeded(), reads);
+        return new StoreAnswer(result.storeRevision(), result.succeeded(), reads);
     }
 
     private static List<String> pairs(Optional<KeyValue> found) {

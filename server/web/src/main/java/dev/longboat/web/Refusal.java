@@ -51,6 +51,11 @@ public final class Refusal {
         return of(404, "NOT_FOUND", message);
     }
 
+    /// Returns the answer to a write whose conditional header does not hold.
+    public static Answer.Bytes preconditionFailed(String message) {
+        return new Answer.Bytes(412, JSON, document(ErrorReason.CONFLICT.name(), message, "no"), Map.of());
+    }
+
     /// Returns the answer to a request for something that is there, with a method that it lacks.
     ///
     /// @param methods those that it has; `GET` also stands for `HEAD`

@@ -545,7 +545,7 @@ public final class Access implements Authenticator, AutoCloseable {
             }
             Commit commit = store.commit(new Transaction(unchanged, operations, List.of()).by(author));
             if (commit.succeeded()) {
-                return new Committed<>(planned.result(), commit.revision());
+                return new Committed<>(planned.result(), commit.storeRevision());
             }
         }
     }

@@ -41,6 +41,6 @@ public final class Alarms {
         Access.checkName("raised alarm", name);
         Commit commit = store.commit(Transaction.of(change).by(by.name()));
         return access.noted(
-                by, "settings", verb + "the alarm " + name, new Committed<>(commit.changed(), commit.revision()));
+                by, "settings", verb + "the alarm " + name, new Committed<>(commit.changed(), commit.storeRevision()));
     }
 }

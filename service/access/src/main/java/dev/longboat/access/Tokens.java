@@ -138,7 +138,7 @@ final class Tokens {
             if (commit.succeeded()) {
                 return OptionalLong.of(commit.revision());
             }
-            register.await(commit.revision());
+            register.await(commit.storeRevision());
         } catch (CorruptionException e) {
             if (slot.equals(AccessKeys.token(user, 2 * OF_A_USER_MAX))) {
                 throw e;
@@ -185,9 +185,9 @@ final class Tokens {
         if (token.isPresent()) {
             Commit commit = remove(author, List.of(token.get()));
             if (commit.succeeded()) {
-                return new Committed<>(true, commit.revision());
+                return new Committed<>(true, commit.storeRevision());
             }
-            register.await(commit.revision());
+            register.await(commit.storeRevision());
         }
         return Committed.nothing(false);
     }

@@ -2,7 +2,6 @@ package dev.longboat.formats;
 
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,6 +15,12 @@ final class EnvPairs {
     private static final Pattern BARE_NAME = Pattern.compile("\\s*+(?:export\\s++)?\\w++\\s*+(?:#.*)?");
     private static final Pattern VARIABLE = Pattern.compile("(?:export\\s++)?[A-Za-z_][\\w.-]*+\\s*+=");
     private static final Pattern WINDOWS_PATH = Pattern.compile("\\s*+(?:[A-Za-z]:|\\.{1,2}|%\\w++%|\\\\)\\\\");
+
+    /// Matches a path in double quotes of which a backslash begins an escape. It begins like a path
+    /// of Windows, or has a backslash that is text before that.
+    private static final Pattern ESCAPED_PATH = Pattern.compile("\\s*+\"(?=" + WINDOWS_PATH.pattern()
+            + "|[^\"\\\\]*+\\\\[^nrt\"\\\\$`])(?:[^\"\\\\]++|\\\\[^nrt$])*+\\\\[nrt$]");
+
     private static final Pattern PROPERTIES_ESCAPE = Pattern.compile("\\\\(?:[:=]|u\\p{XDigit}{4})");
     private static final Pattern LINE_END = Pattern.compile("\\s*+$|\\s++#");
 
@@ -34,26 +39,24 @@ final class EnvPairs {
         this.isGuessed = isGuessed;
     }
 
-    static void read(Input input, boolean isGuessed, List<Warning> warnings) throws IOException {
+    static void read(Input input, boolean isGuessed) throws IOException {
         EnvPairs file = new EnvPairs(input, isGuessed);
-        long bareNames = 0;
-        long firstBare = 0;
         for (String read = file.next(); read != null; read = file.next()) {
             String text = Input.withoutMark(read);
             long first = file.line;
             Matcher name = NAME.matcher(text);
             if (name.lookingAt()) {
                 input.beginPair(first);
+                if (ESCAPED_PATH.matcher(text).region(name.end(), text.length()).lookingAt()) {
+                    input.note(Warning.Kind.WINDOWS_PATH, first);
+                }
                 input.add(name.group(1), file.value(name.group(1), text.substring(name.end())), first);
             } else if (!isGuessed && BARE_NAME.matcher(text).matches()) {
-                firstBare = bareNames++ == 0 ? first : firstBare;
+                input.note(Warning.Kind.BARE_NAMES, first);
             } else if (!isBlankOrComment(text)) {
                 throw new FormatException(first, Problem.ASSIGNMENT);
             }
             input.beginPair(file.line + 1);
-        }
-        if (bareNames > 0) {
-            warnings.add(Warning.Kind.BARE_NAMES.with(bareNames, firstBare));
         }
     }
 

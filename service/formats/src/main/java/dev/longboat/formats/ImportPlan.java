@@ -32,7 +32,6 @@ public final class ImportPlan<S> {
     /// Why a replacement must be confirmed. An unset variable or a failed command before a pipe
     /// leads to these cases.
     public enum Danger {
-        NO_PREFIX,
         NO_FOLDER,
         NO_KEYS,
 
@@ -41,9 +40,7 @@ public final class ImportPlan<S> {
 
         /// Judges what can be told without the store.
         public static Optional<Danger> of(byte[] prefix, long keys) {
-            if (prefix.length == 0) {
-                return Optional.of(NO_PREFIX);
-            } else if (prefix[prefix.length - 1] != '/') {
+            if (prefix.length > 0 && prefix[prefix.length - 1] != '/') {
                 return Optional.of(NO_FOLDER);
             }
             return keys == 0 ? Optional.of(NO_KEYS) : Optional.empty();

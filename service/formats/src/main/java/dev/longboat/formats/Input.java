@@ -6,6 +6,10 @@ import dev.longboat.text.MalformedTextException;
 import java.io.IOException;
 import java.io.Reader;
 import java.util.Base64;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
 
 /// The text that a parser reads, and the sink of the pairs that it finds. Confined to one thread.
 ///
@@ -21,6 +25,7 @@ final class Input extends Reader {
     private final ReadOptions options;
     private final Documents documents;
     private final String head;
+    private final Map<Warning.Kind, LongSummaryStatistics> noted = new EnumMap<>(Warning.Kind.class);
     private int headCharsRead;
     private long pendingChars;
     private long line = 1;
@@ -64,6 +69,16 @@ final class Input extends Reader {
     void add(byte[] key, byte[] value, long line) throws IOException {
         documents.add(key, value, line);
         beginPair(line);
+    }
+
+    /// Notes a line for a warning that counts lines and names the first.
+    void note(Warning.Kind kind, long line) {
+        noted.computeIfAbsent(kind, _ -> new LongSummaryStatistics()).accept(line);
+    }
+
+    /// Adds the warnings for what was noted.
+    void warn(List<Warning> warnings) {
+        noted.forEach((kind, lines) -> warnings.add(kind.with(lines.getCount(), lines.getMin())));
     }
 
     /// Drops a byte order mark before a line, where it stays when files are concatenated.

@@ -192,7 +192,12 @@ final class JsonPairs {
         }
         recordCount++;
         hasValues |= value != null && value.length > 0;
-        input.add(key, value == null ? new byte[0] : value, line);
+        byte[] stored = value == null ? new byte[0] : value;
+        if (format == Format.CONSUL && Pair.isFolderEntry(key, stored.length)) {
+            input.note(Warning.Kind.FOLDERS, line);
+        } else {
+            input.add(key, stored, line);
+        }
     }
 
     private byte[] bytes(String name, boolean isEncoded, long line) throws FormatException {

@@ -52,4 +52,9 @@ public final class Pair {
     public long line() {
         return line;
     }
+
+    /// Whether a key only marks a folder, as Consul's do: it ends with a slash, and has no value.
+    public static boolean isFolderEntry(byte[] key, long valueBytes) {
+        return valueBytes == 0 && key.length > 0 && key[key.length - 1] == '/';
+    }
 }

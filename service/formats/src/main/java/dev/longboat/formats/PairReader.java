@@ -58,7 +58,7 @@ public record PairReader(Optional<Format> format, ByteBuffer prefix, List<String
         boolean isGuessed = named.isEmpty() && !input.head().startsWith(FormatGuess.PROPERTIES_MARK);
         int linesSkipped = 0;
         switch (found) {
-            case ENV -> EnvPairs.read(input, isGuessed, warnings);
+            case ENV -> EnvPairs.read(input, isGuessed);
             case PROPERTIES -> PropertiesPairs.read(input, isGuessed);
             case INI -> IniPairs.read(input, isGuessed, warnings);
             case TOML -> TomlPairs.read(input);
@@ -67,6 +67,7 @@ public record PairReader(Optional<Format> format, ByteBuffer prefix, List<String
             case JSON, JSON_TREE, NDJSON, CONSUL, ETCD ->
                 JsonPairs.read(input, found, found == Format.NDJSON ? columns : List.of());
         }
+        input.warn(warnings);
         input.documents().finish(warnings);
         if (isGuessed) {
             RivalFormats.check(input, found, warnings);

@@ -27,6 +27,8 @@ public enum Problem {
             "no key of the dump has a value; make it without --keys-only, or give --allow-partial to store empty values"),
     FIELDS_MISSING("the record lacks the field %s or %s"),
     SYNTAX("this is not %s: %s"),
+    NO_BREAK_SPACE(
+            "this line has a no-break space where YAML needs a plain one; replace it, or put the text in quotes"),
     KEY_EMPTY("the key is empty"),
     KEY_TOO_LONG("the key is longer than %d bytes"),
     KEY_TWICE("the key '%s' is in line %d too; --lists keeps all its values, and --last-wins takes the later one"),
@@ -51,7 +53,7 @@ public enum Problem {
     HEADER_TWICE("the header is repeated"),
     CELL_MISSING("the row lacks the cell of its key or of its value"),
     CELL_EXTRA("the row has more cells than the header; put a value that contains '%s' in quotes"),
-    NAME_IS_PREFIX("the key '%s' has no name without its prefix"),
+    NAME_IS_PREFIX("the key '%s' has no name without its prefix; keep the prefix, or export the folder above it"),
     NOT_TEXT("the key '%s' or its value has bytes that this format cannot hold; ndjson holds any"),
     NOT_A_VARIABLE(
             "'%s' is no name of a variable, which has only letters, digits and _; export its own folder, or choose another format"),

@@ -18,6 +18,10 @@ final class PropertiesPairs {
     private static final Pattern PLAIN = Pattern.compile(
             "(?s)\\s*+(?:(?![\\[;]|//)(?:[^\\s=:\\\\{}\"]++|\\\\.)++\\s*+(?:=|:(?!\\s*+$))\\s*+(?![\"']|[\\[{]\\s*+$).*)?");
 
+    /// Matches an entry whose value begins like a path of Windows with single backslashes.
+    private static final Pattern ESCAPED_PATH =
+            Pattern.compile("[^=:]*+[=:]\\s*+(?:[A-Za-z]\\\\?:|\\.{1,2}|%\\w++%)\\\\\\w");
+
     private final Input input;
     private final boolean isGuessed;
     private long separatorLine;
@@ -69,6 +73,9 @@ final class PropertiesPairs {
     private void add(String entry, long line) throws IOException {
         if (isGuessed && !PLAIN.matcher(entry).matches()) {
             throw new FormatException(line, Problem.GUESS_UNFIT, ".properties");
+        }
+        if (ESCAPED_PATH.matcher(entry).lookingAt()) {
+            input.note(Warning.Kind.WINDOWS_PATH, line);
         }
         Properties parsed = new Properties();
         try {

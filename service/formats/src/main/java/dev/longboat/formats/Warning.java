@@ -20,6 +20,9 @@ public record Warning(Kind kind, List<Object> arguments) {
         SLASH("the name '%s' has a /, so it cannot be told from nested names, and an export nests it"),
         RECORDS("this looks like a list of records; --columns %s,%s reads each as one key"),
         PREFIX_TWICE("the keys of the file begin with '%s' already, and get it twice"),
+        FOLDERS("empty entries of folders were left out: %d, the first in line %d"),
+        WINDOWS_PATH(
+                "values that look like paths of Windows, but whose backslashes were read as escapes: %d, the first in line %d; double each backslash"),
         PROFILE_UNUSED("no document is for the profile '%s'"),
         PLATFORM("the document for a cloud platform in line %d was skipped");
 

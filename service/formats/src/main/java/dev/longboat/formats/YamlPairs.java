@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.common.Anchor;
@@ -41,6 +42,10 @@ final class YamlPairs {
     /// The names of a mapping that are remembered to override what it merges. A later one that is
     /// also merged counts as a key that comes twice.
     private static final int NAMES_MAX = 100_000;
+
+    /// Matches a no-break space that stands for an indentation, or for the space after a dash or a
+    /// name's colon. For YAML it is a part of the text.
+    private static final Pattern NO_BREAK_SPACE = Pattern.compile("[ -]*+(?:[^\\s:#]++:)?[\u00a0\u2007\u202f]");
 
     private static final String CORE_TAG = "tag:yaml.org,2002:";
 
@@ -82,6 +87,10 @@ final class YamlPairs {
             long line = (isNoticedLate ? e.getContextMark() : e.getProblemMark())
                     .map(mark -> mark.getLine() + 1)
                     .orElse(0);
+            List<String> before = input.head().lines().limit(line).toList();
+            for (int at = (int) Math.max(1, line - 1); at <= before.size(); at++) {
+                requirePlainSpace(before.get(at - 1), at);
+            }
             throw new FormatException(line, Problem.SYNTAX, "YAML", String.valueOf(e.getProblem()));
         } catch (YamlEngineException e) {
             throw e.getCause() instanceof IOException cause
@@ -90,10 +99,24 @@ final class YamlPairs {
         }
     }
 
+    private static void requirePlainSpace(String text, long line) throws FormatException {
+        if (NO_BREAK_SPACE.matcher(text).lookingAt()) {
+            throw new FormatException(line, Problem.NO_BREAK_SPACE);
+        }
+    }
+
+    private Event next() throws FormatException {
+        Event event = events.next();
+        if (event instanceof ScalarEvent scalar && scalar.isPlain()) {
+            requirePlainSpace(scalar.getValue(), line(event));
+        }
+        return event;
+    }
+
     private void documents() throws IOException {
         boolean hasContent = false;
         while (events.hasNext()) {
-            Event event = events.next();
+            Event event = next();
             if (event instanceof CollectionStartEvent) {
                 if (hasContent) {
                     input.documents().requireChoice(line(event));
@@ -136,7 +159,7 @@ final class YamlPairs {
 
     private boolean sequence() throws IOException {
         long count = 0;
-        for (Event item = events.next(); !(item instanceof SequenceEndEvent); item = events.next()) {
+        for (Event item = next(); !(item instanceof SequenceEndEvent); item = next()) {
             child(Long.toString(count++), item, line(item));
         }
         return count > 0;
@@ -146,7 +169,7 @@ final class YamlPairs {
     private boolean mapping() throws IOException {
         Set<String> names = new HashSet<>();
         List<AliasEvent> merges = new ArrayList<>();
-        for (Event key = events.next(); !(key instanceof MappingEndEvent); key = events.next()) {
+        for (Event key = next(); !(key instanceof MappingEndEvent); key = next()) {
             if (!(key instanceof ScalarEvent name)) {
                 throw new FormatException(line(key), Problem.NAME);
             } else if (name.isPlain() && name.getValue().equals("<<")) {
@@ -155,7 +178,7 @@ final class YamlPairs {
                 if (names.size() < NAMES_MAX) {
                     names.add(name.getValue());
                 }
-                child(name.getValue(), events.next(), line(key));
+                child(name.getValue(), next(), line(key));
             }
         }
         for (AliasEvent merge : merges) {
@@ -173,12 +196,12 @@ final class YamlPairs {
 
     /// Reads the value of `<<`.
     private List<AliasEvent> merges() throws FormatException {
-        Event first = events.next();
+        Event first = next();
         if (!(first instanceof SequenceStartEvent)) {
             return List.of(merge(first));
         }
         List<AliasEvent> merges = new ArrayList<>();
-        for (Event item = events.next(); !(item instanceof SequenceEndEvent); item = events.next()) {
+        for (Event item = next(); !(item instanceof SequenceEndEvent); item = next()) {
             merges.add(merge(item));
         }
         return merges;

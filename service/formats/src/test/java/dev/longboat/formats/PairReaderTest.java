@@ -164,7 +164,7 @@ final class PairReaderTest {
     @Test
     void dumpsOfOtherStores_areKnownByTheirFields() throws IOException {
         assertThat(read("a.json", """
-                [{"key": "a/", "flags": 0, "value": ""}, {"key": "a/b", "flags": 0, "value": "aGk="}]""")).containsExactly("a/=", "a/b=hi");
+                [{"key": "a/", "flags": 0, "value": ""}, {"key": "a/b", "flags": 0, "value": "aGk="}]""")).containsExactly("a/b=hi");
         assertThat(read("a.json", """
                 {"header":{"cluster_id":14841639068965178418,"revision":3},
                  "kvs":[{"key":"YQ==","version":1,"value":"aGk="},{"key":"Yg==","lease":7}],"count":2}""")).containsExactly("a=hi", "b=");
@@ -440,5 +440,46 @@ final class PairReaderTest {
     @Test
     void longKey_isRefused() {
         refuses("a.env", "k".repeat(Pair.KEY_BYTES_MAX + 1) + "=1", 1, Problem.KEY_TOO_LONG);
+    }
+
+    private static List<Warning> warnings(String name, String text) throws IOException {
+        return new PairReader(Optional.empty(), ByteBuffer.allocate(0), List.of())
+                .read(new ByteArrayInputStream(text.getBytes(UTF_8)), name, _ -> {})
+                .warnings();
+    }
+
+    @Test
+    void entriesOfFoldersOfConsul_areLeftOut_withAWarning() throws IOException {
+        String dump = """
+                [{"key": "a/", "flags": 0, "value": "aGk="},
+                 {"key": "b/", "flags": 0, "value": ""}, {"key": "b/c", "flags": 0, "value": ""}]""";
+
+        assertThat(read("", dump)).containsExactly("a/=hi", "b/c=");
+        assertThat(warnings("", dump)).containsExactly(Warning.Kind.FOLDERS.with(1L, 2L));
+    }
+
+    @Test
+    void pathOfWindowsThatLosesABackslash_isWarnedOf() throws IOException {
+        Warning expected = Warning.Kind.WINDOWS_PATH.with(1L, 2L);
+        for (String path : List.of("C:\\new\\tools", "C:\\Users\\tom", "\\\\host\\temp", ".\\run", "logs\\app\\new")) {
+            assertThat(warnings("a.env", "A=1\nDIR=\"" + path + "\"")).as(path).containsExactly(expected);
+        }
+        assertThat(warnings("a.properties", "a=1\ndir=C:\\Users\\ada")).containsExactly(expected);
+
+        assertThat(warnings("a.env", "A='C:\\new'\nB=C:\\new\nC=\"C:\\\\new\"\nD=\"one\\ntwo\"\nE=\"C:\\Users\""))
+                .isEmpty();
+        assertThat(warnings("a.properties", "a=C\\:\\\\new\nb=one\\ntwo")).isEmpty();
+    }
+
+    @Test
+    void noBreakSpaceInPlaceOfASpaceOfYaml_isNamed() throws IOException {
+        refuses("a.yaml", "a:\u00a01", 1, Problem.NO_BREAK_SPACE);
+        refuses("a.yaml", "a:\u00a01\nb: 2", 1, Problem.NO_BREAK_SPACE);
+        refuses("a.yaml", "a: 1\nb:\u00a02\n\nc: 3", 2, Problem.NO_BREAK_SPACE);
+        refuses("a.yaml", "db:\n  host:\u00a0x", 2, Problem.NO_BREAK_SPACE);
+        refuses("a.yaml", "db:\n\u00a0\u00a0host: x", 2, Problem.NO_BREAK_SPACE);
+        refuses("a.yaml", "hosts:\n  -\u00a0x", 2, Problem.NO_BREAK_SPACE);
+
+        assertThat(read("a.yaml", "a: 1\u00a0000\nb: 'x:\u00a0y'")).containsExactly("a=1\u00a0000", "b=x:\u00a0y");
     }
 }

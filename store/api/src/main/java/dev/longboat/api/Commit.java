@@ -4,12 +4,12 @@ import java.util.List;
 
 /// A transaction that is durable and visible, or has become part of a running one. Immutable.
 ///
-/// @param revision the store's revision after the transaction, which is its own if it changed
-///     something
+/// @param storeRevision the store's revision after the transaction, at which its reads hold. Watch
+///     from the next one. It is that of another write unless this one changed something
 /// @param changed whether the transaction took a revision
 /// @param succeeded whether its conditions held
 /// @param results one result for each operation on the side that was taken
-public record Commit(long revision, boolean changed, boolean succeeded, List<OperationResult> results) {
+public record Commit(long storeRevision, boolean changed, boolean succeeded, List<OperationResult> results) {
     public Commit {
         results = List.copyOf(results);
     }
@@ -21,16 +21,28 @@ public record Commit(long revision, boolean changed, boolean succeeded, List<Ope
 
     /// @throws IllegalStateException if the transaction was part of a running one
     @Override
-    public long revision() {
-        if (revision == KeyVersion.PENDING) {
+    public long storeRevision() {
+        if (storeRevision == KeyVersion.PENDING) {
             throw KeyVersion.uncommitted();
+        }
+        return storeRevision;
+    }
+
+    /// Returns the revision of the transaction's changes, which `undo` takes back.
+    ///
+    /// @throws IllegalStateException if it has changed nothing, or was part of a running one
+    public long revision() {
+        long revision = storeRevision();
+        if (!changed) {
+            throw new IllegalStateException("the transaction has changed nothing, so it has no revision of its own;"
+                    + " ask changed() first, or use storeRevision() for the revision that it has read");
         }
         return revision;
     }
 
     @Override
     public String toString() {
-        return "Commit[revision=" + (revision == KeyVersion.PENDING ? "pending" : revision) + ", changed=" + changed
-                + ", succeeded=" + succeeded + ", results=" + results + "]";
+        return "Commit[storeRevision=" + (storeRevision == KeyVersion.PENDING ? "pending" : storeRevision)
+                + ", changed=" + changed + ", succeeded=" + succeeded + ", results=" + results + "]";
     }
 }

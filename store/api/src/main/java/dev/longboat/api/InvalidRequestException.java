@@ -78,7 +78,9 @@ public final class InvalidRequestException extends StoreException {
         /// A time to live is not between 1 ms and [Lease#TTL_MILLIS_MAX].
         TTL_OUT_OF_RANGE,
         /// The bytes of an uploaded value are gone, or were uploaded to another store.
-        UPLOAD_CLOSED
+        UPLOAD_CLOSED,
+        /// Keys would be changed by an empty prefix or `from`, in place of [KeyRange#all()].
+        SELECTOR_MISSING
     }
 
     @Override

@@ -11,6 +11,10 @@ import java.util.Optional;
 /// The keys from `from` (inclusive) to `to` (exclusive), in unsigned byte order. A range whose `to`
 /// is not above its `from` holds no key. Immutable.
 ///
+/// An empty prefix or `from` often comes from a variable that is not set. Such a range can be read
+/// and watched, but whatever would delete, trim or revert its keys refuses it. To mean every key,
+/// use [#all()], and for every key before one, `all().before(key)`.
+///
 /// An end or a prefix is cut off one byte beyond the length of the longest key. The range holds the
 /// same keys then, because no comparison with a key gets further.
 @SuppressWarnings("exports") // The hidden members name internal types.
@@ -22,9 +26,17 @@ public final class KeyRange {
 
     private final byte[] to;
 
+    /// Whether the range begins at the first key only because a prefix or `from` was empty.
+    private final boolean isBlank;
+
     private KeyRange(byte[] from, byte[] to) {
+        this(from, to, false);
+    }
+
+    private KeyRange(byte[] from, byte[] to, boolean isBlank) {
         this.from = from;
         this.to = to;
+        this.isBlank = isBlank;
     }
 
     /// Returns the range with these ends, in the form in which a store holds keys. The arrays are
@@ -37,7 +49,7 @@ public final class KeyRange {
 
     /// Returns the range of all keys.
     public static KeyRange all() {
-        return prefix(NOTHING);
+        return prefix(Keyspace.DATA, NOTHING, false);
     }
 
     /// Returns the range that holds only this key.
@@ -48,13 +60,13 @@ public final class KeyRange {
     /// Returns the range of the keys that begin with these bytes, or of all keys when there are no
     /// bytes.
     public static KeyRange prefix(byte[] prefix) {
-        return prefix(Keyspace.DATA, prefix);
+        return prefix(Keyspace.DATA, prefix, prefix.length == 0);
     }
 
     /// Returns the range of the keys that begin with this text in UTF-8, or of all keys when it is
     /// empty.
     public static KeyRange prefix(String prefix) {
-        return prefix(Keyspace.DATA, prefix);
+        return prefix(Utf8.encode(prefix));
     }
 
     /// Returns the range of the keys of a keyspace that begin with this text in UTF-8, or of all of
@@ -62,12 +74,12 @@ public final class KeyRange {
     ///
     /// @hidden
     public static KeyRange prefix(Keyspace space, String prefix) {
-        return prefix(space, Utf8.encode(prefix));
+        return prefix(space, Utf8.encode(prefix), false);
     }
 
-    private static KeyRange prefix(Keyspace space, byte[] prefix) {
+    private static KeyRange prefix(Keyspace space, byte[] prefix, boolean isBlank) {
         byte[] from = place(space.id(), prefix);
-        return new KeyRange(from, endOfPrefix(from));
+        return new KeyRange(from, endOfPrefix(from), isBlank);
     }
 
     /// Returns the range of the keys at or after `from` and before `to`, both in UTF-8. An empty
@@ -88,12 +100,12 @@ public final class KeyRange {
                     "the end of the range is empty; for one without an end, use KeyRange.from");
         }
         byte space = Keyspace.DATA.id();
-        return new KeyRange(place(space, from), place(space, to));
+        return new KeyRange(place(space, from), place(space, to), from.length == 0);
     }
 
     /// Returns the range of the keys at or after `from`, or of all keys when it is empty.
     public static KeyRange from(byte[] from) {
-        return new KeyRange(place(Keyspace.DATA.id(), from), all().to);
+        return new KeyRange(place(Keyspace.DATA.id(), from), all().to, from.length == 0);
     }
 
     /// Like [#from(byte\[\])], for a text in UTF-8.
@@ -101,9 +113,28 @@ public final class KeyRange {
         return from(Utf8.encode(from));
     }
 
+    /// Returns the same keys for a caller who has said, in its own way, that it means them.
+    ///
+    /// @hidden
+    public KeyRange confirmed() {
+        return isBlank ? new KeyRange(from, to) : this;
+    }
+
+    /// Refuses to change the keys of a range that was made from an empty prefix or `from`.
+    ///
+    /// @hidden
+    public void requireNamed() {
+        if (isBlank) {
+            throw new InvalidRequestException(
+                    InvalidRequestException.Reason.SELECTOR_MISSING,
+                    "the prefix or the first key of the range is empty, so nothing was changed; if you mean it, use "
+                            + (end().isEmpty() ? "KeyRange.all()" : "KeyRange.all().before(key)"));
+        }
+    }
+
     /// Returns the part of the range before `key`, which must be in the range.
     public KeyRange before(Key key) {
-        return new KeyRange(from, key.stored());
+        return new KeyRange(from, key.stored(), isBlank);
     }
 
     /// Returns the part of the range after `key`, which must be in the range.
@@ -124,7 +155,7 @@ public final class KeyRange {
         for (Key prefix : prefixes.stream().sorted().toList()) {
             KeyRange under = new KeyRange(prefix.stored(), endOfPrefix(prefix.stored()));
             if (rest.overlaps(under)) {
-                parts.add(new KeyRange(rest.from, under.from));
+                parts.add(new KeyRange(rest.from, under.from, rest.isBlank));
                 rest = new KeyRange(under.to, to);
             }
         }

@@ -109,7 +109,7 @@ public sealed interface Operation {
     /// Deletes the keys of a range. Their history stays.
     record Delete(KeyRange keys) implements Operation {
         public Delete {
-            Objects.requireNonNull(keys, "keys");
+            keys.requireNamed();
         }
     }
 
@@ -118,7 +118,7 @@ public sealed interface Operation {
     /// remembered.
     record Purge(KeyRange keys) implements Operation {
         public Purge {
-            Objects.requireNonNull(keys, "keys");
+            keys.requireNamed();
         }
     }
 
@@ -135,7 +135,7 @@ public sealed interface Operation {
     /// exists or was deleted, for every read that begins afterwards.
     record Trim(KeyRange keys, int keep) implements Operation {
         public Trim {
-            Objects.requireNonNull(keys, "keys");
+            keys.requireNamed();
             if (keep < 1) {
                 throw new InvalidRequestException(
                         InvalidRequestException.Reason.NUMBER_OUT_OF_RANGE, "at least 1 version is kept, not " + keep);
@@ -150,7 +150,7 @@ public sealed interface Operation {
     /// @param revision at least 1, and at most the newest revision before the transaction
     record TrimBefore(KeyRange keys, long revision) implements Operation {
         public TrimBefore {
-            Objects.requireNonNull(keys, "keys");
+            keys.requireNamed();
             if (revision < 1) {
                 throw new InvalidRequestException(
                         InvalidRequestException.Reason.NUMBER_OUT_OF_RANGE,

@@ -98,7 +98,7 @@ final class Sweeping {
                 batch.keys().stream().map(key -> sweep.on(KeyRange.only(key))).toArray(Operation[]::new);
         return committing
                 .apply(Transaction.of(steps))
-                .thenApply(commit -> new SweptBatch(changed(commit.results()), commit.revision(), batch.rest()))
+                .thenApply(commit -> new SweptBatch(changed(commit.results()), commit.storeRevision(), batch.rest()))
                 .exceptionallyCompose(thrown -> steps.length > 1 && isTooLarge(thrown)
                         ? commit(batch.firstHalf(range), range, sweep, committing)
                         : CompletableFuture.failedFuture(thrown));
@@ -142,7 +142,7 @@ final class Sweeping {
             OperationResult.Revoke revoked =
                     (OperationResult.Revoke) commit.results().getFirst();
             keys += revoked.previous().size();
-            grantedBy = commit.revision();
+            grantedBy = commit.storeRevision();
             if (revoked.ended()) {
                 return keys;
             }

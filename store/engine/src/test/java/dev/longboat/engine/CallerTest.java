@@ -94,9 +94,9 @@ final class CallerTest {
             allAsked.countDown();
 
             assertThat(List.of(
-                            first.get().revision(),
-                            little.get().revision(),
-                            much.get().revision()))
+                            first.get().storeRevision(),
+                            little.get().storeRevision(),
+                            much.get().storeRevision()))
                     .containsExactly(2L, 3L, 4L);
         }
     }
@@ -117,10 +117,13 @@ final class CallerTest {
             CompletableFuture<Commit> little = store.core().commitAsync(put("little"), one);
             allAsked.countDown();
 
-            assertThat(little.get().revision()).isLessThanOrEqualTo(first.get().revision() + 3);
-            assertThat(bulky.stream().map(commit -> commit.join().revision()).toList())
+            assertThat(little.get().storeRevision())
+                    .isLessThanOrEqualTo(first.get().storeRevision() + 3);
+            assertThat(bulky.stream()
+                            .map(commit -> commit.join().storeRevision())
+                            .toList())
                     .isSorted();
-            assertThat(behindBulky.get().revision()).isEqualTo(first.get().revision() + 22);
+            assertThat(behindBulky.get().storeRevision()).isEqualTo(first.get().storeRevision() + 22);
         }
     }
 
@@ -172,9 +175,9 @@ final class CallerTest {
             allAsked.countDown();
 
             assertThat(List.of(
-                            first.get().revision(),
-                            little.get().revision(),
-                            much.get().revision()))
+                            first.get().storeRevision(),
+                            little.get().storeRevision(),
+                            much.get().storeRevision()))
                     .isSorted();
         }
     }
@@ -199,9 +202,9 @@ final class CallerTest {
             CompletableFuture<Commit> reading = store.core().commitAsync(listing(1, "reading"), one);
             allAsked.countDown();
 
-            long last = costliest.getLast().get().revision();
-            assertThat(writing.get().revision()).isLessThan(last);
-            assertThat(reading.get().revision()).isLessThan(last);
+            long last = costliest.getLast().get().storeRevision();
+            assertThat(writing.get().storeRevision()).isLessThan(last);
+            assertThat(reading.get().storeRevision()).isLessThan(last);
         }
     }
 

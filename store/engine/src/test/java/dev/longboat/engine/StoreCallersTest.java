@@ -280,8 +280,8 @@ final class StoreCallersTest {
                 other = store.core().commitAsync(Transaction.of(put("other")), new Caller());
                 journal.release();
             }
-            assertThat(other.join().revision()).isLessThan(counted.join().revision());
-            assertThat(counted.join().revision()).isLessThan(behind.join().revision());
+            assertThat(other.join().revision()).isLessThan(counted.join().storeRevision());
+            assertThat(counted.join().storeRevision()).isLessThan(behind.join().revision());
             assertThat(counted.join().results().getFirst()).isEqualTo(new OperationResult.Count(1502));
         }
     }

@@ -66,7 +66,7 @@ record StoreLanguage() implements RecordedClients.Language<StoreCall, StoreAnswe
                 reads.add(read.pairs().stream().map(StoreLanguage::pair).toList());
             }
         }
-        return new StoreAnswer(commit.revision(), commit.succeeded(), reads);
+        return new StoreAnswer(commit.storeRevision(), commit.succeeded(), reads);
     }
 
     private static Condition condition(StoreCall.Guard guard) {

@@ -25,7 +25,7 @@ final class Told {
     // ---- As the store says it; values are read
 
     static String commit(Commit commit) {
-        return commit(commit.revision(), commit.changed(), commit.succeeded(), results(commit.results()));
+        return commit(commit.storeRevision(), commit.changed(), commit.succeeded(), results(commit.results()));
     }
 
     static String version(KeyValue found) {

@@ -60,7 +60,7 @@ public interface StoreMap<K, V> extends ConcurrentMap<K, V> {
     StoreMap<K, V> below(K key);
 
     /// Returns a view of the keys whose bytes begin with those of this one. It refuses to store
-    /// others.
+    /// others. If the key has no bytes, it refuses `clear()`, and so does a view of [#from].
     StoreMap<K, V> startingWith(K key);
 
     /// Returns a view in the opposite order.

@@ -133,7 +133,7 @@ public interface TransactionContext {
     /// Does [TypedStore#takeFirst(String)] in this transaction.
     default Optional<KeyValue> takeFirst(String prefix) {
         if (prefix.isEmpty()) {
-            throw new IllegalArgumentException("an empty prefix takes any key; pass a KeyRange if that is meant");
+            throw new IllegalArgumentException("an empty prefix takes any key; pass KeyRange.all() if that is meant");
         }
         return takeFirst(KeyRange.prefix(prefix));
     }

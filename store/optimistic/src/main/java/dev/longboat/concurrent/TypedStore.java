@@ -335,7 +335,7 @@ public interface TypedStore extends AutoCloseable {
 
     /// Takes back what one revision did, in one new revision. Keys that somebody has changed since
     /// are left alone, and the result names them. An undo can itself be undone. It is refused
-    /// inside a transaction. A [Commit] has a revision of its own only if it [Commit#changed].
+    /// inside a transaction.
     default Undone undo(long revision) {
         return undo(Undo.of(Revisions.of(revision)));
     }

@@ -165,6 +165,7 @@ public abstract class AbstractStore implements TypedStore {
 
     @Override
     public final long sweep(KeyRange range, Sweep sweep) {
+        range.requireNamed();
         if (!(sweep instanceof Sweep.Delete)) {
             structures().transactor().refuseInTransaction("a sweep that purges or trims");
         }

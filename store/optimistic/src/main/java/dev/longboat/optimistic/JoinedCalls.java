@@ -75,6 +75,7 @@ final class JoinedCalls implements TransactionContext {
 
     @Override
     public Optional<KeyValue> takeFirst(KeyRange keys) {
+        keys.requireNamed();
         Optional<KeyValue> first =
                 range(RangeQuery.of(keys).limit(1)).findFirst().map(JoinedCalls::loaded);
         first.ifPresent(pair -> delete(pair.key()));

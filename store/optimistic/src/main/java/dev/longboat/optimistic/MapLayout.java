@@ -41,6 +41,10 @@ final class MapLayout<K, V> {
         return stored;
     }
 
+    boolean isEmptyKey(byte[] stored) {
+        return stored.length == storedPrefix.length;
+    }
+
     byte[] encodeValue(V value) {
         return requireNonNull(values.encode(requireNonNull(value, "the value is null")), "the codec has returned null");
     }

@@ -389,18 +389,20 @@ final class PrefixMap<K, V> extends AbstractMap<K, V> implements StoreMap<K, V> 
 
     @Override
     public StoreMap<K, V> from(K key) {
-        return showing(selection.within(selection.span().startingAt(layout.encodeKey(key))));
+        byte[] first = layout.encodeKey(key);
+        return showing(selection.within(selection.span().startingAt(first), layout.isEmptyKey(first)));
     }
 
     @Override
     public StoreMap<K, V> below(K key) {
-        return showing(selection.within(selection.span().endingBefore(layout.encodeKey(key))));
+        return showing(selection.within(selection.span().endingBefore(layout.encodeKey(key)), false));
     }
 
     @Override
     public StoreMap<K, V> startingWith(K key) {
         Span part = Span.prefix(layout.whole(layout.encodeKey(key)));
-        return showing(selection.within(selection.span().startingAt(part.from()).endingBefore(part.to())));
+        Span narrower = selection.span().startingAt(part.from()).endingBefore(part.to());
+        return showing(selection.within(narrower, layout.isEmptyKey(part.from())));
     }
 
     @Override

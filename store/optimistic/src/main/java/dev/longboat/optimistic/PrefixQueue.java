@@ -221,7 +221,7 @@ record PrefixQueue<T>(
     }
 
     private Selection folder(String name) {
-        return new Selection(port(), layout.span(name), false, 0);
+        return new Selection(port(), layout.span(name));
     }
 
     @Override

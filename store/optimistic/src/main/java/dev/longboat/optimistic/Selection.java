@@ -5,6 +5,7 @@ import dev.longboat.api.KeyVersion;
 import dev.longboat.api.RangeQuery;
 import dev.longboat.api.Sweep;
 import dev.longboat.api.View;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -19,19 +20,26 @@ import org.jspecify.annotations.Nullable;
 /// the calling thread, if that has one. Immutable.
 ///
 /// @param revision the moment; 0 for the present
-record Selection(StorePort port, Span span, boolean reverse, long revision) {
+/// @param isBlank whether the span begins at a key without bytes, as from a variable that is not set
+record Selection(StorePort port, Span span, boolean reverse, long revision, boolean isBlank) {
     private static final Span NO_KEYS = new Span(new byte[1], new byte[1]);
 
-    Selection within(Span narrower) {
-        return new Selection(port, narrower, reverse, revision);
+    Selection(StorePort port, Span span) {
+        this(port, span, false, 0, false);
+    }
+
+    /// @param byEmptyKey whether a key without bytes has chosen the beginning
+    Selection within(Span narrower, boolean byEmptyKey) {
+        boolean beginsAlike = Arrays.equals(narrower.from(), span.from());
+        return new Selection(port, narrower, reverse, revision, byEmptyKey || (isBlank && beginsAlike));
     }
 
     Selection reversed() {
-        return new Selection(port, span, !reverse, revision);
+        return new Selection(port, span, !reverse, revision, isBlank);
     }
 
     Selection at(long moment) {
-        return new Selection(port, span, reverse, moment);
+        return new Selection(port, span, reverse, moment, isBlank);
     }
 
     /// Returns this selection at the revision that it shows now. The read needs no other right.
@@ -101,6 +109,10 @@ record Selection(StorePort port, Span span, boolean reverse, long revision) {
 
     void clear() {
         requireWritable();
+        if (isBlank) {
+            throw new IllegalArgumentException("the key of startingWith or from is empty, so nothing was cleared;"
+                    + " if you mean all entries, leave that call out");
+        }
         Attempt attempt = attempt();
         if (attempt != null) {
             attempt.deleteAll(span);

@@ -61,7 +61,7 @@ public final class Structures {
         }
         MapLayout<K, V> layout = new MapLayout<>(prefix, span.from(), keys, values);
         overlaps.add("map", prefix);
-        return new PrefixMap<>(waiters, layout, new Selection(port, span, false, 0));
+        return new PrefixMap<>(waiters, layout, new Selection(port, span));
     }
 
     <T> JobQueue<T> queue(String name, Codec<T> jobs) {

@@ -10,6 +10,7 @@ import dev.longboat.concurrent.Codec;
 import dev.longboat.concurrent.StoreMap;
 import dev.longboat.concurrent.TypedStore;
 import java.io.IOException;
+import java.lang.reflect.TypeVariable;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -228,5 +230,16 @@ final class TransactorTest {
                 .containsOnly(false);
         assertThat(names.replace("a", names.values().iterator().next(), read)).isTrue();
         assertThat(map).isEqualTo(Map.of("a", "bob "));
+    }
+
+    /// Kotlin would choose a form that takes a plain `Consumer` or `Runnable`, and drop the result.
+    @Test
+    void formsWithoutAResult_areTheOnesThatKotlinTakesLast() throws NoSuchMethodException {
+        assertThat(TypedStore.class.getMethod("transact", Consumer.class).getGenericParameterTypes()[0])
+                .isInstanceOf(TypeVariable.class);
+        assertThat(TypedStore.class
+                        .getMethod("atomically", Runnable.class, Void[].class)
+                        .isVarArgs())
+                .isTrue();
     }
 }

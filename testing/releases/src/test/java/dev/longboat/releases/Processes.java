@@ -124,7 +124,8 @@ public final class Processes implements Closeable {
         List<String> input = recorded.commands().stream()
                 .flatMap(command -> Stream.of(MARKER, command + " -o ndjson"))
                 .toList();
-        List<String> output = client(environment, input, "shell").lines();
+        List<String> output =
+                client(environment, input, "shell", "--keep-going").lines();
         assertThat(output).filteredOn("0"::equals).as("%.500s", output).hasSameSizeAs(recorded.commands());
         Map<String, List<JsonNode>> answers = new HashMap<>();
         Iterator<String> commands = recorded.commands().iterator();

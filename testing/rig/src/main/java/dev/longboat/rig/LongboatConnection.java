@@ -87,13 +87,13 @@ public final class LongboatConnection implements Connection {
                     .then(changes.stream().map(LongboatConnection::operation).toArray(Operation[]::new));
             newest = answer(
                     ask(open -> open.commit(transaction), alone -> alone.commit(transaction)),
-                    result -> new Answer.Done(result.revision(), result.succeeded()));
+                    result -> new Answer.Done(result.storeRevision(), result.succeeded()));
         } else if (first.isDelete()) {
             // Only a commit tells the revision of a delete, which the labs check.
             Transaction delete = Transaction.of(Operation.delete(key));
             newest = answer(
                     ask(open -> open.commit(delete), alone -> alone.commit(delete)),
-                    result -> new Answer.Done(result.revision(), result.changed()));
+                    result -> new Answer.Done(result.storeRevision(), result.changed()));
         } else {
             Operation.Put set = Operation.put(key, first.value().orElseThrow());
             boolean tooLong = session.isPresent() && set.value().size() > SESSION_VALUE_BYTES_MAX;

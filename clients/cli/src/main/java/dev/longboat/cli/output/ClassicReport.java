@@ -83,9 +83,7 @@ public final class ClassicReport implements Report {
 
     @Override
     public void change(WatchEvent event, boolean keysOnly) throws IOException {
-        String value = event instanceof WatchEvent.Put put
-                        && !keysOnly
-                        && put.now().value().isLoaded()
+        String value = event instanceof WatchEvent.Put put && !keysOnly
                 ? ": " + ShownText.block(put.now().value())
                 : "";
         stdout.line((event instanceof WatchEvent.Put ? "  + " : "  - ") + ShownText.of(event.key()) + value);

@@ -10,46 +10,39 @@ import dev.longboat.api.WatchEvent;
 import dev.longboat.cli.process.ProcessEnvironment;
 import dev.longboat.client.ServerStat;
 import dev.longboat.client.SurveyCalls.WaitingRule;
+import dev.longboat.formats.CsvWriter;
 import java.io.IOException;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
-/// Writes answers for spreadsheets and databases, by RFC 4180, with a header line. Lines end with a
-/// line feed only. Keys and values that are UTF-8 are in the columns `key` and `value`, and others
-/// in `key_base64` and `value_base64`. Confined to the main thread.
-///
-/// A terminal gets control characters escaped. Files and pipes get every cell as it is, with one
-/// warning if a spreadsheet would run a cell as a formula.
+/// Writes answers for spreadsheets and databases, through a [CsvWriter]. Keys and values that are
+/// UTF-8 are in columns such as `key` and `value`, and others in `key_base64` and `value_base64`.
+/// A terminal gets control characters escaped. Confined to the main thread.
 public final class CsvReport implements Report {
     private static final List<String> VERSION = List.of(
             "key", "key_base64", "revision", "create_revision", "version", "ordinal", "stamp_ms", "value_bytes");
     private static final List<String> VALUE = List.of("value", "value_base64");
     private static final List<String> AUTHOR = List.of("author");
 
-    /// Matches a cell that begins like a formula and is not just a number.
-    private static final Pattern FORMULA = Pattern.compile("(?![+-][\\d.,]+(?:[eE][+-]?\\d+)?\\z)\\s*[=+@-].");
-
     private final StandardOutput stdout;
     private final ProcessEnvironment here;
-    private final ZoneId zone;
-    private boolean changesBegun;
-    private boolean moreBegun;
-    private boolean hasWarned;
+    private final StringBuilder pending = new StringBuilder();
+
+    /// The table whose rows come one by one; null until it has begun.
+    private @Nullable CsvWriter growing;
 
     public CsvReport(StandardOutput stdout, ProcessEnvironment here) {
         this.stdout = stdout;
         this.here = here;
-        this.zone = here.zone();
     }
 
     @Override
     public void written(KeyVersion version) throws IOException {
-        line(VERSION);
-        line(cells(version));
+        table(VERSION, List.of(cells(version)));
     }
 
     @Override
@@ -61,19 +54,17 @@ public final class CsvReport implements Report {
 
     @Override
     public void deleted(List<Key> asked, List<Key> deleted) throws IOException {
-        line(List.of("asked", "deleted"));
-        line(List.of(asked.size(), deleted.size()));
+        table(List.of("asked", "deleted"), List.of(List.of(asked.size(), deleted.size())));
     }
 
     @Override
     public void count(long keys) throws IOException {
-        line(List.of("count"));
-        line(List.of(keys));
+        table(List.of("count"), List.of(List.of(keys)));
     }
 
     @Override
     public void stat(ServerStat stat, List<PrefixHorizon> rules, List<WaitingRule> waits) throws IOException {
-        fields(StatFields.of(stat, rules, waits, zone));
+        fields(StatFields.of(stat, rules, waits, here.zone()));
     }
 
     @Override
@@ -81,42 +72,48 @@ public final class CsvReport implements Report {
         fields(facts.fields());
     }
 
-    /// Writes only the rows, without the facts in `head`. Bytes that are not UTF-8 are escaped as
-    /// in tables.
+    /// Writes only the rows, without the facts in `head`. A column with bytes that are not UTF-8
+    /// gets a second one for their Base64.
     @Override
     public void records(Facts head, Records records) throws IOException {
-        line(records.columns());
-        lines(records);
+        List<String> columns = new ArrayList<>(records.columns());
+        List<List<Object>> rows =
+                records.rows().stream().<List<Object>>map(ArrayList::new).toList();
+        for (int i : IntStream.range(0, columns.size()).toArray()) {
+            if (rows.stream().anyMatch(row -> binary(row.get(i)).isPresent())) {
+                columns.add(columns.get(i) + "_base64");
+                for (List<Object> row : rows) {
+                    Optional<byte[]> bytes = binary(row.get(i));
+                    bytes.ifPresent(_ -> row.set(i, ""));
+                    row.add(bytes.map(CsvReport::base64).orElse(""));
+                }
+            }
+        }
+        table(columns, rows);
+    }
+
+    private static Optional<byte[]> binary(Object cell) {
+        return switch (cell) {
+            case Key key when !key.isText() -> Optional.of(key.bytes());
+            case Value value when !value.isText() -> Optional.of(value.bytes());
+            default -> Optional.empty();
+        };
     }
 
     @Override
     public void more(Records records) throws IOException {
-        if (!moreBegun) {
-            line(records.columns());
-            moreBegun = true;
-        }
-        lines(records);
-    }
-
-    private void lines(Records records) throws IOException {
+        CsvWriter table = growing(records.columns());
         for (List<Object> row : records.rows()) {
-            line(row.stream().map(CsvReport::plain).toList());
+            line(table, row);
         }
-    }
-
-    private static String plain(Object cell) {
-        return switch (cell) {
-            case Key key when key.isText() -> key.text();
-            case Value value when value.isText() -> value.text();
-            default -> Records.shown(cell);
-        };
     }
 
     private void fields(List<StatFields.Field> fields) throws IOException {
-        line(List.of("name", "value"));
-        for (StatFields.Field field : fields) {
-            line(List.of(field.name(), field.value()));
-        }
+        table(
+                List.of("name", "value"),
+                fields.stream()
+                        .map(field -> List.of(field.name(), field.value()))
+                        .toList());
     }
 
     /// Writes a line for each pair. In a history, a delete has no version, so those cells are
@@ -125,7 +122,7 @@ public final class CsvReport implements Report {
     public Rows rows(boolean keysOnly, Detail detail) throws IOException {
         boolean authors = detail != Detail.PLAIN;
         List<String> head = keysOnly ? VERSION : joined(VERSION, VALUE);
-        line(authors ? joined(head, AUTHOR) : head);
+        CsvWriter table = growing(authors ? joined(head, AUTHOR) : head);
         return new Rows() {
             @Override
             public void row(KeyValue pair) throws IOException {
@@ -136,7 +133,7 @@ public final class CsvReport implements Report {
             }
 
             private void write(List<Object> cells, String author) throws IOException {
-                line(authors ? joined(cells, List.of(author)) : cells);
+                line(table, authors ? joined(cells, List.of(author)) : cells);
             }
 
             @Override
@@ -152,24 +149,21 @@ public final class CsvReport implements Report {
 
     @Override
     public void change(WatchEvent event, boolean keysOnly) throws IOException {
-        if (!changesBegun) {
-            changesBegun = true;
-            List<String> head = joined(List.of("event", "at_revision"), VERSION);
-            line(joined(keysOnly ? head : joined(head, VALUE), AUTHOR));
-        }
+        List<String> head = joined(List.of("event", "at_revision"), VERSION);
+        CsvWriter table = growing(joined(keysOnly ? head : joined(head, VALUE), AUTHOR));
         switch (event) {
             case WatchEvent.Put put -> {
                 List<Object> cells =
                         joined(List.of("put", put.revision()), cells(put.now().version()));
                 List<Object> whole = keysOnly ? cells : joined(cells, cells(put.now()));
-                line(joined(whole, List.of(put.now().version().author())));
+                line(table, joined(whole, List.of(put.now().version().author())));
             }
             case WatchEvent.Deleted gone -> {
                 List<Object> cells = joined(
                         List.of("deleted", gone.revision()),
                         deletion(gone.key(), gone.revision(), gone.ordinal(), gone.stampMs()));
                 List<Object> whole = keysOnly ? cells : joined(cells, List.of("", ""));
-                line(joined(whole, List.of(gone.author())));
+                line(table, joined(whole, List.of(gone.author())));
             }
         }
     }
@@ -195,9 +189,6 @@ public final class CsvReport implements Report {
     }
 
     private static List<Object> cells(KeyValue pair) {
-        if (!pair.value().isLoaded()) {
-            return List.of("", "");
-        }
         Value value = pair.value();
         return value.isText() ? List.of(value.text(), "") : List.of("", base64(value.bytes()));
     }
@@ -212,25 +203,38 @@ public final class CsvReport implements Report {
         return all;
     }
 
-    private void line(List<?> cells) throws IOException {
-        stdout.line(cells.stream().map(cell -> quoted(safe(cell.toString()))).collect(Collectors.joining(",")));
+    private void table(List<String> columns, List<? extends List<?>> rows) throws IOException {
+        CsvWriter.table(pending, columns, rows.stream().map(this::texts).toList());
+        drain();
     }
 
-    private String safe(String cell) {
-        if (here.outIsTerminal()) {
-            return ShownText.of(cell);
+    private CsvWriter growing(List<String> columns) throws IOException {
+        if (growing == null) {
+            growing = new CsvWriter(pending, columns, false);
+            drain();
         }
-        if (!hasWarned && FORMULA.matcher(cell).lookingAt()) {
-            hasWarned = true;
-            here.say(
-                    "warning: a cell begins with =, +, - or @, which a spreadsheet runs as a formula; import it as text");
-        }
-        return cell;
+        return growing;
     }
 
-    /// Puts a cell in quotes if it has a quote or a usual separator, or white space at an end.
-    private static String quoted(String cell) {
-        boolean plain = cell.equals(cell.strip()) && cell.chars().noneMatch(c -> ",;\t|\"\n\r".indexOf(c) >= 0);
-        return plain ? cell : '"' + cell.replace("\"", "\"\"") + '"';
+    private void line(CsvWriter table, List<?> cells) throws IOException {
+        table.row(texts(cells));
+        drain();
+    }
+
+    private void drain() throws IOException {
+        stdout.text(pending.toString());
+        pending.setLength(0);
+    }
+
+    private List<String> texts(List<?> cells) {
+        return cells.stream()
+                .map(cell -> switch (cell) {
+                    case Key key when key.isText() -> key.text();
+                    case Value value when value.isText() -> value.text();
+                    case String text -> text;
+                    default -> Records.shown(cell);
+                })
+                .map(text -> here.outIsTerminal() ? ShownText.of(text) : text)
+                .toList();
     }
 }

@@ -4,8 +4,6 @@ package dev.longboat.cli.output;
 public enum Detail {
     /// Nothing more.
     PLAIN,
-    /// Who wrote it.
-    AUTHOR,
     /// When it was written, and by whom.
     LONG
 }

@@ -277,7 +277,7 @@ public final class JsonReport implements Report {
 
     private static void pair(JsonGenerator json, KeyValue pair, boolean keysOnly) {
         version(json, pair.version());
-        if (!keysOnly && pair.value().isLoaded()) {
+        if (!keysOnly) {
             value(json, pair.value());
         }
     }

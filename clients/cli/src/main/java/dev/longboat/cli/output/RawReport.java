@@ -1,23 +1,33 @@
 package dev.longboat.cli.output;
 
 import dev.longboat.api.Key;
+import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.api.PrefixHorizon;
 import dev.longboat.api.Value;
 import dev.longboat.api.WatchEvent;
+import dev.longboat.cli.language.Phrase;
 import dev.longboat.client.ServerStat;
 import dev.longboat.client.SurveyCalls.WaitingRule;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 
 /// Writes keys and values as plain bytes, for pipes and files. Confined to the main thread.
+///
+/// A row has tabs between its cells. Output ends with an error before a row that a reader would
+/// take for several, or split in the wrong place.
 public final class RawReport implements Report {
     private final StandardOutput stdout;
     private final ZoneId zone;
+    private final boolean endsWithNul;
 
-    public RawReport(StandardOutput stdout, ZoneId zone) {
+    /// @param endsWithNul whether a zero byte ends each row, in place of a line feed
+    public RawReport(StandardOutput stdout, ZoneId zone, boolean endsWithNul) {
+        this.endsWithNul = endsWithNul;
         this.stdout = stdout;
         this.zone = zone;
     }
@@ -43,11 +53,12 @@ public final class RawReport implements Report {
         return new Rows() {
             @Override
             public void row(KeyValue pair) throws IOException {
-                stdout.bytes(pair.key());
-                if (!keysOnly && pair.value().isLoaded()) {
-                    stdout.text("\t").bytes(pair.value());
-                }
-                stdout.text("\n");
+                write(keysOnly ? List.of(pair.key()) : List.of(pair.key(), pair.value()), keysOnly ? 1 : 2);
+            }
+
+            @Override
+            public void ended(KeyEvent.Deleted ended) throws IOException {
+                write(List.of(ended.key()), keysOnly ? 1 : 2);
             }
 
             @Override
@@ -57,14 +68,44 @@ public final class RawReport implements Report {
 
     @Override
     public void change(WatchEvent event, boolean keysOnly) throws IOException {
-        stdout.text(event.revision() + (event instanceof WatchEvent.Put ? "\tput\t" : "\tdeleted\t"))
-                .bytes(event.key());
-        if (event instanceof WatchEvent.Put put
-                && !keysOnly
-                && put.now().value().isLoaded()) {
-            stdout.text("\t").bytes(put.now().value());
+        List<Object> row = new ArrayList<>(
+                List.of(event.revision(), event instanceof WatchEvent.Put ? "put" : "deleted", event.key()));
+        if (event instanceof WatchEvent.Put put && !keysOnly) {
+            row.add(put.now().value());
         }
-        stdout.text("\n");
+        write(row, keysOnly ? 3 : 4);
+    }
+
+    /// @param columns the most cells that a row has; only the last of these may hold tabs
+    private void write(List<Object> row, int columns) throws IOException {
+        List<byte[]> cells = row.stream().map(RawReport::bytes).toList();
+        for (int i = 0; i < cells.size(); i++) {
+            for (byte b : cells.get(i)) {
+                if ((endsWithNul ? b == 0 : b == '\n' || b == '\r') || (b == '\t' && i < columns - 1)) {
+                    stdout.flush();
+                    throw unfit(row, b);
+                }
+            }
+        }
+        for (int i = 0; i < cells.size(); i++) {
+            stdout.text(i == 0 ? "" : "\t").stream().write(cells.get(i));
+        }
+        stdout.text(endsWithNul ? "\0" : "\n");
+    }
+
+    private static byte[] bytes(Object cell) {
+        return switch (cell) {
+            case Key key -> key.bytes();
+            case Value value -> value.bytes();
+            default -> Records.shown(cell).getBytes(StandardCharsets.UTF_8);
+        };
+    }
+
+    private static UnfitOutputException unfit(List<Object> row, byte separator) {
+        Object named = row.stream().filter(Key.class::isInstance).findFirst().orElse(row.getFirst());
+        return new UnfitOutputException(Phrase.of(
+                "the output ends before the row of '%s', because raw rows cannot hold its %s; use -o json, -o csv, or --null for line breaks",
+                Records.shown(named), ShownText.of(new byte[] {separator})));
     }
 
     @Override
@@ -90,15 +131,7 @@ public final class RawReport implements Report {
             fields(head.fields());
         }
         for (List<Object> row : records.rows()) {
-            for (int i = 0; i < row.size(); i++) {
-                stdout.text(i == 0 ? "" : "\t");
-                switch (row.get(i)) {
-                    case Key key -> stdout.bytes(key);
-                    case Value value -> stdout.bytes(value);
-                    default -> stdout.text(Records.shown(row.get(i)));
-                }
-            }
-            stdout.text("\n");
+            write(row, row.size());
         }
     }
 

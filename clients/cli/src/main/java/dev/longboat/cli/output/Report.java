@@ -5,6 +5,7 @@ import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.api.PrefixHorizon;
+import dev.longboat.api.Value;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.client.ServerStat;
 import dev.longboat.client.SurveyCalls.WaitingRule;
@@ -39,6 +40,14 @@ public sealed interface Report permits TableReport, JsonReport, CsvReport, RawRe
     /// Returns the length above which a row does not show a value, so that it need not be fetched.
     default int valueBytesMax() {
         return Integer.MAX_VALUE;
+    }
+
+    /// Returns a pair with its value, if the server has left that out. Fetching it before the row
+    /// begins leaves no half row if that fails.
+    default KeyValue complete(KeyValue pair) {
+        return pair.value().isLoaded()
+                ? pair
+                : new KeyValue(pair.version(), Value.wrap(pair.value().bytes()));
     }
 
     /// Writes the number of keys.

@@ -1,6 +1,5 @@
 package dev.longboat.cli.output;
 
-import dev.longboat.api.Key;
 import dev.longboat.api.Value;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -26,11 +25,6 @@ public final class StandardOutput {
 
     StandardOutput bytes(Value value) throws IOException {
         value.writeTo(out);
-        return this;
-    }
-
-    StandardOutput bytes(Key key) throws IOException {
-        out.write(key.bytes());
         return this;
     }
 

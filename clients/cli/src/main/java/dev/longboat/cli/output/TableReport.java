@@ -30,8 +30,10 @@ public final class TableReport implements Report {
     /// The number of rows that determine the widths of the columns. Later rows may be wider.
     private static final int ROWS_MEASURED = 100;
 
-    /// The number of columns before those that a [Detail] adds.
+    /// The number of columns before those of a detailed list, of which the author's is the second.
     private static final int COLUMNS_PLAIN = 4;
+
+    private static final int COLUMN_AUTHOR = COLUMNS_PLAIN + 1;
 
     private final StandardOutput stdout;
     private final ZoneId zone;
@@ -81,6 +83,12 @@ public final class TableReport implements Report {
     @Override
     public int valueBytesMax() {
         return ROW_VALUE_BYTES_MAX;
+    }
+
+    /// A table says that a value is too long to show.
+    @Override
+    public KeyValue complete(KeyValue pair) {
+        return pair;
     }
 
     @Override
@@ -209,7 +217,6 @@ public final class TableReport implements Report {
     private final class Table implements Rows {
         private final boolean keysOnly;
         private final Detail detail;
-        private final int authorColumn;
         private boolean withoutAuthors;
         private final List<List<String>> measured = new ArrayList<>();
         private int[] widths = new int[0];
@@ -217,7 +224,6 @@ public final class TableReport implements Report {
         Table(boolean keysOnly, Detail detail) {
             this.keysOnly = keysOnly;
             this.detail = detail;
-            this.authorColumn = detail == Detail.LONG ? COLUMNS_PLAIN + 1 : COLUMNS_PLAIN;
         }
 
         @Override
@@ -239,8 +245,6 @@ public final class TableReport implements Report {
         private void detail(List<String> cells, long stampMs, String author) {
             if (detail == Detail.LONG) {
                 cells.add(stampMs == 0 ? "" : local(Instant.ofEpochMilli(stampMs)));
-            }
-            if (detail != Detail.PLAIN) {
                 cells.add(author);
             }
         }
@@ -248,10 +252,11 @@ public final class TableReport implements Report {
         private void take(List<String> cells) throws IOException {
             if (widths.length > 0) {
                 if (withoutAuthors) {
-                    String author = cells.remove(authorColumn);
+                    String author = cells.remove(COLUMN_AUTHOR);
                     cells.set(
-                            authorColumn - 1,
-                            cells.get(authorColumn - 1) + (author.isEmpty() ? "" : "  " + words.told("by %s", author)));
+                            COLUMN_AUTHOR - 1,
+                            cells.get(COLUMN_AUTHOR - 1)
+                                    + (author.isEmpty() ? "" : "  " + words.told("by %s", author)));
                 }
                 stdout.line(Columns.aligned(cells, widths));
                 return;
@@ -287,17 +292,15 @@ public final class TableReport implements Report {
             List<String> head = new ArrayList<>(
                     List.of(words.told(keysOnly ? "KEY REVISION VERSION BYTES" : "KEY REVISION VERSION BYTES VALUE")
                             .split(" ")));
-            if (detail != Detail.PLAIN) {
-                head.add(COLUMNS_PLAIN, words.told("BY"));
-            }
             if (detail == Detail.LONG) {
+                head.add(COLUMNS_PLAIN, words.told("BY"));
                 head.add(COLUMNS_PLAIN, words.told("WRITTEN"));
             }
             withoutAuthors = detail != Detail.PLAIN
-                    && measured.stream().allMatch(row -> row.get(authorColumn).isEmpty());
+                    && measured.stream().allMatch(row -> row.get(COLUMN_AUTHOR).isEmpty());
             measured.addFirst(head);
             if (withoutAuthors) {
-                measured.forEach(row -> row.remove(authorColumn));
+                measured.forEach(row -> row.remove(COLUMN_AUTHOR));
             }
             widths = Columns.widths(measured);
             write(measured, widths);

@@ -125,6 +125,13 @@ public sealed class Host permits WindowsHost {
         return builder;
     }
 
+    /// Returns whether a command finds exactly this text in a variable. Java encodes variables by
+    /// the locale, except on Windows.
+    public boolean fitsVariable(String text) {
+        boolean isUnicode = Platform.here().isWindows() || "UTF-8".equals(System.getProperty("sun.jnu.encoding"));
+        return text.chars().allMatch(c -> c > 0 && (c < 128 || isUnicode));
+    }
+
     /// Is called before a command is ended because of Ctrl-C, for systems on which that leaves it
     /// no time to clean up.
     void awaitCleanUp(Process command, int graceSeconds) {}

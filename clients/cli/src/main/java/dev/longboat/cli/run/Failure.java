@@ -10,6 +10,7 @@ import dev.longboat.cli.contexts.ContextException;
 import dev.longboat.cli.contexts.Target;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.language.Words;
+import dev.longboat.cli.output.UnfitOutputException;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.Host;
 import dev.longboat.client.LongboatException;
@@ -53,6 +54,7 @@ public record Failure(ExitCode code, Phrase phrase) {
             case BackupException _ when failure.getCause() instanceof InvalidRequestException -> refusedByBackup(said);
             case CorruptionException _ -> new Failure(ExitCode.DAMAGED, Phrase.of("damaged: %s", said));
             case ResourceExhaustedException _ -> new Failure(ExitCode.EXHAUSTED, Phrase.of("no capacity: %s", said));
+            case UnfitOutputException unfit -> new Failure(ExitCode.REFUSED, unfit.phrase());
             case ContextException unusable -> new Failure(ExitCode.LOCAL_FILE, unusable.phrase());
             case BucketException _ -> new Failure(ExitCode.LOCAL_FILE, Phrase.of("the bucket failed: %s", said));
             case StoreException _ when failure.getCause() instanceof BucketException cause -> of(cause, target, words);

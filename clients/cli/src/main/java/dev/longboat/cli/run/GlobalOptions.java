@@ -96,6 +96,13 @@ public final class GlobalOptions {
     private @Nullable OutputFormat output;
 
     @Option(
+            names = "--null",
+            scope = ScopeType.INHERIT,
+            description =
+                    "End each row of raw output with a zero byte, as for xargs -0, so that it may have line breaks.")
+    private boolean endsRowsWithNul;
+
+    @Option(
             names = {"-e", "--escapes"},
             scope = ScopeType.INHERIT,
             description = "Read \\n, \\t, \\r, \\\\ and \\xNN in keys and values, as tables show them.")
@@ -120,7 +127,7 @@ public final class GlobalOptions {
             names = "--all",
             scope = ScopeType.INHERIT,
             description =
-                    "With --help: show the options that every verb has, and the exit codes, too. With del, purge, trim and revert: every key.")
+                    "With --help: show the options that every verb has, and the exit codes, too. With del, purge, trim, revert, txn and import: every key may be changed.")
     private boolean all;
 
     private Map<String, String> env = Map.of();
@@ -134,7 +141,11 @@ public final class GlobalOptions {
         return all;
     }
 
-    boolean escapes() {
+    public boolean endsRowsWithNul() {
+        return endsRowsWithNul;
+    }
+
+    public boolean escapes() {
         return escapes;
     }
 

@@ -21,6 +21,7 @@ public final class Shell {
     private final ProcessEnvironment here;
     private final Interpreter interpreter;
     private final List<String> options;
+    private boolean stopsAtFailure;
     private int first;
 
     /// The program whose command lines a shell runs.
@@ -42,9 +43,11 @@ public final class Shell {
     /// Runs lines until the input ends or a line says `exit`.
     ///
     /// @param target the server, for the prompt and for completing keys
+    /// @param keepsGoing whether a script goes on after a line has failed
     /// @return 0 if the input is a terminal, otherwise the exit code of the first line that failed
-    public int run(Target target) throws IOException {
+    public int run(Target target, boolean keepsGoing) throws IOException {
         if (!here.inIsTerminal()) {
+            stopsAtFailure = !keepsGoing;
             try (ShellLines lines = new PipedLines(TextReader.of(here.in(), ProcessEnvironment.STANDARD_INPUT))) {
                 run(lines);
             }
@@ -80,6 +83,10 @@ public final class Shell {
             }
             if (!words.isEmpty()) {
                 lines.running(() -> note(one(words, here.inShell(lines.place()))));
+            }
+            if (stopsAtFailure && first != 0) {
+                here.say("the script ends at %s, which has failed; --keep-going runs the rest", lines.place());
+                return;
             }
         }
     }

@@ -12,6 +12,10 @@ import java.util.Optional;
 /// @param sweep  what it does to them
 /// @param dryRun whether the sweep only counts the keys that it would change, and changes nothing
 public record SweepQuery(KeyRange keys, Sweep sweep, boolean dryRun) {
+    public SweepQuery {
+        keys.requireNamed();
+    }
+
     /// The result of one batch.
     ///
     /// @param keys     the number of keys that were changed

@@ -144,7 +144,7 @@ final class HistoryOperations {
                         Keys.of(request.getKey()), Numbers.notNegative("revision", request.getRevision()))),
                 (Commit commit) -> responder.done(Reply.of(EraseResponse.newBuilder()
                         .setErased(commit.changed())
-                        .setRevision(commit.revision())
+                        .setRevision(commit.storeRevision())
                         .build())));
     }
 

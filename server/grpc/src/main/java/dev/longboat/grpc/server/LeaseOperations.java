@@ -139,7 +139,7 @@ final class LeaseOperations {
                             (OperationResult.Revoke) commit.results().getFirst();
                     responder.done(Reply.of(RevokeLeaseResponse.newBuilder()
                             .setKeys(revoked.previous().size())
-                            .setRevision(commit.revision())
+                            .setRevision(commit.storeRevision())
                             .setMore(!revoked.ended())
                             .build()));
                 });

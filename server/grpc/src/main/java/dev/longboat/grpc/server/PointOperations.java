@@ -93,7 +93,7 @@ final class PointOperations {
                             replies -> Replies.with(
                                     DeleteResponse.newBuilder()
                                             .setDeleted(previous.isPresent())
-                                            .setRevision(commit.revision())
+                                            .setRevision(commit.storeRevision())
                                             .build(),
                                     DeleteResponse.PREVIOUS_FIELD_NUMBER,
                                     replies));

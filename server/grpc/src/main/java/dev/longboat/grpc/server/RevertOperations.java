@@ -112,12 +112,13 @@ final class RevertOperations {
     }
 
     private static KeyRange keys(RevertRequest request) {
-        return switch (request.getSelectorCase()) {
+        KeyRange selected = switch (request.getSelectorCase()) {
             case KEY -> KeyRange.only(Keys.of(request.getKey()));
             case PREFIX -> Keys.prefix(request.getPrefix());
             case RANGE -> Keys.range(request.getRange());
-            case SELECTOR_NOT_SET -> throw RangeQuery.selectorMissing();
+            case SELECTOR_NOT_SET -> null;
         };
+        return ChangedKeys.of(selected, request.getAll(), request.getDryRun());
     }
 
     private static long revision(RevertRequest request, GuardedStore store) {

@@ -59,12 +59,13 @@ final class SweepOperation {
     }
 
     private static KeyRange keys(SweepRequest request) {
-        KeyRange keys = switch (request.getSelectorCase()) {
+        KeyRange selected = switch (request.getSelectorCase()) {
             case KEY -> KeyRange.only(Keys.of(request.getKey()));
             case PREFIX -> Keys.prefix(request.getPrefix());
             case RANGE -> Keys.range(request.getRange());
-            case SELECTOR_NOT_SET -> throw RangeQuery.selectorMissing();
+            case SELECTOR_NOT_SET -> null;
         };
+        KeyRange keys = ChangedKeys.of(selected, request.getAll(), request.getDryRun());
         return request.getFrom().isEmpty()
                 ? keys
                 : keys.startingAt(request.getFrom().toByteArray());

@@ -142,11 +142,12 @@ public final class TransactionDecoder {
     }
 
     private static KeyRange keys(DeleteRangeRequest request) {
-        return switch (request.getSelectorCase()) {
+        KeyRange selected = switch (request.getSelectorCase()) {
             case PREFIX -> Keys.prefix(request.getPrefix());
             case RANGE -> Keys.range(request.getRange());
-            case SELECTOR_NOT_SET -> throw RangeQuery.selectorMissing();
+            case SELECTOR_NOT_SET -> null;
         };
+        return ChangedKeys.of(selected, request.getAll(), false);
     }
 
     private static Condition condition(dev.longboat.proto.v1.Condition condition) {

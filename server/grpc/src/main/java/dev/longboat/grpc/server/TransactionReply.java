@@ -116,7 +116,7 @@ final class TransactionReply {
         return Replies.with(
                 TransactResponse.newBuilder()
                         .setSucceeded(held)
-                        .setRevision(commit.revision())
+                        .setRevision(commit.storeRevision())
                         .build(),
                 TransactResponse.RESULTS_FIELD_NUMBER,
                 replies);
@@ -157,7 +157,7 @@ final class TransactionReply {
     private Reply deleted(Operation operation, OperationResult.Delete deleted) {
         MessageLite head = DeleteResponse.newBuilder()
                 .setDeleted(!deleted.previous().isEmpty())
-                .setRevision(commit.revision())
+                .setRevision(commit.storeRevision())
                 .build();
         return Replies.with(
                 head,
@@ -180,7 +180,7 @@ final class TransactionReply {
                 ? Math.min(Numbers.notNegative("inline_bytes_max", get.getInlineBytesMax()), Limits.INLINE_BYTES_MAX)
                 : Limits.INLINE_BYTES_MAX;
         long room = get.getKeysOnly() || found.isEmpty() ? 0 : room(found.get(), inlineBytesMax);
-        return taken(Replies.found(found, commit.revision(), get.getKeysOnly(), room));
+        return taken(Replies.found(found, commit.storeRevision(), get.getKeysOnly(), room));
     }
 
     private Reply range(RangeQuery query, OperationResult.Range read) {

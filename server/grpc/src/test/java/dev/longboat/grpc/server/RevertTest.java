@@ -3,15 +3,18 @@ package dev.longboat.grpc.server;
 import static dev.longboat.grpc.server.OpenService.bytes;
 import static dev.longboat.grpc.server.OpenService.refused;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
+import dev.longboat.proto.v1.DeleteRangeRequest;
 import dev.longboat.proto.v1.DeleteRequest;
 import dev.longboat.proto.v1.FolderEntry;
 import dev.longboat.proto.v1.FoldersRequest;
 import dev.longboat.proto.v1.FoldersResponse;
+import dev.longboat.proto.v1.KeyRange;
 import dev.longboat.proto.v1.LongboatGrpc;
 import dev.longboat.proto.v1.RevertItem;
 import dev.longboat.proto.v1.RevertRequest;
@@ -30,6 +33,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -262,5 +266,48 @@ final class RevertTest {
                         .getHolds()
                         .getEstimated())
                 .isTrue();
+    }
+
+    @Test
+    void everyKey_isChangedOnlyWithAll() {
+        SweepRequest purge = SweepRequest.newBuilder().setPurge(true).build();
+        long before = service.store.revision();
+        for (ThrowingCallable call : List.<ThrowingCallable>of(
+                () -> service.stub()
+                        .sweep(purge.toBuilder().setPrefix(bytes("")).build()),
+                () -> service.stub()
+                        .sweep(purge.toBuilder()
+                                .setRange(KeyRange.getDefaultInstance())
+                                .build()),
+                () -> service.stub()
+                        .sweep(purge.toBuilder()
+                                .setPrefix(bytes(""))
+                                .setFrom(bytes("conf/c"))
+                                .build()),
+                () -> service.stub()
+                        .sweep(purge.toBuilder()
+                                .setPrefix(bytes("conf/"))
+                                .setAll(true)
+                                .build()),
+                () -> service.stub().revert(revert().setPrefix(bytes("")).build()),
+                () -> service.stub()
+                        .transact(deleting(DeleteRangeRequest.newBuilder().setPrefix(bytes("")))))) {
+            assertThatThrownBy(call).hasMessageContaining("INVALID_ARGUMENT").hasMessageContaining("`all`");
+        }
+        assertThat(service.store.revision()).isEqualTo(before);
+
+        service.stub().transact(deleting(DeleteRangeRequest.newBuilder().setAll(true)));
+        assertThat(service.stub()
+                        .revert(revert().clearSelector().setAll(true).build())
+                        .getCreated())
+                .isEqualTo(2);
+        assertThat(service.stub().sweep(purge.toBuilder().setAll(true).build()).getKeys())
+                .isEqualTo(3);
+    }
+
+    private static dev.longboat.proto.v1.Transaction deleting(DeleteRangeRequest.Builder keys) {
+        var transaction = dev.longboat.proto.v1.Transaction.newBuilder();
+        transaction.addThenBuilder().setDeleteRange(keys);
+        return transaction.build();
     }
 }

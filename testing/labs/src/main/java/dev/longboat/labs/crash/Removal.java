@@ -58,7 +58,7 @@ enum Removal {
     }
 
     private static Answer sweep(LongboatClient client, Sweep action, List<ExpectedPairs> all) {
-        client.sweep(KeyRange.prefix(""), action);
+        client.sweep(KeyRange.all(), action);
         all.forEach(ExpectedPairs::cleared);
         return new Answer.Done(0);
     }

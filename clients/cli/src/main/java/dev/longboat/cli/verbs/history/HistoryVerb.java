@@ -80,7 +80,7 @@ public final class HistoryVerb implements Verb {
             new GapNotice(call).across(KeyRange.only(asked), 0, view.revision());
             return call.notFound(asked);
         }
-        Report.Rows rows = call.report().rows(keysOnly, Detail.AUTHOR);
+        Report.Rows rows = call.report().rows(keysOnly, Detail.LONG);
         long oldest = 0;
         long left = limit == 0 ? Long.MAX_VALUE : limit;
         while (true) {
@@ -91,7 +91,8 @@ public final class HistoryVerb implements Verb {
                 left--;
                 oldest = event.revision();
                 switch (event) {
-                    case KeyEvent.Put written -> rows.row(written.pair());
+                    case KeyEvent.Put written ->
+                        rows.row(keysOnly ? written.pair() : call.report().complete(written.pair()));
                     case KeyEvent.Deleted ended -> rows.ended(ended);
                 }
             }

@@ -18,7 +18,6 @@ import dev.longboat.cli.verbs.options.BackupOptions;
 import dev.longboat.cli.verbs.options.GapNotice;
 import dev.longboat.cli.verbs.options.KeyChoice;
 import dev.longboat.cli.verbs.options.SkipOption;
-import dev.longboat.cli.verbs.options.SweepKeys;
 import dev.longboat.cli.verbs.options.ViewOptions;
 import java.io.IOException;
 import java.util.List;
@@ -110,7 +109,7 @@ public final class RevertVerb implements Verb {
         if (limit < 0) {
             throw new UsageException("--limit: a limit is never negative: %d", limit);
         }
-        KeyRange range = keys.keys(call);
+        KeyRange range = keys.keysToChange(call, dryRun);
         boolean isByClient = backup.isGiven() || onlyMissing || inEtcd;
         if (isByClient) {
             if (unchangedSince != null) {
@@ -127,7 +126,6 @@ public final class RevertVerb implements Verb {
         if (!inEtcd && (dryRun || (backup.isGiven() && !yes))) {
             EtcdDialog.warnOfCopy(call);
         }
-        warnOfEmptyOption(call);
         return backup.read(call, past, List.of(range), reading -> {
             long revision = past.isGiven()
                     ? moment(reading)
@@ -136,22 +134,6 @@ public final class RevertVerb implements Verb {
             return skip.takeBack(
                     reading, range, revision, it -> isByClient ? byClient(it, revert) : byServer(it, revert));
         });
-    }
-
-    /// A revert from a backup or in etcd asks after its plan anyway.
-    private void warnOfEmptyOption(Call call) throws IOException {
-        Optional<String> empty = keys.emptyOption(call);
-        if (empty.isEmpty()) {
-            return;
-        }
-        Phrase danger = keys.isNarrowed()
-                ? Phrase.of("--from is empty, so this reverts from the first key on")
-                : Phrase.of("%s is empty, so this reverts every key; --all says so on purpose", empty.get());
-        if (backup.isGiven() || inEtcd || dryRun || yes) {
-            call.say("warning: %s", danger);
-        } else {
-            SweepKeys.confirm(call, danger);
-        }
     }
 
     private ExitCode byClient(Call call, Revert asked) throws IOException {

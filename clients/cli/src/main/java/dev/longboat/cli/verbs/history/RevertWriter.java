@@ -106,7 +106,9 @@ final class RevertWriter {
                 .commitInBulk(new Transaction(
                         conditions, steps.stream().map(this::operation).toList(), List.of()));
         if (commit.succeeded()) {
-            revisions.add(commit.revision());
+            if (commit.changed()) {
+                revisions.add(commit.revision());
+            }
             steps.forEach(tally::count);
         }
         return commit.succeeded();

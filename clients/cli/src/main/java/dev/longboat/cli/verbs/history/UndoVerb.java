@@ -17,6 +17,7 @@ import dev.longboat.cli.verbs.options.RevisionRanges;
 import dev.longboat.cli.verbs.options.SkipOption;
 import dev.longboat.client.LongboatException;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -48,7 +49,7 @@ public final class UndoVerb implements Verb {
     private String revisions = "";
 
     @Option(names = "--prefix", paramLabel = "PREFIX", description = "Only the keys that begin with this.")
-    private String prefix = "";
+    private @Nullable String prefix;
 
     @Mixin
     private SkipOption skip = new SkipOption();
@@ -76,7 +77,10 @@ public final class UndoVerb implements Verb {
             throw new UsageException("--limit: a limit is never negative: %d", limit);
         }
         Revisions asked = RevisionRanges.parse("REVISION", revisions);
-        Undo undo = Undo.of(asked).within(call.prefix(prefix));
+        if ("".equals(prefix)) {
+            throw new UsageException("--prefix is empty, so nothing was changed; to mean every key, leave it out");
+        }
+        Undo undo = prefix == null ? Undo.of(asked) : Undo.of(asked).within(call.prefix(prefix));
         new GapNotice(call).across(undo.keys(), asked.first() - 1, asked.last());
         return skip.takeBack(call, undo.keys(), asked.first() - 1, it -> takeBack(it, undo));
     }
@@ -91,7 +95,7 @@ public final class UndoVerb implements Verb {
             }
             Revisions asked = undo.revisions();
             boolean isOneWhole = asked.first() == asked.last()
-                    && prefix.isEmpty()
+                    && prefix == null
                     && call.skipped().isEmpty();
             return report(call, undo, isOneWhole ? call.client().undo(asked.last()) : inBatches(call, undo));
         } catch (LongboatException e) {

@@ -84,9 +84,13 @@ final class FileExport {
         PairWriter writer = PairWriter.of(format, call.stdout().stream(), asText, isTyped);
         ExitCode code = ExitCode.OK;
         long leased = 0;
+        long folders = 0;
         while (pairs.hasNext()) {
             KeyValue pair = pairs.next();
-            if (pair.value().isLoaded()) {
+            if (format.isConfiguration()
+                    && Pair.isFolderEntry(pair.key().bytes(), pair.value().size())) {
+                folders++;
+            } else if (pair.value().isLoaded()) {
                 writer.write(
                         PairWriter.stripped(pair.key().bytes(), stripped),
                         pair.value().bytes());
@@ -106,6 +110,9 @@ final class FileExport {
             }
         }
         writer.finish();
+        if (folders > 0) {
+            call.say("empty entries of folders that were left out: %d; ndjson has them", folders);
+        }
         long quoted = writer.quotedLiterals();
         if (quoted > 0) {
             call.say(

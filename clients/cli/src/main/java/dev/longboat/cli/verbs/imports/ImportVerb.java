@@ -11,11 +11,13 @@ import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.source.etcd.EtcdSnapshot;
 import dev.longboat.cli.verbs.etcd.EtcdImportOptions;
+import dev.longboat.cli.verbs.options.KeyChoice;
 import dev.longboat.cli.verbs.options.SnapshotOpening;
 import dev.longboat.formats.ImportPlan;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -58,7 +60,7 @@ public final class ImportVerb implements Verb {
             names = "--prefix",
             paramLabel = "PREFIX",
             description = "Put this before each key of a file. From etcd, copy only the keys that begin with it.")
-    private String prefix = "";
+    private @Nullable String prefix;
 
     @Mixin
     private FileOptions file = new FileOptions();
@@ -82,7 +84,33 @@ public final class ImportVerb implements Verb {
     private EtcdImportOptions etcd = new EtcdImportOptions();
 
     @Override
+    public boolean takesAll() {
+        return true;
+    }
+
+    private byte[] prefix(Call call) {
+        return call.bytes(prefix == null ? "" : prefix);
+    }
+
+    /// A copy of a running etcd is of all keys unless a prefix is named, so there only an empty one
+    /// looks like a mistake.
+    private void requireNamedKeys(Call call) {
+        if (call.options().all()) {
+            if (prefix(call).length > 0) {
+                throw new UsageException("--all is every key; leave KEY and --prefix out");
+            }
+        } else if (replace && !dryRun) {
+            KeyChoice.requireNotEmpty("--prefix", prefix);
+            if (prefix == null && !EtcdImportOptions.isEtcd(source)) {
+                throw new UsageException(
+                        "--replace deletes the keys that the source lacks; name their --prefix, or give --all");
+            }
+        }
+    }
+
+    @Override
     public ExitCode run(Call call) throws IOException {
+        requireNamedKeys(call);
         try {
             if (EtcdImportOptions.isEtcd(source)) {
                 return fromEtcd(call);
@@ -96,12 +124,12 @@ public final class ImportVerb implements Verb {
 
     private ExitCode fromEtcd(Call call) throws IOException {
         file.requireNone();
-        return etcd.run(call, source, call.bytes(prefix), replace, dryRun);
+        return etcd.run(call, source, prefix(call), replace, dryRun);
     }
 
     private ExitCode fromSnapshot(Call call, Path path) throws IOException {
         file.requireNone();
-        byte[] start = call.bytes(prefix);
+        byte[] start = prefix(call);
         try (EtcdSnapshot snapshot = SnapshotOpening.open(call, path)) {
             long keys = snapshot.count(RangeQuery.of(KeyRange.prefix(start)));
             if (keys == 0 && start.length > 0) {
@@ -130,7 +158,7 @@ public final class ImportVerb implements Verb {
             return fromSnapshot(call, path);
         }
         try (PairSpool spool = new PairSpool()) {
-            FileImport pairs = new FileImport(call, call.bytes(prefix), spool);
+            FileImport pairs = new FileImport(call, prefix(call), spool);
             pairs.read(source, file);
             return replace ? pairs.replace(dryRun, isConfirmed) : pairs.add(dryRun);
         }

@@ -88,8 +88,6 @@ final class Replacement {
 
     static Phrase warning(ImportPlan.Danger danger, byte[] prefix) {
         return switch (danger) {
-            case NO_PREFIX ->
-                Phrase.of("without a prefix, --replace deletes every key of the server that the source lacks");
             case NO_FOLDER ->
                 Phrase.of(
                         "'%s' does not end with /, so --replace also deletes in other folders that begin with it",

@@ -10,6 +10,7 @@ import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.SweepStoppedException;
 import dev.longboat.cli.run.Verb;
+import dev.longboat.cli.verbs.options.KeyChoice;
 import dev.longboat.cli.verbs.options.SweepKeys;
 import dev.longboat.client.LongboatException;
 import dev.longboat.client.internal.SweepQuery;
@@ -45,7 +46,7 @@ public final class DelVerb implements Verb {
     @Parameters(index = "0..*", arity = "0..*", paramLabel = "KEY", description = "The keys.")
     private List<String> keys = new ArrayList<>();
 
-    @Option(names = "--prefix", paramLabel = "PREFIX", description = "All keys with this prefix; '' is every key.")
+    @Option(names = "--prefix", paramLabel = "PREFIX", description = "All keys with this prefix.")
     private @Nullable String prefix;
 
     @Option(names = "--dry-run", description = "With --prefix: change nothing; say how many keys would be deleted.")
@@ -71,8 +72,8 @@ public final class DelVerb implements Verb {
             throw new UsageException("give either a KEY or --prefix, not both");
         }
         if (prefix != null) {
-            if (prefix.isEmpty() && !dryRun) {
-                SweepKeys.confirm(call, SweepKeys.deleting("--prefix", false));
+            if (!dryRun) {
+                KeyChoice.requireNotEmpty("--prefix", prefix);
             }
             return deleteAll(call, prefix);
         }
@@ -83,7 +84,7 @@ public final class DelVerb implements Verb {
     }
 
     private ExitCode deleteAll(Call call, String beginning) throws IOException {
-        return SweepKeys.run(call, new SweepQuery(call.prefix(beginning), new Sweep.Delete(), dryRun));
+        return SweepKeys.run(call, new SweepQuery(call.prefix(beginning).confirmed(), new Sweep.Delete(), dryRun));
     }
 
     private ExitCode deleteNamed(Call call) throws IOException {

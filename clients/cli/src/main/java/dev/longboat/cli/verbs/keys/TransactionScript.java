@@ -4,7 +4,6 @@ import dev.longboat.api.Condition;
 import dev.longboat.api.Condition.Is;
 import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.Key;
-import dev.longboat.api.KeyRange;
 import dev.longboat.api.Lifetime;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
@@ -13,6 +12,7 @@ import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.shell.PipedLines;
 import dev.longboat.cli.shell.ShellParser;
+import dev.longboat.cli.verbs.options.KeyChoice;
 import dev.longboat.cli.verbs.options.LifetimeOptions;
 import dev.longboat.text.TextReader;
 import java.io.IOException;
@@ -34,11 +34,6 @@ final class TransactionScript {
 
     boolean isEmpty() {
         return conditions.isEmpty() && then.isEmpty() && otherwise.isEmpty();
-    }
-
-    boolean deletesEveryKey() {
-        Operation all = new Operation.Delete(KeyRange.all());
-        return then.contains(all) || otherwise.contains(all);
     }
 
     Transaction transaction() {
@@ -150,7 +145,12 @@ final class TransactionScript {
             case "get" -> Operation.get(call.key(subject));
             case "del", "delete", "rm" -> Operation.delete(notEmpty(call.key(subject)));
             case "getprefix" -> new Operation.Range(call.prefix(subject), 0);
-            case "delprefix" -> new Operation.Delete(call.prefix(subject));
+            case "delprefix" -> {
+                if (!call.options().all()) {
+                    KeyChoice.requireNotEmpty("PREFIX", subject);
+                }
+                yield new Operation.Delete(call.prefix(subject).confirmed());
+            }
             default -> throw notUnderstood(line.getFirst(), words);
         };
     }

@@ -15,7 +15,6 @@ import dev.longboat.cli.process.ProcessEnvironment;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
-import dev.longboat.cli.verbs.options.SweepKeys;
 import dev.longboat.text.TextReader;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -55,6 +54,11 @@ public final class TxnVerb implements Verb {
     private @Nullable Path file;
 
     @Override
+    public boolean takesAll() {
+        return true;
+    }
+
+    @Override
     public ExitCode run(Call call) throws IOException {
         Transaction transaction = script(call).transaction();
         Commit result = call.client().commit(transaction);
@@ -84,19 +88,11 @@ public final class TxnVerb implements Verb {
         if (script.isEmpty()) {
             throw new UsageException("missing: %s", "LINE");
         }
-        if (script.deletesEveryKey()) {
-            Phrase danger = Phrase.of("the prefix of delprefix is empty, so it deletes every key");
-            if (lines.equals(List.of("-"))) {
-                call.say("warning: %s", danger); // Standard input has ended, so nobody can answer.
-            } else {
-                SweepKeys.confirm(call, danger);
-            }
-        }
         return script;
     }
 
     private static Facts head(Commit result) {
-        return new Facts().flag("succeeded", result.succeeded()).number("revision", result.revision());
+        return new Facts().flag("succeeded", result.succeeded()).change(result.changed() ? result.revision() : 0);
     }
 
     /// Returns a row for each key that a step of the transaction returned, in order. A step that

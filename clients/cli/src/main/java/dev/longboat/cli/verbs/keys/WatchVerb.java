@@ -1,14 +1,20 @@
 package dev.longboat.cli.verbs.keys;
 
+import dev.longboat.api.Key;
 import dev.longboat.api.View;
 import dev.longboat.api.Watch;
 import dev.longboat.api.WatchBatch;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.cli.language.Phrase;
+import dev.longboat.cli.output.JsonReport;
 import dev.longboat.cli.output.ShownText;
+import dev.longboat.cli.output.TableReport;
+import dev.longboat.cli.output.UnfitOutputException;
 import dev.longboat.cli.process.ChildProcess;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.ExitStatus;
+import dev.longboat.cli.process.Host;
 import dev.longboat.cli.process.ShutdownGuard;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
@@ -88,6 +94,11 @@ public final class WatchVerb implements Verb {
             throw new UsageException("--count: a number of changes is never negative: %d", count);
         }
         List<String> reaction = command();
+        if (previous
+                && (!reaction.isEmpty()
+                        || !(call.report() instanceof TableReport || call.report() instanceof JsonReport))) {
+            throw new UsageException("--previous needs -o table, json or ndjson, and no command");
+        }
         WatchQuery query = WatchQuery.of(keys.keys(call)).from(fromRevision);
         query = previous ? query.withPrevious() : query;
         query = keysOnly ? query.withoutValues() : query;
@@ -99,7 +110,7 @@ public final class WatchVerb implements Verb {
                         .subList(0, (int) Math.min(left, batch.events().size()))) {
                     left--;
                     if (reaction.isEmpty()) {
-                        call.report().change(event, keysOnly);
+                        call.report().change(keysOnly ? event : event.map(call.report()::complete), keysOnly);
                         continue;
                     }
                     ExitStatus ended = react(call, reaction, event);
@@ -160,7 +171,7 @@ public final class WatchVerb implements Verb {
                 && !put.now().value().isLoaded()) {
             return startFetching(call, reaction, put);
         }
-        ChildProcess program = ChildProcess.start(call.here(), reaction, environment(event), Redirect.PIPE);
+        ChildProcess program = ChildProcess.start(call.here(), reaction, environment(call, event), Redirect.PIPE);
         program.feed(in -> {
             if (event instanceof WatchEvent.Put put && !keysOnly) {
                 put.now().value().writeTo(in);
@@ -179,7 +190,8 @@ public final class WatchVerb implements Verb {
             ChildProcess program = null;
             try {
                 if (fetch(call, put, file)) {
-                    program = ChildProcess.start(call.here(), reaction, environment(put), Redirect.from(file.toFile()));
+                    program = ChildProcess.start(
+                            call.here(), reaction, environment(call, put), Redirect.from(file.toFile()));
                 }
                 return Optional.ofNullable(program);
             } finally {
@@ -203,10 +215,19 @@ public final class WatchVerb implements Verb {
         }
     }
 
-    private static Map<String, String> environment(WatchEvent event) {
+    private static Map<String, String> environment(Call call, WatchEvent event) throws UnfitOutputException {
         return Map.of(
                 "LONGBOAT_EVENT", event instanceof WatchEvent.Put ? "put" : "deleted",
-                "LONGBOAT_KEY", ShownText.of(event.key()),
+                "LONGBOAT_KEY", call.options().escapes() ? ShownText.of(event.key()) : exactly(event.key()),
                 "LONGBOAT_REVISION", Long.toString(event.revision()));
+    }
+
+    private static String exactly(Key key) throws UnfitOutputException {
+        if (key.isText() && Host.here().fitsVariable(key.text())) {
+            return key.text();
+        }
+        throw new UnfitOutputException(Phrase.of(
+                "LONGBOAT_KEY cannot hold the bytes of '%s'; with --escapes it has every key as tables show it",
+                ShownText.of(key)));
     }
 }

@@ -6,7 +6,6 @@ import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -17,7 +16,7 @@ public final class KeyChoice {
     @Parameters(index = "0", arity = "0..1", paramLabel = "KEY", description = "One key.")
     private @Nullable String key;
 
-    @Option(names = "--prefix", paramLabel = "PREFIX", description = "All keys with this prefix; '' is every key.")
+    @Option(names = "--prefix", paramLabel = "PREFIX", description = "All keys with this prefix.")
     private @Nullable String prefix;
 
     @Option(names = "--from", paramLabel = "KEY", description = "All keys from this one.")
@@ -40,17 +39,25 @@ public final class KeyChoice {
         return whole;
     }
 
-    /// Returns whether a key or an option narrows the choice.
-    public boolean isNarrowed() {
-        return key != null || to != null || (prefix != null && !prefix.isEmpty()) || (from != null && !from.isEmpty());
+    /// Returns the chosen keys for a verb that changes them, or with `isDryRun` only counts them.
+    public KeyRange keysToChange(Call call, boolean isDryRun) {
+        KeyRange keys = keys(call);
+        if (!isDryRun && !call.options().all()) {
+            requireNotEmpty("--prefix", prefix);
+            if (to == null) {
+                requireNotEmpty("--from", from);
+            } else if ("".equals(from)) {
+                throw new UsageException("--from is empty; leave it out to begin at the first key");
+            }
+        }
+        return keys.confirmed();
     }
 
-    /// Returns the option that was given an empty argument, as by a variable that is not set.
-    public Optional<String> emptyOption(Call call) {
-        if (call.options().all()) {
-            return Optional.empty();
+    /// Refuses an empty argument, which often comes from a variable that is not set.
+    public static void requireNotEmpty(String option, @Nullable String argument) {
+        if ("".equals(argument)) {
+            throw new UsageException("%s is empty, so nothing was changed; to mean every key, give --all", option);
         }
-        return "".equals(prefix) ? Optional.of("--prefix") : "".equals(from) ? Optional.of("--from") : Optional.empty();
     }
 
     /// Returns the chosen keys.
@@ -58,7 +65,10 @@ public final class KeyChoice {
     /// @throws UsageException when they are not chosen in exactly one way
     public KeyRange keys(Call call) {
         if (call.options().all()) {
-            if (isNarrowed()) {
+            if (key != null
+                    || to != null
+                    || (prefix != null && !prefix.isEmpty())
+                    || (from != null && !from.isEmpty())) {
                 throw new UsageException("--all is every key; leave KEY, --prefix, --from and --to out");
             }
             return KeyRange.all();
@@ -70,7 +80,7 @@ public final class KeyChoice {
         if (key != null) {
             Key only = call.key(key);
             if (only.size() == 0) {
-                throw new UsageException("the key is empty; --prefix '' is every key");
+                throw new UsageException("the key is empty");
             }
             return KeyRange.only(only);
         }

@@ -2,13 +2,10 @@ package dev.longboat.cli.verbs.options;
 
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Sweep;
-import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
-import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
-import dev.longboat.cli.run.Confirmation;
 import dev.longboat.cli.run.SweepStoppedException;
 import dev.longboat.client.LongboatException;
 import dev.longboat.client.internal.SweepQuery;
@@ -27,52 +24,31 @@ public final class SweepKeys {
 
     /// Runs the sweep on the chosen keys, batch by batch, and reports how many keys were changed.
     public ExitCode run(Call call, Sweep action) throws IOException {
-        SweepQuery sweep = new SweepQuery(keys.keys(call), action, dryRun);
-        Optional<String> empty = keys.emptyOption(call);
-        if (empty.isPresent() && !dryRun) {
-            confirm(
-                    call,
-                    action instanceof Sweep.Delete ? deleting(empty.get(), keys.isNarrowed()) : removing(empty.get()));
-        }
-        return run(call, sweep);
-    }
-
-    /// Returns what a delete with an empty option does.
-    public static Phrase deleting(String option, boolean isNarrowed) {
-        return isNarrowed
-                ? Phrase.of("--from is empty, so this deletes from the first key on")
-                : Phrase.of("%s is empty, so this deletes every key; --all says so on purpose", option);
-    }
-
-    private Phrase removing(String option) {
-        return keys.isNarrowed()
-                ? Phrase.of("--from is empty, so this begins at the first key and cannot be undone")
-                : Phrase.of(
-                        "%s is empty, so this takes every key and cannot be undone; --all says so on purpose", option);
-    }
-
-    /// An empty argument often comes from a variable that is not set. So a person is asked first. A
-    /// script goes on, with a warning.
-    public static void confirm(Call call, Phrase danger) throws IOException {
-        Phrase warning = Phrase.of("warning: %s", danger);
-        call.here().say(warning);
-        if (Confirmation.canBeAsked(call) && !Confirmation.isConfirmed(call, warning, Phrase.of("Go on? (yes/no) "))) {
-            throw new UsageException("not confirmed; nothing was changed");
-        }
+        return run(call, new SweepQuery(keys.keysToChange(call, dryRun), action, dryRun));
     }
 
     /// Runs a given sweep, batch by batch, and reports how many keys were changed.
     public static ExitCode run(Call call, SweepQuery sweep) throws IOException {
         SweepQuery.Batch batch = call.client().sweepBatch(sweep, Optional.empty());
-        long changed = batch.keys();
-        while (batch.next().isPresent()) {
-            batch = next(call, sweep, batch, changed);
+        long changed = 0;
+        RevisionRanges revisions = new RevisionRanges();
+        while (true) {
             changed += batch.keys();
+            if (batch.keys() > 0 && !sweep.dryRun()) {
+                revisions.add(batch.revision());
+            }
+            if (batch.next().isEmpty()) {
+                break;
+            }
+            batch = next(call, sweep, batch, changed);
         }
-        call.report()
-                .facts(new Facts()
-                        .number(sweep.dryRun() ? "keys_that_would_change" : "keys_changed", changed)
-                        .number("revision", batch.revision()));
+        Facts facts = new Facts()
+                .number(sweep.dryRun() ? "keys_that_would_change" : "keys_changed", changed)
+                .change(revisions.count() == 0 ? 0 : revisions.last());
+        if (revisions.count() > 1) {
+            facts.text("revisions", revisions.toString());
+        }
+        call.report().facts(facts);
         if (changed > 0 && (sweep.sweep() instanceof Sweep.Keep || sweep.sweep() instanceof Sweep.Before)) {
             warnOfThePast(call);
         }

@@ -81,7 +81,7 @@ public final class ImportLock {
         if (!commit.succeeded()) {
             throw new EtcdException.Fenced();
         }
-        return commit.revision();
+        return commit.storeRevision();
     }
 
     static boolean keepsRecords(StoredKey holder) {

@@ -35,7 +35,7 @@ public final class LeaseEnds {
 
     private synchronized void add(Commit commit) {
         if (commit.changed()) {
-            long revision = commit.revision();
+            long revision = commit.storeRevision();
             Long last = ranges.remove(revision + 1);
             ranges.put(lastOther(revision - 1) + 1, last == null ? revision : last);
             if (ranges.size() > RANGES_MAX) {

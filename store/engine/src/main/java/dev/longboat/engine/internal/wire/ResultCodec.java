@@ -51,7 +51,7 @@ public final class ResultCodec {
     private ResultCodec() {}
 
     public static void pack(Commit commit, Packer target) {
-        target.put(commit.revision()).put(commit.changed()).put(commit.succeeded());
+        target.put(commit.storeRevision()).put(commit.changed()).put(commit.succeeded());
         target.put(commit.results(), result -> pack(result, target));
     }
 

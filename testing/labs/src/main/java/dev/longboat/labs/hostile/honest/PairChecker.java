@@ -244,7 +244,7 @@ public final class PairChecker implements HonestActor {
             OperationResult.Delete done =
                     (OperationResult.Delete) commit.results().getFirst();
             previously(key, before, done.previous().stream().findFirst());
-            return commit.revision();
+            return commit.storeRevision();
         });
     }
 
@@ -270,7 +270,7 @@ public final class PairChecker implements HonestActor {
                     result.succeeded(),
                     "a compare-and-set succeeds when nobody else writes the key",
                     () -> key + " is not as of revision " + revision);
-            return result.revision();
+            return result.storeRevision();
         });
     }
 

@@ -49,7 +49,7 @@ export function EtcdPlan({ question, line, moment, onClose, onDone }) {
   const write = async () => {
     setState({ isBusy: true });
     try {
-      const done = await post('/etcd/revert', { ...question, plan: plan.plan });
+      const done = await post('/etcd/revert', { ...question, all: question.prefix === '', plan: plan.plan });
       onDone();
       tell({ message: `${text.etcd.done(done.keys)} ${leftAlone(done)}` });
     } catch (failure) {

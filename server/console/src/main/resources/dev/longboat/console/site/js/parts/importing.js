@@ -80,7 +80,9 @@ export function Import({ address, moment }) {
     setBusy(true);
     setError(undefined);
     try {
-      const { revision, keys } = await post('/import', { ...wish, yes: replace, unchanged_since: plan?.at_revision });
+      const { revision, keys } = await post('/import', {
+        ...wish, yes: replace, all: replace && !prefix, unchanged_since: plan?.at_revision,
+      });
       showWritten({ prefix });
       tell({ message: revision ? text.importing.done(keys, revision) : text.revert.nothing, undo: revision });
     } catch (failure) {

@@ -32,8 +32,9 @@ function Plan({ plan, prefix, at, close, onOutdated }) {
   const present = useAnswer('/moment').data;
   const [isInEtcd, setInEtcd] = useState(false);
   const copy = copyOf(present, prefix);
+  const keyWords = prefix ? ['--prefix', prefix] : ['--all'];
   const wordsFor = (/** @type {string} */ when) =>
-    ['revert', '--prefix', prefix, ...momentWords(when), ...(keepsNewer ? ['--keep-newer'] : []), ...skipWords(plan)];
+    ['revert', ...keyWords, ...momentWords(when), ...(keepsNewer ? ['--keep-newer'] : []), ...skipWords(plan)];
   const words = wordsFor(`r${plan.revision}`);
   const wish = { prefix, at: `r${plan.revision}`, keep_newer: keepsNewer, skip_forgotten: Boolean(plan.left_out) };
   const count = plan.created + plan.changed + (keepsNewer ? 0 : plan.deleted);
@@ -47,7 +48,7 @@ function Plan({ plan, prefix, at, close, onOutdated }) {
     setBusy(true);
     setError(undefined);
     try {
-      const { revision, keys } = await post('/revert', { ...wish, unchanged_since: plan.at_revision });
+      const { revision, keys } = await post('/revert', { ...wish, all: !prefix, unchanged_since: plan.at_revision });
       go({ at: '', revert: undefined });
       tell({ message: text.revert.done(brief(prefix), keys, revision), undo: revision });
     } catch (failure) {

@@ -31,7 +31,7 @@ export function Undo({ address, moment }) {
   const [isInEtcd, setInEtcd] = useState(false);
   const writesBack = copyOf(moment, prefix)?.writes_back;
   const words = ['undo', revisions, ...(prefix ? ['--prefix', prefix] : []), ...skipWords(plan)];
-  const wish = { revisions, prefix, skip_forgotten: Boolean(plan?.left_out) };
+  const wish = { revisions, prefix: prefix || undefined, skip_forgotten: Boolean(plan?.left_out) };
   const undo = async () => {
     setState({ isBusy: true });
     try {

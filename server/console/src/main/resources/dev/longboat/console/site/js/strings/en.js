@@ -355,6 +355,7 @@ export default {
     open: 'Export',
     title: (/** @type {string} */ prefix) => `Export ${prefix || 'everything'}`,
     note: 'An import reads it back byte for byte.',
+    folders: (/** @type {number} */ count) => `Empty entries of folders are left out. This affects ${keys(count)}.`,
     leased: (/** @type {number} */ count) => `Times to live are not exported. This affects ${keys(count)}.`,
   },
   value: {

@@ -361,6 +361,7 @@ export default {
     open: 'Exportar',
     title: (/** @type {string} */ prefix) => `Exportar ${prefix || 'todo'}`,
     note: 'Una importación lo lee byte por byte.',
+    folders: (/** @type {number} */ count) => `Se omiten las entradas vacías de carpetas. Esto afecta a ${keys(count)}.`,
     leased: (/** @type {number} */ count) => `Los tiempos de vida no se exportan. Esto afecta a ${keys(count)}.`,
   },
   value: {

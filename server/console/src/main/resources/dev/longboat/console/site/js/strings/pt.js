@@ -361,6 +361,7 @@ export default {
     open: 'Exportar',
     title: (/** @type {string} */ prefix) => `Exportar ${prefix || 'tudo'}`,
     note: 'Uma importação o lê byte a byte.',
+    folders: (/** @type {number} */ count) => `As entradas vazias de pastas são omitidas. Isto afeta ${keys(count)}.`,
     leased: (/** @type {number} */ count) => `Os tempos de vida não são exportados. Isto afeta ${keys(count)}.`,
   },
   value: {
