@@ -22,7 +22,6 @@ data: /var/lib/longboat
 #follow: etcd://127.0.0.1
 #follow-certs: /etc/kubernetes/pki/etcd
 #follow-write: true
-#follow-protect: true
 
 # How much of the past is kept. A new store keeps all of it.
 #retention: 30d

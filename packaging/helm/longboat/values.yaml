@@ -56,8 +56,6 @@ follow:
   existingSecret: ""
   # Lets administrators take changes back in that etcd.
   write: false
-  # Refuses writes to the copied keys, which would end the recording. Recommended.
-  protect: false
 
 service:
   type: ClusterIP

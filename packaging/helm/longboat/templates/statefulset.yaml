@@ -5,8 +5,6 @@
 {{- $follow := .Values.follow | default dict }}
 {{- if and (or $follow.existingSecret $follow.write) (not $follow.url) }}
 {{- fail "follow.existingSecret and follow.write need follow.url" }}
-{{- else if and $follow.protect (not $follow.url) }}
-{{- fail "follow.protect needs follow.url" }}
 {{- end }}
 
 {{- /* The first three pods found the cluster, and later ones join it. So a change of replicas restarts no pod. */}}
@@ -129,9 +127,6 @@ spec:
             {{- end }}
             {{- if $follow.write }}
             - {name: LB_FOLLOW_WRITE, value: "true"}
-            {{- end }}
-            {{- if $follow.protect }}
-            - {name: LB_FOLLOW_PROTECT, value: "true"}
             {{- end }}
             {{- with include "longboat.settings" . | trim }}
             {{- . | nindent 12 }}

@@ -343,10 +343,6 @@ public final class LbClient {
         ExitStatus code = verb.run(
                 new Call(client, target, stdout, report, format, inShell, options, here, Optional.empty(), List.of()));
         stdout.flush();
-        if (Verbs.WRITING.contains(verb.getClass()) && connections.hasEndedRecording()) {
-            here.say(
-                    "warning: the live copy was changed, but etcd is unchanged, and the recording ends. lbclient health says how to resume it; undo and revert write to etcd with --in-etcd");
-        }
         return code;
     }
 

@@ -59,7 +59,6 @@ import dev.longboat.cli.verbs.leases.TtlVerb;
 import dev.longboat.cli.verbs.queues.QueueVerb;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /// The verbs of `lbclient`, grouped by task. The parser knows only the verbs of these groups, so
 /// the help cannot miss one. Immutable.
@@ -137,22 +136,6 @@ public final class Verbs {
             new VerbGroup(
                     Phrase.of("Use this program"),
                     List.of(ShellVerb.class, CompletionVerb.class, VersionVerb.class, HelpVerb.class)));
-
-    /// The verbs that can change keys which are a live copy of an etcd.
-    static final Set<Class<?>> WRITING = Set.of(
-            SetVerb.class,
-            DelVerb.class,
-            IncrVerb.class,
-            TxnVerb.class,
-            RevertVerb.class,
-            UndoVerb.class,
-            ImportVerb.class,
-            TtlVerb.class,
-            LeaseVerb.class,
-            LockVerb.class,
-            QueueVerb.class,
-            EraseVerb.class,
-            PurgeVerb.class);
 
     private Verbs() {}
 

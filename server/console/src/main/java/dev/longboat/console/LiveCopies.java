@@ -22,7 +22,7 @@ final class LiveCopies {
 
     /// A copy as the page gets it. Immutable.
     ///
-    /// @param refusesWrites whether the server has `--follow-protect`
+    /// @param refusesWrites whether the server refuses writes to its keys
     /// @param writesBack whether it has `--follow-write`
     record Shown(String prefix, boolean refusesWrites, boolean writesBack) {}
 

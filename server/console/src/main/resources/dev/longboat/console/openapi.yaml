@@ -1115,7 +1115,7 @@ components:
             required: [prefix, refuses_writes, writes_back]
             properties:
               prefix: {type: string}
-              refuses_writes: {type: boolean, description: Whether the server has --follow-protect.}
+              refuses_writes: {type: boolean, description: Whether the server refuses writes to its keys.}
               writes_back: {type: boolean, description: Whether the server has --follow-write.}
         gaps:
           description: The times of which a live copy lacks etcd's changes, the newest first.

@@ -121,6 +121,25 @@ final class FollowTest {
     }
 
     @Test
+    void unfinishedCopy_refusesWritesToCopiedKeys_alsoWhenNothingFollows_untilItIsGivenUp() throws Exception {
+        try (RunningServer server = caughtUp();
+                LongboatClient client =
+                        TestClients.connect("127.0.0.1:" + server.listening().port())) {
+            assertThatThrownBy(() -> client.put("/a", "mine")).hasMessageContaining("--finish");
+            assertThatThrownBy(() -> client.delete(CHECKPOINT)).hasMessageContaining("without --follow");
+        }
+        settings.remove(Setting.FOLLOW);
+        try (LongboatClient client = TestClients.connect(
+                "127.0.0.1:" + servers.start(settings).listening().port())) {
+            assertThatThrownBy(() -> client.put("/new", "mine")).hasMessageContaining("--finish");
+            assertThatThrownBy(() -> client.delete("/a")).hasMessageContaining("--finish");
+
+            assertThat(client.delete(CHECKPOINT)).isTrue();
+            assertThat(client.delete("/a")).isTrue();
+        }
+    }
+
+    @Test
     void foreignWrite_stopsTheCopy_andNoRestartReplacesIt() throws Exception {
         RunningServer server = caughtUp();
         server.store().put("/a", "foreign");

@@ -35,17 +35,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// `lbclient` and the console take changes back in a real etcd, and no other write ends the
-/// recording unnoticed. Most tests share one server, and have a folder each.
+/// recording. Most tests share one server, and have a folder each.
 @Tag("ci")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class UndoInEtcdTest {
-    private static final String ENDS = "etcd is unchanged, and the recording ends";
+    private static final String REFUSAL = "an unfinished live copy of etcd";
 
     private FollowingServer copy;
 
     @BeforeAll
     void start(@TempDir Path directory) throws IOException {
-        copy = new FollowingServer(directory, "--follow-write", "--follow-protect");
+        copy = new FollowingServer(directory, "--follow-write");
     }
 
     @AfterAll
@@ -399,8 +399,7 @@ final class UndoInEtcdTest {
     @Test
     void protection_refusesOnlyWhatWouldEndTheRecording_untilTheFinish(@TempDir Path directory) throws IOException {
         int port = Ports.reserve(1).getFirst();
-        try (FollowingServer own =
-                new FollowingServer(directory, "--follow-protect", "--follow-prefix=/app/", "--etcd-port=" + port)) {
+        try (FollowingServer own = new FollowingServer(directory, "--follow-prefix=/app/", "--etcd-port=" + port)) {
             long first = own.lastChange("/app/first");
             own.etcdctl("put", "/app/first", "second");
             own.etcdctl("put", "/app/leaked", "secret");
@@ -419,11 +418,11 @@ final class UndoInEtcdTest {
                     "undo " + second + " --prefix /",
                     "revert --all --at-rev " + first,
                     "import " + file)) {
-                assertThat(own.lbclient(9, line)).contains("--follow-protect");
+                assertThat(own.lbclient(9, line)).contains(REFUSAL);
             }
             assertThatThrownBy(() -> own.client()
                             .commit(Transaction.of(Operation.put("mine", "1"), Operation.put("/app/x", "1"))))
-                    .hasMessageContaining("--follow-protect");
+                    .hasMessageContaining(REFUSAL);
             for (String verb : List.of("put", "del")) {
                 assertThatThrownBy(() ->
                                 own.etcdctlAt(port, "--user=root:" + FollowingServer.PASSWORD, verb, "/app/", "x"))
@@ -438,7 +437,7 @@ final class UndoInEtcdTest {
                     "erase /app/first --rev " + first,
                     "purge /app/leaked",
                     "trim --all --keep 1")) {
-                assertThat(own.lbclient(0, line)).doesNotContain(ENDS);
+                own.lbclient(0, line);
             }
             own.caughtUp();
             assertThat(own.lbclient(0, "get /app/first")).isEqualTo("second");
@@ -449,19 +448,19 @@ final class UndoInEtcdTest {
                     "1",
                     "--lease=" + own.etcdctl("lease", "grant", "3600").split(" ", -1)[1]);
             own.lbclient(0, "import " + own.url() + " --prefix /app/ --finish");
-            assertThat(own.lbclient(0, "set /app/first mine")).doesNotContain(ENDS);
+            own.lbclient(0, "set /app/first mine");
             assertThat(own.lbclient(0, "get /app/first")).isEqualTo("mine");
         }
     }
 
     @Test
     void switchedStore_withoutItsCheckpoint_takesWrites(@TempDir Path directory) throws IOException {
-        try (FollowingServer own = new FollowingServer(directory, "--follow-protect")) {
+        try (FollowingServer own = new FollowingServer(directory)) {
             own.lbclient(0, "import " + own.url() + " --finish");
-            String deleted = own.lbclient(0, "del .longboat/import/checkpoint");
-            own.restart("--follow-protect");
+            own.lbclient(0, "del .longboat/import/checkpoint");
+            own.restart();
 
-            assertThat(own.lbclient(0, "set /app/first mine") + deleted).doesNotContain(ENDS);
+            own.lbclient(0, "set /app/first mine");
             assertThat(own.lbclient(0, "get /app/first")).isEqualTo("mine");
         }
     }
@@ -479,16 +478,16 @@ final class UndoInEtcdTest {
             String revert = "revert --in-etcd --yes --backup " + directory.resolve("backup") + " --prefix /";
 
             assertThat(own.lbclient(4, revert)).contains("did not have all of etcd's keys");
-            assertThat(own.lbclient(0, revert + "app/")).doesNotContain(ENDS);
+            own.lbclient(0, revert + "app/");
             assertThat(own.inEtcd("/")).contains("/app/first first", "/other stays");
         }
     }
 
     @Test
-    void withoutProtection_aWriteToTheCopyWorks_andWarns(@TempDir Path directory) throws IOException {
+    void keysBesideTheCopy_areWrittenHere_andCopiedOnesInEtcd(@TempDir Path directory) throws IOException {
         try (FollowingServer own = new FollowingServer(directory, "--follow-write", "--follow-prefix=/app/")) {
             long before = own.caughtUp();
-            assertThat(own.lbclient(0, "set mine 1")).doesNotContain(ENDS);
+            own.lbclient(0, "set mine 1");
             own.lbclient(3, "undo " + own.lastChange("mine") + " --in-etcd --yes");
             own.lbclient(4, "revert mine --in-etcd --yes --at-rev " + before);
             own.etcdctl("put", "/app/first", "second");
@@ -499,12 +498,7 @@ final class UndoInEtcdTest {
 
             String undo = "undo " + own.lastChange("/app/first");
             assertThat(own.lbclient(0, undo + " --dry-run")).contains("Without --in-etcd");
-            assertThat(own.lbclient(0, undo)).contains(ENDS);
-            assertThat(own.inEtcd("/app/first") + " " + own.lbclient(0, "get /app/first"))
-                    .isEqualTo("/app/first first second");
-            for (String line : List.of("set /app/x 1", "del --all", "purge --all")) {
-                assertThat(own.lbclient(0, line)).as(line).contains(ENDS);
-            }
+            assertThat(own.lbclient(9, undo)).contains(REFUSAL);
         }
     }
 }

@@ -2,8 +2,6 @@ package dev.longboat.cli.contexts;
 
 import dev.longboat.client.ClientOptions;
 import dev.longboat.client.LongboatClient;
-import dev.longboat.client.internal.WriteBackCalls;
-import dev.longboat.proto.internal.RecordingState;
 import java.util.List;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -18,9 +16,6 @@ public final class Connections implements AutoCloseable {
     private final List<Logger> transport = List.of(Logger.getLogger("io.grpc"), Logger.getLogger("io.netty"));
 
     private @Nullable Open open;
-
-    /// Whether the server is known to have no live copy, so that a shell asks only once.
-    private boolean lacksCopy;
 
     private record Open(Servers servers, ClientOptions options, LongboatClient client) {
         boolean is(Servers otherServers, ClientOptions otherOptions) {
@@ -41,19 +36,8 @@ public final class Connections implements AutoCloseable {
             close();
             known = new Open(servers, options, LongboatClient.connectBriefly(servers.toString(), options));
             open = known;
-            lacksCopy = false;
         }
         return known.client();
-    }
-
-    /// Asks the present server whether a write has ended its live copy of an etcd.
-    public boolean hasEndedRecording() {
-        if (open == null || lacksCopy) {
-            return false;
-        }
-        RecordingState state = WriteBackCalls.of(open.client().cluster()).recording();
-        lacksCopy = state == RecordingState.NONE;
-        return state == RecordingState.ENDED;
     }
 
     @Override

@@ -14,7 +14,6 @@ import java.util.function.Predicate;
 /// @param prefix that of the copied keys
 /// @param directory has the three files after it, by one of the usual sets of names
 /// @param writesBack whether administrators may write to etcd
-/// @param refusesWrites whether writes that would end the recording are refused
 /// @param isOpen whether the copy may be less protected than etcd
 public record FollowConfig(
         EtcdUrl url,
@@ -25,7 +24,6 @@ public record FollowConfig(
         Optional<Path> key,
         Optional<Path> passwordFile,
         boolean writesBack,
-        boolean refusesWrites,
         boolean isOpen) {
     /// Reads the settings, but no file.
     ///
@@ -54,7 +52,6 @@ public record FollowConfig(
                     file.apply(Setting.FOLLOW_KEY),
                     file.apply(Setting.FOLLOW_PASSWORD_FILE),
                     flag.test(Setting.FOLLOW_WRITE),
-                    flag.test(Setting.FOLLOW_PROTECT),
                     flag.test(Setting.FOLLOW_OPEN));
             config.check(fault);
             return Optional.of(config);

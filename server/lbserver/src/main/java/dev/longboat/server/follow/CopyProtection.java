@@ -1,7 +1,6 @@
 package dev.longboat.server.follow;
 
 import com.google.protobuf.ByteString;
-import dev.longboat.access.WriteFilter;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Operation;
@@ -17,67 +16,60 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The rule of `--follow-protect`: until the import is finished, only an import may change a copied
-/// key or the checkpoint. It reads the store only for other writes to these keys, and no longer
-/// once it has seen the finish. Safe for concurrent use.
-final class CopyProtection implements WriteFilter.Rule {
+/// The keys of one live copy, which only an import may change until it is finished. It reads the
+/// store only for other writes to these keys. Safe for concurrent use.
+final class CopyProtection {
     private final Store store;
     private final ByteString prefix;
     private final Key checkpoint;
-    private final Key lock;
     private final List<KeyRange> guarded;
-    private final String why;
-    private volatile boolean isFinished;
 
-    CopyProtection(Store store, FollowConfig config) {
+    /// The settings with which this server makes the copy; empty if `lbclient` makes it.
+    private final Optional<FollowConfig> config;
+
+    CopyProtection(Store store, ByteString prefix, Optional<FollowConfig> config) {
         this.store = store;
-        this.prefix = ByteString.copyFromUtf8(config.prefix());
+        this.prefix = prefix;
+        this.config = config;
         CopiedKeys keys = new CopiedKeys(prefix);
         this.checkpoint = Key.of(keys.checkpoint().toByteArray());
-        this.lock = Key.of(keys.lock().toByteArray());
         this.guarded = Stream.concat(keys.within(KeyRange.all()).stream(), Stream.of(KeyRange.only(checkpoint)))
                 .toList();
-        this.why = "this would change the live copy of etcd and end its recording, so --follow-protect refuses it."
-                + " Write to etcd instead; undo and revert do so with --in-etcd"
-                + (config.writesBack() ? "" : " if the server has --follow-write");
     }
 
-    @Override
-    public Optional<String> refusal(Transaction transaction) {
-        return refusedIf(!isFinished && !isOfImport(transaction) && changesCopy(transaction));
+    /// A delete of the checkpoint alone gives up a copy that the server does not make itself.
+    boolean refuses(Transaction transaction) {
+        boolean givesUp = config.isEmpty()
+                && transaction.otherwise().isEmpty()
+                && transaction.then().equals(List.of(new Operation.Delete(KeyRange.only(checkpoint))));
+        return !givesUp && changesCopy(transaction) && isUnfinished();
     }
 
-    @Override
-    public Optional<String> refusal(KeyRange keys) {
-        return refusedIf(!isFinished && isGuarded(keys));
+    boolean refuses(KeyRange keys) {
+        return isGuarded(keys) && isUnfinished();
     }
 
-    /// A store with keys but no checkpoint records nothing, as may be so after a switch.
-    private Optional<String> refusedIf(boolean changesCopy) {
-        if (changesCopy && status().isAt(Checkpoint.Stage.FINISHED)) {
-            isFinished = true;
+    String why() {
+        return "these keys are an unfinished live copy of etcd: a change would not reach etcd, and no copied key"
+                + " expires here. Write to etcd instead; undo and revert do so with --in-etcd"
+                + (config.filter(FollowConfig::writesBack).isPresent() ? "" : " if the server has --follow-write")
+                + ". To switch to this server, run lbclient import with --finish. To give up the copy, "
+                + (config.isPresent() ? "start without --follow and " : "") + "delete the key " + checkpoint;
+    }
+
+    /// The server's own copy is protected before it begins. But a store with keys and no checkpoint
+    /// records nothing, as may be so after a switch.
+    boolean isUnfinished() {
+        CopyStatus status = status();
+        if (config.isEmpty()) {
+            return status.checkpoint().filter(it -> !it.isFinished()).isPresent();
         }
-        return changesCopy && !isFinished && (hasBegun() || !hasGuardedKey(KeyRange.all()))
-                ? Optional.of(why)
-                : Optional.empty();
+        return !status.isAt(Checkpoint.Stage.FINISHED)
+                && (status.stored().isPresent() || !hasGuardedKey(KeyRange.all()));
     }
 
     private CopyStatus status() {
         return new EngineStore(store).localStatus(prefix);
-    }
-
-    /// An import puts the checkpoint on the condition that it holds the lock. A file that was
-    /// exported from a copy has the checkpoint too, but would also put the lock.
-    private boolean isOfImport(Transaction transaction) {
-        return puts(transaction, checkpoint)
-                && !puts(transaction, lock)
-                && transaction.otherwise().isEmpty()
-                && transaction.conditions().stream().anyMatch(it -> it.keys().equals(KeyRange.only(lock)));
-    }
-
-    private static boolean puts(Transaction transaction, Key key) {
-        return transaction.then().stream()
-                .anyMatch(it -> it instanceof Operation.Put put && put.key().equals(key));
     }
 
     private boolean changesCopy(Transaction transaction) {

@@ -49,7 +49,7 @@ public final class RunningCopy implements AutoCloseable {
                 config.writesBack() ? Optional.of(new WriteBack(config, store, access, LOG)) : Optional.empty();
     }
 
-    /// Protects the copy, before anything listens. Returns nothing if no etcd is to be followed.
+    /// Protects all copies, before anything listens. Returns nothing if no etcd is to be followed.
     ///
     /// A node may not know its users or its copy yet. So it is not refused, but admits nobody and
     /// copies nothing without users.
@@ -58,6 +58,7 @@ public final class RunningCopy implements AutoCloseable {
     ///     that cannot be used. Later ones go on, because the history may be needed
     public static Optional<RunningCopy> prepare(ServerConfig server, Store whole, Access access)
             throws ConfigException {
+        access.writeFilter().set(new UnfinishedCopies(whole, server.follow()));
         if (server.follow().isEmpty()) {
             return Optional.empty();
         }
@@ -76,9 +77,6 @@ public final class RunningCopy implements AutoCloseable {
             throw new ConfigException(List.of(fault.get()));
         }
         need.ifPresent(_ -> access.requireUsers());
-        if (config.refusesWrites()) {
-            access.writeFilter().set(new CopyProtection(whole, config));
-        }
         return Optional.of(new RunningCopy(config, store, access, lack));
     }
 

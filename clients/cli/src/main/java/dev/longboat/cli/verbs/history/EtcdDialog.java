@@ -67,7 +67,7 @@ record EtcdDialog(Call call, int limit, boolean dryRun, boolean isConfirmed) {
     static void warnOfCopy(Call call) {
         if (server(call).recording() == RecordingState.INTACT) {
             call.say(
-                    "warning: the server has a live copy of etcd. Without --in-etcd, a change of copied keys leaves etcd unchanged, and is refused or ends the recording");
+                    "warning: the server has a live copy of etcd. Without --in-etcd, a change of copied keys is refused");
         }
     }
 
