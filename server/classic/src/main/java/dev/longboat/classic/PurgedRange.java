@@ -103,7 +103,7 @@ final class PurgedRange implements ReplySource {
                 .mapToLong(key -> STEPS_BYTES + (long) KEY_COPIES * key.size())
                 .sum();
         ConnectionBudget budget = removals.connectionBudget();
-        if (!budget.tryTake(bytes)) {
+        if (!budget.tryTakeOnTop(bytes)) {
             throw new RefusedException(budget.refusal().notApplied());
         }
         purging = removals.remove(keys, key -> new Operation.Purge(KeyRange.only(key)))

@@ -30,7 +30,8 @@ record Removed(GuardedSnapshot before, Map<Key, KeyValue> found, ConnectionBudge
             valueBytesMax = Math.max(valueBytesMax, pair.value().size());
         }
         if (!connectionBudget.tryTake(pairBytes + valueBytesMax)) {
-            throw new RefusedException(connectionBudget.refusal().notApplied());
+            throw new RefusedException(
+                    connectionBudget.refusalOfAnswer(pairBytes + valueBytesMax).notApplied());
         }
         return new Removed(before, found, connectionBudget, pairBytes + valueBytesMax);
     }

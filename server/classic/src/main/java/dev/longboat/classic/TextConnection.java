@@ -61,7 +61,7 @@ final class TextConnection extends ChannelInboundHandlerAdapter {
     private final ConnectionBudget connectionBudget;
     private final TextReads reads;
     private final TextOperations operations;
-    private final TextFraming framing = new TextFraming(TextService.COMMAND_BYTES_MAX);
+    private final TextFraming framing;
     private final Queue<Waiting> waiting = new ArrayDeque<>();
 
     /// The places of the answers, in the order of their commands. An answer leaves when it has come
@@ -93,6 +93,8 @@ final class TextConnection extends ChannelInboundHandlerAdapter {
         this.resources = resources;
         this.service = service;
         this.connectionBudget = resources.budget().open();
+        this.framing =
+                new TextFraming((int) Math.min(TextService.COMMAND_BYTES_MAX, connectionBudget.fittingBytesMax()));
         this.reads = new TextReads(connectionBudget);
         this.operations = new TextOperations(resources, connectionBudget, this::store);
     }
@@ -415,7 +417,7 @@ final class TextConnection extends ChannelInboundHandlerAdapter {
     private byte[] counted(byte[] answer) {
         return answer.length <= BYTES_UNCOUNTED || connectionBudget.tryTake(answer.length)
                 ? answer
-                : TextOperations.shown(connectionBudget.refusal());
+                : TextOperations.shown(connectionBudget.refusalOfAnswer(answer.length));
     }
 
     /// Sends an answer that is short or [#counted].

@@ -32,7 +32,11 @@ final class TextFraming {
     /// Why the command that is arriving is dropped, if it is.
     private @Nullable Failure dropping;
 
-    /// @param commandBytesMax the longest command
+    /// How many bytes of that command have been dropped. Only its whole length tells whether it is
+    /// worth sending again.
+    private long droppedBytes;
+
+    /// @param commandBytesMax the longest command; the buffer for it is hardly longer
     TextFraming(int commandBytesMax) {
         this.commandBytesMax = commandBytesMax;
     }
@@ -103,6 +107,7 @@ final class TextFraming {
     /// Drops the command that is arriving.
     void drop(Failure why) {
         dropping = dropping == null ? why : dropping;
+        droppedBytes += end - start;
         start = end;
         scanned = end;
         shrink();
@@ -128,17 +133,20 @@ final class TextFraming {
 
     private TextFrame frame(int to) {
         Failure dropped = dropping;
+        long length = droppedBytes + to - start;
         dropping = null;
-        if (dropped != null) {
-            return new TextFrame.Dropped(dropped);
+        droppedBytes = 0;
+        if (length > commandBytesMax) {
+            return new TextFrame.Dropped(tooLong());
         }
-        return to - start > commandBytesMax
-                ? new TextFrame.Dropped(tooLong())
+        return dropped != null
+                ? new TextFrame.Dropped(dropped)
                 : new TextFrame.Command(Arrays.copyOfRange(bytes, start, to));
     }
 
     private void dropIfTooLong() {
         if (dropping != null) {
+            droppedBytes += end - start;
             start = end;
         } else if (end - start > commandBytesMax + (mayEndALine() ? 1 : 0)) {
             drop(tooLong());
@@ -170,7 +178,7 @@ final class TextFraming {
             return;
         }
         int held = end - start;
-        int doubled = Math.min(2 * bytes.length, commandBytesMax + LONG_BYTES);
+        int doubled = Math.min(2 * bytes.length, commandBytesMax + Math.min(LONG_BYTES, commandBytesMax / 32));
         byte[] target = held + count <= bytes.length ? bytes : new byte[Math.max(held + count, doubled)];
         System.arraycopy(bytes, start, target, 0, held);
         bytes = target;

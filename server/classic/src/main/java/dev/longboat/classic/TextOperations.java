@@ -113,7 +113,7 @@ final class TextOperations {
             Consumer<byte[]> answer) {
         int bytes = valueBytes + ConnectionBudget.WRITE_BYTES;
         if (!budget.tryTake(bytes)) {
-            throw new RefusedException(budget.refusal());
+            throw new RefusedException(budget.refusalOfRequest(valueBytes));
         }
         boolean begun = false;
         try {
@@ -181,7 +181,7 @@ final class TextOperations {
         long size = found.value().size();
         long held = size <= TextConnection.BYTES_UNCOUNTED || size > BasicService.COMMON_ANSWER_BYTES_MAX ? 0 : size;
         if (!budget.tryTake(held)) {
-            throw new RefusedException(budget.refusal());
+            throw new RefusedException(budget.refusalOfAnswer(held));
         }
         try {
             return text(found, line);

@@ -67,13 +67,29 @@ final class TextServiceTest {
     }
 
     @Test
-    void commandWithoutRoomInTheBudget_isRefused_andTheConnectionGoesOn() throws IOException {
+    void commandWithoutRoomInTheBudget_isRefused_forGoodIfItNeverFits() throws IOException {
         try (ClassicServer server = new ClassicServer(0, 256 << 10);
                 Socket socket = open(server)) {
+            server.exhaustBudget();
             String expected = "NULL\nERROR OVERLOADED the server is at its limit of 52428 bytes under way for this"
-                    + " connection, try again\nNULL\n";
-            assertThat(ask(socket, "GET k\nPOST k " + "z".repeat(1 << 20) + "\nGET k\n", expected.length()))
+                    + " connection, try again\nERROR VALUE_TOO_LARGE a command has at most 49152 bytes here\nNULL\n";
+            String commands = "GET k\nPOST k " + "z".repeat(45_000) + "\nPOST k " + "z".repeat(1 << 20) + "\nGET k\n";
+            assertThat(ask(socket, commands, expected.length())).isEqualTo(expected);
+        }
+    }
+
+    @Test
+    void limitThatARefusalNames_isExact() throws IOException {
+        try (ClassicServer server = new ClassicServer(0, 16 << 20);
+                Socket socket = open(server)) {
+            String longest = "POST k " + "z".repeat((3 << 20) - "POST k ".length());
+            String expected = "NULL\nERROR VALUE_TOO_LARGE a command has at most 3145728 bytes here\nOK\n";
+            assertThat(ask(socket, "GET k\n" + longest + "z\n" + longest + "\n", expected.length()))
                     .isEqualTo(expected);
+
+            server.store.put("long", "z".repeat(4 << 20));
+            String refusal = "ERROR ANSWER_TOO_LARGE the answer is longer than 3145728 bytes";
+            assertThat(ask(socket, "GET long\n", refusal.length())).startsWith(refusal);
         }
     }
 

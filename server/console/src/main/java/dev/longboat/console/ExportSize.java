@@ -9,7 +9,6 @@ import dev.longboat.calls.Failure;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.formats.Pair;
 import dev.longboat.proto.v1.ErrorReason;
-import dev.longboat.web.MemoryLimit;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 
@@ -62,9 +61,9 @@ record ExportSize(long revision, long keys, long valueBytes, long leased, long l
 
     /// Refuses an export for whose longest value the server never has room.
     void checkCanFit(ConnectionBudget budget) {
-        MemoryLimit limit = new MemoryLimit(budget, HEAP_SHARE);
-        if (longestBytes > limit.bytesMax()) {
-            throw new RefusedException(limit.refusal("a value of the folder", longestBytes));
+        if (longestBytes > budget.fittingBytesMax() / HEAP_SHARE) {
+            throw new RefusedException(
+                    budget.refusal(ErrorReason.VALUE_TOO_LARGE, "a value of the folder", longestBytes, HEAP_SHARE));
         }
     }
 
@@ -74,7 +73,7 @@ record ExportSize(long revision, long keys, long valueBytes, long leased, long l
     long reserve(ConnectionBudget budget) {
         checkCanFit(budget);
         long bytes = BUFFER_BYTES + HEAP_SHARE * longestBytes;
-        if (!budget.tryTake(bytes)) {
+        if (!budget.tryTakeOnTop(bytes)) {
             throw new RefusedException(budget.refusal());
         }
         return bytes;

@@ -64,7 +64,7 @@ final class HeldExport implements AutoCloseable {
 
     private void reserve(long bytes) {
         if (!budget.tryTake(bytes)) {
-            throw new RefusedException(budget.refusal());
+            throw new RefusedException(budget.refusalOfAnswer(reserved + bytes));
         }
         reserved += bytes;
     }

@@ -56,7 +56,7 @@ final class TransactionCall {
         Visitor visitor = question.request().visitor();
         ConnectionBudget budget = visitor.connectionBudget();
         long reserved = Math.min(Turns.ANSWER_BYTES_MAX, budget.roomMax() / 8);
-        if (!budget.tryTake(reserved)) {
+        if (!budget.tryTakeOnTop(reserved)) {
             throw new RefusedException(budget.refusal());
         }
         try {

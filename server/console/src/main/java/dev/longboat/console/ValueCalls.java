@@ -24,7 +24,6 @@ import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.survey.Child;
 import dev.longboat.survey.Survey;
 import dev.longboat.web.Answer;
-import dev.longboat.web.MemoryLimit;
 import dev.longboat.web.Turns;
 import java.net.URLEncoder;
 import java.time.Duration;
@@ -97,7 +96,7 @@ final class ValueCalls {
         }
         ConnectionBudget budget = question.request().visitor().connectionBudget();
         if (bytes > roomForAnswer(budget)) {
-            throw new RefusedException(new MemoryLimit(budget, 1).refusal("the value", bytes));
+            throw new RefusedException(budget.refusal(ErrorReason.VALUE_TOO_LARGE, "the value", bytes, 1));
         }
         return new Answer.Bytes(
                 Answers.OK,

@@ -13,6 +13,7 @@ final class LastResort implements Thread.UncaughtExceptionHandler {
         // This error only means that Netty's limit for network buffers was reached: one call
         // failed.
         if (thrown instanceof Error && !(thrown instanceof OutOfDirectMemoryError)) {
+            Logging.end();
             Runtime.getRuntime().halt(ExitCode.INTERNAL.status());
         }
     }

@@ -59,6 +59,7 @@ public final class LbServer {
             status = ExitCode.INTERNAL.status();
         }
         System.out.flush();
+        Logging.end();
         System.exit(status);
     }
 

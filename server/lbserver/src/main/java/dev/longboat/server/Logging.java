@@ -7,12 +7,13 @@ import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.classic.spi.ConfiguratorRank;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.ConsoleAppender;
+import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.spi.ContextAwareBase;
 import ch.qos.logback.core.spi.FilterReply;
 import dev.longboat.server.config.ServerConfig;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,6 +31,11 @@ public final class Logging extends ContextAwareBase implements Configurator {
     private static final String TIME = "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} ";
     private static final String PATTERN = "%-5level %logger{0} [%thread] %msg%n%ex";
 
+    private static final LogQueue QUEUE = new LogQueue(
+            () -> System.err,
+            events -> LoggerFactory.getLogger(Logging.class)
+                    .error("{} events of the log were dropped, because standard error took no output", events));
+
     private static ServerConfig.LogFormat format = ServerConfig.LogFormat.TEXT;
     private static String level = "warn";
     private static @Nullable LoggerContext started;
@@ -42,6 +48,11 @@ public final class Logging extends ContextAwareBase implements Configurator {
         }
         System.setProperty("slf4j.internal.verbosity", "ERROR"); // It would warn about events that waited.
         Thread.ofPlatform().daemon().name("lb-logging").start(LoggerFactory::getILoggerFactory);
+    }
+
+    /// Lets the last events leave before the process ends.
+    static void end() {
+        QUEUE.drain(Duration.ofSeconds(2));
     }
 
     /// Chooses the format and the lowest level of the events that are written from now on.
@@ -66,13 +77,13 @@ public final class Logging extends ContextAwareBase implements Configurator {
 
     private static void set(LoggerContext context) {
         context.reset();
-        ConsoleAppender<ILoggingEvent> console = new ConsoleAppender<>();
+        OutputStreamAppender<ILoggingEvent> console = new OutputStreamAppender<>();
         console.setContext(context);
-        console.setTarget("System.err");
         console.setEncoder(
                 SystemdJournal.isStandardError()
                         ? SystemdJournal.withPriorities(encoder(context, PATTERN))
                         : encoder(context, TIME + PATTERN));
+        console.setOutputStream(QUEUE);
         console.addFilter(atPresentLevels(context));
         console.start();
         ch.qos.logback.classic.Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);

@@ -130,6 +130,7 @@ final class ServerRun {
             }
             LOGGER.log(System.Logger.Level.ERROR, "the store has failed, the server ends", e.getCause());
             server.abandon();
+            Logging.end();
             // The disk may be faulty, so nothing more is written, not even the mark of an orderly
             // end.
             Runtime.getRuntime().halt(ExitCode.STORE_FAILED.status());

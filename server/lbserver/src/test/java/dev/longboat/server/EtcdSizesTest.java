@@ -36,6 +36,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -128,6 +129,22 @@ final class EtcdSizesTest {
                                 .build()))
                 .hasMessageContaining("request is too large");
         assertThat(http("/metrics", "")).contains("longboat_etcd_refusals_total{limit=\"request\"} 1\n");
+        awaitNothingHeld();
+    }
+
+    @Test
+    void requestThatNeverFits_isTooLarge_andNotOneOfTooMany() throws Exception {
+        PutRequest put = PutRequest.newBuilder()
+                .setKey(ALL.getKey())
+                .setValue(ByteString.copyFrom(new byte[14_000_000]))
+                .build();
+        TxnRequest manyItems = TxnRequest.newBuilder()
+                .addAllSuccess(Collections.nCopies(50_000, RequestOp.getDefaultInstance()))
+                .build();
+
+        assertThatThrownBy(() -> KVGrpc.newBlockingStub(channel).put(put)).hasMessageContaining("request is too large");
+        assertThatThrownBy(() -> KVGrpc.newBlockingStub(channel).txn(manyItems))
+                .hasMessageContaining("request is too large");
         awaitNothingHeld();
     }
 

@@ -90,14 +90,13 @@ final class Body {
 
     /// Returns why the body was passed over. Only its whole length tells whether that is final.
     private Failure refusal() {
-        MemoryLimit memory = new MemoryLimit(budget, HEAP_SHARE);
-        return receivedBytes > bytesMax && bytesMax <= memory.bytesMax()
+        return receivedBytes > bytesMax && bytesMax <= budget.fittingBytesMax() / HEAP_SHARE
                 ? Failure.of(
                         ErrorReason.VALUE_TOO_LARGE,
                         "the request is longer than " + bytesMax + " bytes",
                         "bytes_max",
                         bytesMax)
-                : memory.refusal("the request", receivedBytes);
+                : budget.refusal(ErrorReason.VALUE_TOO_LARGE, "the request", receivedBytes, HEAP_SHARE);
     }
 
     /// Gives back what was taken. Nobody may need the request any more.

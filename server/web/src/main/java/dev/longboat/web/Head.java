@@ -64,4 +64,11 @@ record Head(String method, String path, Map<String, String> query, Map<String, S
     boolean isRead() {
         return method.equals("GET");
     }
+
+    /// Whether the body is what the client means, and neither a packed form nor a part of that.
+    boolean hasPlainBody() {
+        return header("content-encoding").matches("(?i)(identity)?")
+                && header("transfer-encoding").matches("(?i)(chunked)?")
+                && header("content-range").isEmpty();
+    }
 }

@@ -68,6 +68,14 @@ public final class Refusal {
                 405, JSON, document("METHOD_NOT_ALLOWED", "only " + allowed, ""), Map.of("Allow", allowed));
     }
 
+    /// Returns the answer to a request whose body is compressed, or only a part.
+    static Answer.Bytes encodedBody() {
+        String message = "send the whole body uncompressed, without Content-Encoding and Content-Range;"
+                + " to store compressed bytes as they are, leave out the header";
+        return new Answer.Bytes(
+                415, JSON, document("UNSUPPORTED_ENCODING", message, "no"), Map.of("Accept-Encoding", "identity"));
+    }
+
     /// Returns the answer to a request that is refused before it reaches a [Site].
     static Answer.Bytes of(int status, String reason, String message) {
         return new Answer.Bytes(status, JSON, document(reason, message, ""), Map.of());

@@ -2,6 +2,7 @@ package dev.longboat.web;
 
 import dev.longboat.calls.ConnectionBudget;
 import dev.longboat.calls.RefusedException;
+import dev.longboat.proto.v1.ErrorReason;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -91,8 +92,8 @@ final class Reply implements Answer.Output {
         boolean lacksRoom = isRead && length > SHORT_BYTES && length > budget.room();
         if (lacksRoom && (length > PART_BYTES || !withoutRoom.tryAcquire())) {
             // To wait for the client would keep the refused answer in memory.
-            sendAtOnce(
-                    Refusal.of(new RefusedException(new MemoryLimit(budget, 1).refusal("the answer", length)), true));
+            sendAtOnce(Refusal.of(
+                    new RefusedException(budget.refusal(ErrorReason.VALUE_TOO_LARGE, "the answer", length, 1)), true));
             return;
         }
         budget.take(length); // It stays in memory, even if only its compressed form is sent.

@@ -239,6 +239,10 @@ final class Serving {
             body.drop();
             return reply -> reply.send(Refusal.wrongMethod(METHODS));
         }
+        if (!head.isRead() && !head.hasPlainBody()) {
+            body.drop();
+            return reply -> reply.send(Refusal.encodedBody());
+        }
         for (Mount mount : mounts) {
             Optional<String> path = mount.below(head.path());
             if (path.isPresent()) {

@@ -34,6 +34,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Goal: a site can be written as if there were no network. It gets whole requests of known
 /// callers, and its answers arrive. What foreign pages send reaches no site, nor does what comes
@@ -276,6 +278,25 @@ final class SiteTest {
                     .doesNotContain("200");
         }
         assertThat(web.get("/").statusCode()).isEqualTo(200);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Content-Encoding, gzip, 415",
+        "Content-Encoding, 'identity, br', 415",
+        "Content-Range, bytes 5-9/10, 415",
+        "Content-Encoding, Identity, 200"
+    })
+    void bodyThatIsPackedOrAPart_reachesNoSite(String header, String value, int status) throws Exception {
+        try (HttpClient own = HttpClient.newHttpClient()) {
+            HttpRequest put = web.request("/api/v1/echo")
+                    .header("X-Longboat", "test")
+                    .header(header, value)
+                    .PUT(HttpRequest.BodyPublishers.ofString("hello"))
+                    .build();
+            assertThat(own.send(put, HttpResponse.BodyHandlers.ofString()).statusCode())
+                    .isEqualTo(status);
+        }
     }
 
     /// Tests invariant W6.

@@ -1,6 +1,7 @@
 package dev.longboat.calls;
 
 import dev.longboat.engine.internal.shared.Caller;
+import dev.longboat.proto.v1.ErrorReason;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
@@ -20,6 +21,9 @@ public final class ConnectionBudget implements AutoCloseable {
     public static final int WRITE_BYTES = 1 << 10;
 
     private static final int CALLS_MIN = 8;
+
+    /// One part in so many of a connection's largest share is left for heads and idle connections.
+    private static final int MARGIN_PARTS = 16;
 
     private final ByteBudget budget;
     private final AtomicLong held = new AtomicLong();
@@ -42,7 +46,7 @@ public final class ConnectionBudget implements AutoCloseable {
     private final class StorePurse implements Caller.Purse {
         @Override
         public boolean tryTake(long bytes) {
-            return ConnectionBudget.this.tryTake(bytes);
+            return tryTakeOnTop(bytes);
         }
 
         @Override
@@ -81,6 +85,19 @@ public final class ConnectionBudget implements AutoCloseable {
         return false;
     }
 
+    /// Like [#tryTake], for what a request needs besides its own bytes, which are held already. The
+    /// two together may never fit, so an otherwise idle server lets them exceed the share once.
+    public boolean tryTakeOnTop(long bytes) {
+        if (tryTake(bytes)) {
+            return true;
+        }
+        if (room() == 0 || bytesHeld() + room() < fittingBytesMax()) {
+            return false;
+        }
+        take(bytes);
+        return true;
+    }
+
     /// Takes bytes even if there is no room, such as those of the answer to a write that is done.
     public void take(long bytes) {
         change(bytes);
@@ -115,6 +132,11 @@ public final class ConnectionBudget implements AutoCloseable {
         return budget.shareMax();
     }
 
+    /// Returns the most bytes for which it is worth trying again.
+    public long fittingBytesMax() {
+        return roomMax() - roomMax() / MARGIN_PARTS;
+    }
+
     /// Changes the count of this connection by this many bytes, and that of the budget by the part
     /// beyond [#OWN_BYTES]. Each change adds only its own difference, so the sums agree whatever
     /// the order of the changes.
@@ -139,6 +161,35 @@ public final class ConnectionBudget implements AutoCloseable {
     public Failure refusal() {
         refused();
         return Failure.overloaded("bytes under way for this connection", budget.shareMax());
+    }
+
+    /// Like [#refusal()], but final if the request could not be held even by an idle server.
+    public Failure refusalOfRequest(long bytes) {
+        return refusal(ErrorReason.VALUE_TOO_LARGE, "the request", bytes, 1);
+    }
+
+    /// Like [#refusal()], but final if the answer could not be held even by an idle server.
+    public Failure refusalOfAnswer(long bytes) {
+        return refusal(ErrorReason.ANSWER_TOO_LARGE, "the answer", bytes, 1);
+    }
+
+    /// Like [#refusal()], but final, with this reason, if there is never room.
+    ///
+    /// @param what names what has found no room, such as `the request`
+    /// @param copies how many bytes of memory each of its bytes takes
+    public Failure refusal(ErrorReason reason, String what, long bytes, int copies) {
+        long bytesMax = fittingBytesMax() / copies;
+        if (bytes <= bytesMax) {
+            return refusal();
+        }
+        refused();
+        return Failure.of(
+                reason,
+                what + " is longer than " + bytesMax + " bytes, which is all that this server's --call-budget"
+                        + " allows: raise that option, or use smaller calls; lbclient sends and reads long values"
+                        + " in pieces",
+                "bytes_max",
+                bytesMax);
     }
 
     /// Lets [StallTimeout] watch a request or an answer until it is over. Nothing reports the end,

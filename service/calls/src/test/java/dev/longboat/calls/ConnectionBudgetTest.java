@@ -2,6 +2,7 @@ package dev.longboat.calls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longboat.proto.v1.ErrorReason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -76,5 +77,28 @@ final class ConnectionBudgetTest {
         held.forEach(connectionBudget::give);
         assertThat(connectionBudget.bytesHeld()).isZero();
         assertThat(budget.bytesHeld()).isZero();
+    }
+
+    @Test
+    void refusal_isFinal_onlyIfAnIdleServerHasNoRoomEither() {
+        ConnectionBudget connection = new ByteBudget(80 * MIB).open();
+        assertThat(connection.refusalOfRequest(15 * MIB).reason()).isEqualTo(ErrorReason.OVERLOADED);
+        assertThat(connection.refusalOfAnswer(15 * MIB + 1).reason()).isEqualTo(ErrorReason.ANSWER_TOO_LARGE);
+        Failure never = connection.refusalOfRequest(15 * MIB + 1);
+        assertThat(never.reason()).isEqualTo(ErrorReason.VALUE_TOO_LARGE);
+        assertThat(never.metadata()).containsEntry("bytes_max", "15728640");
+        assertThat(never.retryAfterMs()).isZero();
+    }
+
+    @Test
+    void bytesOnTopOfARequest_exceedTheShareOnce_andOnlyAtAnIdleServer() {
+        ByteBudget all = new ByteBudget(80 * MIB);
+        ConnectionBudget first = all.open();
+        first.take(15 * MIB);
+        assertThat(first.tryTakeOnTop(8 * MIB)).isTrue();
+        assertThat(first.tryTakeOnTop(1)).isFalse();
+        ConnectionBudget second = all.open();
+        second.take(8 * MIB);
+        assertThat(second.tryTakeOnTop(8 * MIB)).isFalse();
     }
 }

@@ -21,6 +21,12 @@ final class Input extends Reader {
     /// Allows the longest value with each of its characters escaped by one more.
     private static final long PENDING_CHARS_MAX = 2L * (Pair.VALUE_BYTES_MAX + HEAD_CHARS);
 
+    /// Each key repeats the names above it, so a short text can stand for gigabytes of keys. They
+    /// may have this many bytes, and [#KEY_BYTES_FOR_A_CHAR] more for each character of the text.
+    private static final long KEY_BYTES_FREE = 32 << 20;
+
+    private static final int KEY_BYTES_FOR_A_CHAR = 100;
+
     private final Decoding decoding;
     private final ReadOptions options;
     private final Documents documents;
@@ -28,6 +34,8 @@ final class Input extends Reader {
     private final Map<Warning.Kind, LongSummaryStatistics> noted = new EnumMap<>(Warning.Kind.class);
     private int headCharsRead;
     private long pendingChars;
+    private long charsRead;
+    private long keyBytes;
     private long line = 1;
 
     Input(Decoding decoding, ReadOptions options, Documents documents) throws IOException {
@@ -67,6 +75,10 @@ final class Input extends Reader {
     }
 
     void add(byte[] key, byte[] value, long line) throws IOException {
+        keyBytes += key.length;
+        if (keyBytes > KEY_BYTES_FREE + KEY_BYTES_FOR_A_CHAR * Math.max(charsRead, head.length())) {
+            throw new FormatException(line, Problem.NAMES_REPEATED, KEY_BYTES_FOR_A_CHAR);
+        }
         documents.add(key, value, line);
         beginPair(line);
     }
@@ -108,6 +120,7 @@ final class Input extends Reader {
         headCharsRead += count;
         count += isShort() ? 0 : fill(decoding, target, offset + count, length - count);
         pendingChars += count;
+        charsRead += count;
         if (pendingChars > PENDING_CHARS_MAX) {
             throw FormatException.valueTooLong(line);
         }

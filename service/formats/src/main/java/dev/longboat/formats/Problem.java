@@ -44,6 +44,7 @@ public enum Problem {
     VALUE_OMITTED("the value was left out when this file was written"),
     ALIAS("the alias *%s has no anchor that ends before it"),
     ALIASES_TOO_LARGE("anchors and aliases stand for more than %d values or %d MiB"),
+    NAMES_REPEATED("the keys would be more than %d times as long as the file; shorten the names that they repeat"),
     MERGE("<< needs an alias of a mapping, or a list of such aliases"),
     NAME("a name must be plain text"),
     TAG("the tag %s is unknown; put it in quotes with its value"),

@@ -22,6 +22,7 @@ import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Each format gives the pairs that its page promises, or names the line that is wrong.
@@ -159,6 +160,14 @@ final class PairReaderTest {
                 .mapToObj(i -> "a" + i + ": &a" + i + " [" + ("*a" + (i - 1) + ", ").repeat(10) + "]\n")
                 .collect(Collectors.joining("", "a0: &a0 x\n", ""));
         refuses("a.yml", text, 7, Problem.ALIASES_TOO_LARGE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a.json, '{\"%s\":[%s1]}'", "a.yml, '{? %s : [%s1]}'", "a.toml, '%s = [%s1]'"})
+    void longNameAboveManyValues_isRefused(String name, String form) throws IOException {
+        assertThat(read(name, form.formatted("n".repeat(60_000), "1,".repeat(9))))
+                .hasSize(10);
+        refuses(name, form.formatted("n".repeat(60_000), "1,".repeat(1000)), 1, Problem.NAMES_REPEATED);
     }
 
     @Test

@@ -39,6 +39,10 @@ final class WindowsFileSteps {
         heldFiles(root.resolve("held"));
         openFiles(root.resolve("open"));
         scannedStore(root.resolve("store"), root.resolve("checkpoint"));
+        sharedParent(Path.of(arguments[0], "shared"));
+        try (Store store = Store.open(Path.of(arguments[0], "Acme Inc.", "data"), StoreOptions.tiny())) {
+            store.put("a folder", "may end in a dot");
+        }
         System.out.println("the files behave");
     }
 
@@ -112,9 +116,27 @@ final class WindowsFileSteps {
                 }
             }
         }
+        checkPrivate(data.resolve("IDENTITY"));
+    }
+
+    /// Rights that a folder gets later are passed down to all files that are not protected.
+    private static void sharedParent(Path parent) throws Exception {
+        LinuxDisk disk = LinuxDisk.at(Files.createDirectory(parent));
+        disk.createDirectory("directory");
+        disk.create("file", WriteMode.BUFFERED).close();
+        String users = "*S-1-5-32-545:(OI)(CI)R";
+        Process icacls = new ProcessBuilder("icacls", parent.toString(), "/grant", users)
+                .inheritIO()
+                .start();
+        check(icacls.waitFor() == 0, "the folder is shared");
+        checkPrivate(parent.resolve("directory"));
+        checkPrivate(parent.resolve("file"));
+    }
+
+    private static void checkPrivate(Path file) throws IOException {
         // Wine adds the system to every list.
         check(
-                Files.getFileAttributeView(data.resolve("IDENTITY"), AclFileAttributeView.class).getAcl().stream()
+                Files.getFileAttributeView(file, AclFileAttributeView.class).getAcl().stream()
                         .map(entry -> entry.principal().getName())
                         .allMatch(name -> name.endsWith(System.getProperty("user.name")) || name.endsWith("SYSTEM")),
                 "the files are private");

@@ -3,9 +3,11 @@ package dev.longboat.etcd.metrics;
 import dev.longboat.calls.LatencyHistogram;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status.Code;
+import io.grpc.protobuf.ProtoMethodDescriptorSupplier;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
@@ -35,10 +37,19 @@ final class MethodMetrics {
     private final LatencyHistogram times = new LatencyHistogram();
 
     MethodMetrics(MethodDescriptor<?, ?> method) {
-        String type = method.getType().name().toLowerCase(Locale.ROOT).replace("streaming", "stream");
         this.isTimed = !WAITING.contains(method.getFullMethodName());
         this.labels = "grpc_method=\"%s\",grpc_service=\"%s\",grpc_type=\"%s\""
-                .formatted(method.getBareMethodName(), method.getServiceName(), type);
+                .formatted(method.getBareMethodName(), method.getServiceName(), typeOf(method));
+    }
+
+    /// Only the schema has the true type, because gRPC is told that every caller streams.
+    private static String typeOf(MethodDescriptor<?, ?> method) {
+        var schema = ((ProtoMethodDescriptorSupplier) Objects.requireNonNull(method.getSchemaDescriptor()))
+                .getMethodDescriptor();
+        if (schema.isClientStreaming()) {
+            return schema.isServerStreaming() ? "bidi_stream" : "client_stream";
+        }
+        return schema.isServerStreaming() ? "server_stream" : "unary";
     }
 
     void start() {

@@ -158,9 +158,14 @@ public final class BatchedMethod<Q> implements ServerCallHandler<Received<Q>, Re
                 return;
             }
             if (gatheredBytes + bytes > WHOLE_BYTES_MAX) {
-                fail(Failure.overloaded("bytes of requests in one call", WHOLE_BYTES_MAX));
+                fail(Failure.of(
+                        ErrorReason.VALUE_TOO_LARGE,
+                        "the requests of one call may take at most " + WHOLE_BYTES_MAX + " bytes: use several calls",
+                        "bytes_max",
+                        WHOLE_BYTES_MAX));
             } else if (!budget.tryTake(bytes)) {
-                fail(budget.refusal());
+                boolean isOneBatch = batchPolicy.start() == BatchPolicy.Start.AT_THE_END;
+                fail(budget.refusalOfRequest(isOneBatch ? gatheredBytes + bytes : bytes));
             } else {
                 gathered.add(message);
                 gatheredBytes += bytes;

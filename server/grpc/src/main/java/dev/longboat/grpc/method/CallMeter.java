@@ -81,6 +81,9 @@ public final class CallMeter extends ServerStreamTracer implements ActiveCall {
     private @Nullable Connection connection;
     private int stream;
 
+    /// The longest request that the method of the call reads.
+    private int requestBytesMax = Limits.INBOUND_BYTES_MAX;
+
     /// The bytes that the call takes while it is open, besides those of its messages.
     private int callBytes;
 
@@ -234,6 +237,9 @@ public final class CallMeter extends ServerStreamTracer implements ActiveCall {
             }
             meter.callBytes = bytes;
             meter.call = begun;
+            if (call.getMethodDescriptor().getRequestMarshaller() instanceof ReceivedMarshaller<?> requests) {
+                meter.requestBytesMax = requests.bytesMax();
+            }
             connection.streams.admit(meter.stream);
         }
     }
@@ -307,8 +313,17 @@ public final class CallMeter extends ServerStreamTracer implements ActiveCall {
         } else {
             from.take(more);
             counted += more;
-            cutOff(from.refusal()); // If an earlier refusal cannot leave, the message would grow on.
+            cutOff(refusal(from)); // If an earlier refusal cannot leave, the message would grow on.
         }
+    }
+
+    /// Returns the refusal of the message that is arriving. A final one names the lower limit.
+    private Failure refusal(ConnectionBudget from) {
+        if (arriving > requestBytesMax && requestBytesMax <= from.fittingBytesMax()) {
+            from.refused();
+            return ReceivedMarshaller.tooLong(arriving, requestBytesMax);
+        }
+        return from.refusalOfRequest(arriving);
     }
 
     @Override

@@ -102,7 +102,7 @@ public final class DuplexMethod<Q> implements ServerCallHandler<Received<Q>, Rep
 
         private void add(Received.Message<Q> message) {
             if (!budget.tryTake(bytes(message))) {
-                pump.cutOff(budget.refusal());
+                pump.cutOff(budget.refusalOfRequest(bytes(message)));
                 return;
             }
             boolean hasRoom;

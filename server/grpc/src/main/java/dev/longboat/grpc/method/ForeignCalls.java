@@ -79,7 +79,9 @@ public final class ForeignCalls {
                         ReceivedMarshaller.prototype(generated).getParserForType(), type::cast),
                 REQUEST_BYTES_MAX);
         return ServerMethodDefinition.create(
-                generated.toBuilder(requests, generated.getResponseMarshaller()).build(),
+                generated.toBuilder(requests, generated.getResponseMarshaller())
+                        .setType(ServiceAssembly.registeredType(generated))
+                        .build(),
                 (call, headers) -> Admission.begin(resources, authenticator, call, headers, admission -> {
                     check.accept(admission.store());
                     ForeignCall<Q, A> guarded = new ForeignCall<>(call, generated, admission);

@@ -116,14 +116,23 @@ public final class ReceivedMarshaller<T> implements MethodDescriptor.Marshaller<
     }
 
     private Received<T> tooLong(int bytes) {
-        return unreadable(Failure.of(
+        return unreadable(tooLong(bytes, bytesMax));
+    }
+
+    static Failure tooLong(long bytes, int bytesMax) {
+        return Failure.of(
                 ErrorReason.VALUE_TOO_LARGE,
                 "the message has " + bytes + " bytes, at most " + bytesMax
                         + " are allowed; longer values go by a stream",
                 "bytes",
                 bytes,
                 "bytes_max",
-                bytesMax));
+                bytesMax);
+    }
+
+    /// The longest message that is read.
+    int bytesMax() {
+        return bytesMax;
     }
 
     /// Returns the result for a request that cannot be read, and therefore changed nothing.

@@ -196,7 +196,7 @@ final class ReplyPump {
     private void count(Reply reply, ReplySource from) {
         if (!budget.tryTake(reply.bytes())) {
             if (!from.reportsDoneWork() && reply.bytes() > 2 * from.reservedBytes()) {
-                throw new RefusedException(budget.refusal());
+                throw new RefusedException(budget.refusalOfAnswer(reservedBytes + reply.bytes()));
             }
             budget.take(reply.bytes() - reservedBytes);
             reservedBytes = 0;

@@ -2,6 +2,7 @@ package dev.longboat.grpc.method;
 
 import dev.longboat.calls.Reply;
 import io.grpc.MethodDescriptor;
+import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServiceDescriptor;
@@ -30,10 +31,18 @@ public final class ServiceAssembly {
             ServerCallHandler<Received<Q>, Reply> handler) {
         MethodDescriptor<Received<Q>, Reply> method = generated.toBuilder(
                         requests.of(generated), ReplyMarshaller.INSTANCE)
+                .setType(registeredType(generated))
                 .build();
         descriptor.addMethod(method);
         methods.add(service -> service.addMethod(method, handler));
         return this;
+    }
+
+    /// Returns the type of a method as gRPC is told it: every caller may send a stream. Otherwise
+    /// gRPC 1.85 and later keep a request until its caller half-closes, where no budget counts it.
+    /// The handlers refuse a second request themselves.
+    static MethodType registeredType(MethodDescriptor<?, ?> generated) {
+        return generated.getType().serverSendsOneMessage() ? MethodType.CLIENT_STREAMING : MethodType.BIDI_STREAMING;
     }
 
     /// The service.

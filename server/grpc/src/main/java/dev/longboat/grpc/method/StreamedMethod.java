@@ -159,7 +159,8 @@ public final class StreamedMethod<Q> implements ServerCallHandler<Received<Q>, R
         private Received<Q> held(Received<Q> message) {
             if (message instanceof Received.Message<Q>(Q _, int bytes)) {
                 if (!budget.tryTake((long) REQUEST_COPIES * bytes)) {
-                    return new Received.Unreadable<>(budget.refusal());
+                    return new Received.Unreadable<>(
+                            budget.refusal(ErrorReason.VALUE_TOO_LARGE, "the request", bytes, REQUEST_COPIES));
                 }
                 requestBytes = (long) REQUEST_COPIES * bytes;
             }

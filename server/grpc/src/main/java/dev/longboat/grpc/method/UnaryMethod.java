@@ -242,7 +242,7 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
                 if (bytes < 2 * grantedBytes) { // Its objects take a little more than its bytes.
                     budget.take(bytes + ConnectionBudget.WRITE_BYTES);
                 } else if (!budget.tryTake(bytes + ConnectionBudget.WRITE_BYTES)) {
-                    fail(budget.refusal().notApplied());
+                    fail(budget.refusalOfRequest(bytes).notApplied());
                     return;
                 }
                 requestBytes = bytes + ConnectionBudget.WRITE_BYTES;
@@ -288,7 +288,7 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
                 state.told(SlowCalls.Outcome.READ);
                 tell(reply, reply.bytes(), null);
             } else {
-                fail(budget.refusal().notApplied());
+                fail(budget.refusalOfAnswer(requestBytes + reply.bytes()).notApplied());
             }
         }
 

@@ -25,7 +25,7 @@ final class ReservedResponder implements Responder {
     ///
     /// @throws RefusedException when the connection's budget has no such room
     void reserve(long bytes) {
-        if (!connectionBudget().tryTake(bytes)) {
+        if (!connectionBudget().tryTakeOnTop(bytes)) {
             throw new RefusedException(connectionBudget().refusal());
         }
         held.addAndGet(bytes);

@@ -410,7 +410,7 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
                 course.about(item.key());
                 if (!budget.tryTake(requestBytes)) {
                     budget.take(requestBytes);
-                    fail(budget.refusal().notApplied());
+                    fail(budget.refusalOfRequest(requestBytes).notApplied());
                     return;
                 }
                 try {
@@ -451,7 +451,7 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
                 if (budget.tryTake(whole.bytes())) {
                     queue(whole, SessionMethod::nothing, SlowCalls.Outcome.READ);
                 } else {
-                    fail(budget.refusal().notApplied());
+                    fail(budget.refusalOfAnswer(requestBytes + whole.bytes()).notApplied());
                 }
             }
 

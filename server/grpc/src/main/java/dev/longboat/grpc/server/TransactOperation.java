@@ -66,7 +66,10 @@ final class TransactOperation {
         } else if (commit.changed()) {
             responder.done(TransactionReply.of(transaction, commit, 0));
         } else {
-            responder.fail(responder.connectionBudget().refusal().notApplied());
+            responder.fail(responder
+                    .connectionBudget()
+                    .refusalOfAnswer(bytesHeld(commit.results()))
+                    .notApplied());
         }
     }
 

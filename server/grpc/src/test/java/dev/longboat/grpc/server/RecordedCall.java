@@ -1,10 +1,14 @@
 package dev.longboat.grpc.server;
 
 import dev.longboat.calls.ConnectionBudget;
+import dev.longboat.calls.Limits;
 import dev.longboat.calls.Reply;
 import dev.longboat.calls.StreamControl;
 import dev.longboat.grpc.method.CallMeter;
 import dev.longboat.grpc.method.Received;
+import dev.longboat.grpc.method.ReceivedMarshaller;
+import dev.longboat.grpc.method.ReplyMarshaller;
+import dev.longboat.proto.v1.LongboatGrpc;
 import io.grpc.Attributes;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -87,6 +91,12 @@ public final class RecordedCall<Q> extends ServerCall<Received<Q>, Reply> {
 
     @Override
     public MethodDescriptor<Received<Q>, Reply> getMethodDescriptor() {
-        throw new UnsupportedOperationException();
+        ReceivedMarshaller<Q> unused = new ReceivedMarshaller<>(
+                _ -> {
+                    throw new UnsupportedOperationException();
+                },
+                Limits.REQUEST_BYTES_MAX);
+        return LongboatGrpc.getGetMethod().toBuilder(unused, ReplyMarshaller.INSTANCE)
+                .build();
     }
 }

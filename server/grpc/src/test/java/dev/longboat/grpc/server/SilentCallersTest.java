@@ -11,6 +11,7 @@ import dev.longboat.api.Key;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.api.Retention;
+import dev.longboat.calls.ConnectionBudget;
 import dev.longboat.calls.StallTimeout;
 import dev.longboat.engine.Snapshot;
 import dev.longboat.proto.v1.GetRequest;
@@ -180,7 +181,7 @@ final class SilentCallersTest {
         for (int i = 0; i < 32; i++) {
             deletes.addOtherwiseBuilder().getDeleteRangeBuilder().setPrefix(bytes(i + "w".repeat(65_000)));
         }
-        assertRefused(deletes.build());
+        assertNeedsAnIdleServer(deletes.build());
     }
 
     /// The request alone fits into the share of a connection.
@@ -190,14 +191,32 @@ final class SilentCallersTest {
         for (int i = 0; i < 48; i++) {
             sets.addThenBuilder().getSetBuilder().setKey(bytes(i + "w".repeat(65_000)));
         }
-        assertRefused(sets.build());
+        assertNeedsAnIdleServer(sets.build());
     }
 
-    private void assertRefused(Transaction transaction) {
-        Unread<?, ?> call = new Unread<>(hog, LongboatGrpc.getTransactMethod())
+    private void assertNeedsAnIdleServer(Transaction transaction) {
+        try (ConnectionBudget other = service.resources.budget().open()) {
+            other.take(2 * MIB);
+            assertThat(transact(transaction)).startsWith("RESOURCE_EXHAUSTED OVERLOADED {applied=no");
+            other.give(2 * MIB);
+        }
+        service.awaitNothingHeld();
+        assertThat(transact(transaction)).isEqualTo("OK");
+        service.awaitNothingHeld();
+    }
+
+    private String transact(Transaction transaction) {
+        return new Unread<>(hog, LongboatGrpc.getTransactMethod())
                 .send(transaction)
-                .half();
-        assertThat(call.read()).startsWith("RESOURCE_EXHAUSTED OVERLOADED {applied=no");
+                .half()
+                .read();
+    }
+
+    @Test
+    void requestThatNeverFits_isRefusedForGood_withTheLimitThatApplies() {
+        Transaction.Builder set = Transaction.newBuilder();
+        set.addThenBuilder().getSetBuilder().setKey(bytes("k")).setValue(bytes("v".repeat(6 * MIB)));
+        assertThat(transact(set.build())).isEqualTo("INVALID_ARGUMENT VALUE_TOO_LARGE {applied=no, bytes_max=3932160}");
         service.awaitNothingHeld();
     }
 

@@ -120,14 +120,14 @@ final class ValueStreamsTest {
     }
 
     @Test
-    void upload_isRefused_whenItsConnectionHasNoRoom(@TempDir Path directory) {
+    void upload_isRefusedForGood_whenItsConnectionNeverHasRoomForAChunk(@TempDir Path directory) {
         try (OpenService small = OpenService.withBudget(directory.resolve("small"), 1 << 20)) {
             CompletableFuture<SetResponse> answer = new CompletableFuture<>();
             StreamObserver<SetStreamRequest> requests =
                     LongboatGrpc.newStub(small.channel).setStream(new OpenService.Answer(answer));
             requests.onNext(part(head("k")));
             requests.onNext(chunk(new byte[500_000]));
-            assertThat(refused(answer)).startsWith("RESOURCE_EXHAUSTED OVERLOADED {applied=no");
+            assertThat(refused(answer)).isEqualTo("INVALID_ARGUMENT VALUE_TOO_LARGE {applied=no, bytes_max=196608}");
         }
     }
 

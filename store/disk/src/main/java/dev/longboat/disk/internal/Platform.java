@@ -6,6 +6,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
 
@@ -115,24 +116,25 @@ public interface Platform {
         syncNewName(retrying(() -> Files.move(source, target, StandardCopyOption.ATOMIC_MOVE)));
     }
 
-    /// Returns the attribute that makes a new file or directory private: only this user may use it.
-    FileAttribute<?> ownerOnly(boolean directory) throws IOException;
-
     /// Gives a file the access rights of another, which it is going to replace.
     void copyAccessRights(Path from, Path to) throws IOException;
 
     /// Does what `Files.createFile` does, for this user alone.
     default Path createPrivateFile(Path file) throws IOException {
-        return Files.createFile(file, ownerOnly(false));
+        return Files.createFile(file, permissions("rw-------"));
     }
 
     /// Does what `Files.createTempFile` does, for this user alone. This is for keys and tokens.
     default Path createPrivateTempFile(Path directory, String prefix, String suffix) throws IOException {
-        return Files.createTempFile(directory, prefix, suffix, ownerOnly(false));
+        return Files.createTempFile(directory, prefix, suffix, permissions("rw-------"));
     }
 
     /// Does what `Files.createDirectory` does, for this user alone.
     default Path createPrivateDirectory(Path directory) throws IOException {
-        return Files.createDirectory(directory, ownerOnly(true));
+        return Files.createDirectory(directory, permissions("rwx------"));
+    }
+
+    private static FileAttribute<?> permissions(String letters) {
+        return PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(letters));
     }
 }

@@ -7,10 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -95,12 +93,6 @@ final class Unix implements Platform {
                 ? Optional.of(
                         "is in memory (" + fileSystem + "), so a reboot loses all data: choose a directory on a disk")
                 : Optional.empty();
-    }
-
-    @Override
-    public FileAttribute<?> ownerOnly(boolean directory) {
-        return PosixFilePermissions.asFileAttribute(
-                PosixFilePermissions.fromString(directory ? "rwx------" : "rw-------"));
     }
 
     @Override

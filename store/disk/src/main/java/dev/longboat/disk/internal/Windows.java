@@ -3,23 +3,15 @@ package dev.longboat.disk.internal;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryNotEmptyException;
-import java.nio.file.FileSystemException;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.AclEntry;
-import java.nio.file.attribute.AclEntryFlag;
-import java.nio.file.attribute.AclEntryPermission;
-import java.nio.file.attribute.AclEntryType;
 import java.nio.file.attribute.AclFileAttributeView;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.UserPrincipal;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -38,9 +30,6 @@ final class Windows implements Platform {
     /// `ERROR_SHARING_VIOLATION`, `ERROR_LOCK_VIOLATION`, `ERROR_DELETE_PENDING` and
     /// `ERROR_USER_MAPPED_FILE`.
     private static final List<Integer> HELD = List.of(32, 33, 303, 1224);
-
-    /// The user of this process, once it was looked up. That may ask a domain controller.
-    private static volatile @Nullable UserPrincipal user;
 
     @Override
     public boolean isWindows() {
@@ -165,75 +154,27 @@ final class Windows implements Platform {
     }
 
     @Override
-    public FileAttribute<?> ownerOnly(boolean directory) throws IOException {
-        return new Acl("acl:acl", ownerAlone(directory));
-    }
-
-    private record Acl(String name, List<AclEntry> value) implements FileAttribute<List<AclEntry>> {}
-
-    @Override
     public void copyAccessRights(Path from, Path to) throws IOException {
-        setAcl(to, Files.getFileAttributeView(from, AclFileAttributeView.class).getAcl());
-    }
-
-    @Override
-    public Path createPrivateFile(Path file) throws IOException {
-        return tryToDisinherit(Platform.super.createPrivateFile(file));
-    }
-
-    @Override
-    public Path createPrivateDirectory(Path directory) throws IOException {
-        return tryToDisinherit(Platform.super.createPrivateDirectory(directory));
-    }
-
-    /// Windows may add the entries of the directory to those that a file is created with.
-    @Override
-    public Path createPrivateTempFile(Path directory, String prefix, String suffix) throws IOException {
-        Path created = Platform.super.createPrivateTempFile(directory, prefix, suffix);
-        setAcl(created, ownerAlone(false));
-        return created;
-    }
-
-    private static Path tryToDisinherit(Path created) throws IOException {
-        try {
-            Files.getFileAttributeView(created, AclFileAttributeView.class)
-                    .setAcl(ownerAlone(Files.isDirectory(created)));
-        } catch (FileSystemException _) {
-            // A file server that takes backups may let nobody change access rights.
-        }
-        return created;
-    }
-
-    private void setAcl(Path path, List<AclEntry> entries) throws IOException {
-        if (Files.getFileStore(path).supportsFileAttributeView(AclFileAttributeView.class)) {
+        if (Files.getFileStore(to).supportsFileAttributeView(AclFileAttributeView.class)) {
             var _ = retrying(() -> {
-                Files.getFileAttributeView(path, AclFileAttributeView.class).setAcl(entries);
-                return path;
+                Kernel32.linked().copyRights(from, to);
+                return to;
             });
         }
     }
 
-    /// The entry names the user and not the file's owner, which in an administrator's prompt is the
-    /// group of administrators. The same user would otherwise be refused in an ordinary prompt.
-    private static List<AclEntry> ownerAlone(boolean directory) throws IOException {
-        return List.of(AclEntry.newBuilder()
-                .setType(AclEntryType.ALLOW)
-                .setPrincipal(user())
-                .setPermissions(AclEntryPermission.values())
-                .setFlags(directory ? Set.of(AclEntryFlag.FILE_INHERIT, AclEntryFlag.DIRECTORY_INHERIT) : Set.of())
-                .build());
+    @Override
+    public Path createPrivateFile(Path file) throws IOException {
+        return Kernel32.linked().createPrivate(file, false);
     }
 
-    /// Unlike `user.name`, the process names the domain too, and knows the accounts of services.
-    private static UserPrincipal user() throws IOException {
-        UserPrincipal known = user;
-        if (known == null) {
-            known = FileSystems.getDefault()
-                    .getUserPrincipalLookupService()
-                    .lookupPrincipalByName(
-                            ProcessHandle.current().info().user().orElse(System.getProperty("user.name")));
-            user = known;
-        }
-        return known;
+    @Override
+    public Path createPrivateDirectory(Path directory) throws IOException {
+        return Kernel32.linked().createPrivate(directory, true);
+    }
+
+    @Override
+    public Path createPrivateTempFile(Path directory, String prefix, String suffix) throws IOException {
+        return createPrivateFile(directory.resolve(prefix + UUID.randomUUID() + suffix));
     }
 }
