@@ -13,7 +13,7 @@
 #                         on, its indexes have format 2
 #   repository-encrypted  the same with encryption, and with the key file, which was rotated between two backups
 #   repository-successor  the same after a restored store has replaced the store original, and has stopped without a
-#                         write. The newest index has a note that says so
+#                         write. In 1.5.0, the newest index has a note that says so
 #   archive               a backup in one file, from etcdctl snapshot save
 #   etcd                  a store with the features 0x10 and 0x20, after SIGKILL: an import from etcd, compactions, a
 #                         user who is not enforced, and a role that may only write
@@ -110,8 +110,12 @@ has_backup_of_newest_revision() {
     [ "$(client -o json verify --backup backup "${backup_key[@]}" | jq .revision)" = "$(client -o json stat | jq .revision)" ]
 }
 
+# Releases before 2.0.0 lack this step.
+init_backups() { "$release/bin/lbserver" init-backups --backup-to backup >/dev/null 2>&1 || true; }
+
 # Lets the stopped store take a scheduled backup.
 take_scheduled_backup() {
+    init_backups
     start data "$port" --backup-to backup --backup-every 5s "${backup_key[@]}"
     await has_backup_of_newest_revision
     stop
@@ -160,8 +164,6 @@ record_successor() {
     mv data original
     client restore --from backup --data data --revision-bump 1000 >/dev/null
     take_scheduled_backup
-    local indexes=(backup/backups/*)
-    grep -q '^fingerprint NOTE.1 .*1$' "${indexes[-1]}"
     keep_backup repository-successor data original
 }
 
@@ -278,6 +280,7 @@ record_founded() {
 record_announced() {
     local -x LB_ENDPOINT=localhost:$port,localhost:$((port + 1)),localhost:$((port + 2))
     local node_options=(--backup-to backup --backup-every 5s)
+    init_backups
     start_cluster
     first_writes
     second_writes

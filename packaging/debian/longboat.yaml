@@ -26,6 +26,7 @@ data: /var/lib/longboat
 # How much of the past is kept. A new store keeps all of it.
 #retention: 30d
 
+# For a new destination, run this once: sudo systemctl start longboat-init-backups
 #backup-to: /var/backups/longboat
 #backup-every: 1h
 #backup-keep: 24

@@ -27,6 +27,10 @@ publicNames: []
 # Further settings of lbserver, by the names of its configuration file: {retention: 30d, log-format: json}.
 settings: {}
 
+# Initialises a new settings.backup-to at this revision of the release, which is 1 for an installation. Give it with
+# --set, and not in a file: an installation that should restore must wait if it finds no backups, and not begin empty.
+initBackupsAtRevision: 0
+
 # Further variables, such as LB_HEAP or the keys of a bucket for backups.
 extraEnv: []
 extraEnvFrom: []

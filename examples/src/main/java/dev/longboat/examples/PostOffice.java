@@ -114,7 +114,7 @@ public final class PostOffice implements AutoCloseable {
     /// Opens an embedded store, from its backups if the directory is gone. Its close takes a last
     /// backup.
     ///
-    /// @param backups a directory on another disk, or `s3://bucket/prefix`
+    /// @param backups a directory on another disk, or `s3://bucket/prefix`; initialised once
     public static Store openStore(Path data, String backups) {
         BackupPlan plan = BackupPlan.to(backups).every(Duration.ofMinutes(1));
         ScheduledBackups.restoreIfEmpty(plan, data);
@@ -140,12 +140,15 @@ public final class PostOffice implements AutoCloseable {
             try (LongboatClient client = LongboatClient.connect(arguments[0])) {
                 run(client, System.out);
             }
+        } else if (arguments.length == 2 && arguments[0].equals("--init-backups")) {
+            ScheduledBackups.init(BackupPlan.to(arguments[1]));
         } else if (arguments.length == 2) {
             try (Store store = openStore(Path.of(arguments[0]), arguments[1])) {
                 run(store, System.out);
             }
         } else {
-            System.err.println("usage: PostOffice HOST:PORT, or PostOffice DATA BACKUPS");
+            System.err.println(
+                    "usage: PostOffice HOST:PORT, or PostOffice --init-backups BACKUPS and then PostOffice DATA BACKUPS");
             System.exit(2);
         }
     }

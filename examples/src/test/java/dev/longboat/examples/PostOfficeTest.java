@@ -16,6 +16,8 @@ import dev.longboat.concurrent.StoreMap;
 import dev.longboat.concurrent.TypedStore;
 import dev.longboat.engine.Store;
 import dev.longboat.examples.PostOffice.Postage;
+import dev.longboat.schedule.BackupPlan;
+import dev.longboat.schedule.ScheduledBackups;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -167,6 +169,7 @@ final class PostOfficeTest {
     }
 
     private Store openStore() {
+        ScheduledBackups.init(BackupPlan.to(directory.resolve("backups")));
         return PostOffice.openStore(
                 directory.resolve("data"), directory.resolve("backups").toString());
     }

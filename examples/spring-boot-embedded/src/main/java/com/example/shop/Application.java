@@ -28,10 +28,17 @@ public class Application {
         SpringApplication.run(Application.class, arguments);
     }
 
-    /** The destination is a directory on another disk, or {@code s3://bucket/prefix}. */
+    /**
+     * The destination is a directory on another disk, or {@code s3://bucket/prefix}. Give {@code
+     * --longboat.init-backups=true} at the very first start, and never keep it in a configuration.
+     */
     @Bean
-    BackupPlan plan(@Value("${longboat.backups}") String destination) {
-        return BackupPlan.to(destination).every(Duration.ofMinutes(1)).keep(Duration.ofDays(30));
+    BackupPlan plan(@Value("${longboat.backups}") String destination, @Value("${longboat.init-backups:false}") boolean isNew) {
+        BackupPlan plan = BackupPlan.to(destination).every(Duration.ofMinutes(1)).keep(Duration.ofDays(30));
+        if (isNew) {
+            ScheduledBackups.init(plan);
+        }
+        return plan;
     }
 
     /** If the data directory is lost, the store comes back from its backups. */

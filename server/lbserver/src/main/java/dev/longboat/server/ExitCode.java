@@ -9,6 +9,8 @@ enum ExitCode {
     USAGE(2),
     /// The data directory is damaged.
     DATA_DAMAGED(65),
+    /// The last backup has failed or was left out, or a destination cannot be initialised.
+    BACKUP_FAILED(69),
     /// Something happened that must not happen.
     INTERNAL(70),
     /// The server cannot listen on an address.

@@ -85,7 +85,8 @@ public final class LbServer {
         try {
             Settings settings = ConfigReading.settings(options(parsed), environment, configFile(parsed), misread);
             settings.warnings().forEach(warning -> err.println("lbserver: warning: " + warning));
-            ServerConfig config = ConfigReading.config(settings, Machine.here());
+            boolean isInit = chosen.name().equals("init-backups");
+            ServerConfig config = ConfigReading.config(isInit ? settings.ofDestination() : settings, Machine.here());
             return switch (chosen.name()) {
                 case "print" -> {
                     ConfigListing.lines(config.given()).forEach(out::println);
@@ -97,6 +98,7 @@ public final class LbServer {
                     out.println("the configuration is fine");
                     yield ExitCode.STOPPED;
                 }
+                case "init-backups" -> new ServerRun(config, out, err).initBackups();
                 case "dump" -> new ServerRun(config, out, err).dump();
                 case "verify" -> new ServerRun(config, out, err).verify();
                 case "doctor" ->

@@ -21,6 +21,7 @@ import dev.longboat.engine.internal.inspect.StoreDump;
 import dev.longboat.engine.internal.inspect.StoreVerifier;
 import dev.longboat.peers.EntranceException;
 import dev.longboat.raft.Node;
+import dev.longboat.s3.BackupLocation;
 import dev.longboat.server.backup.RecoveryCommands;
 import dev.longboat.server.config.ConfigException;
 import dev.longboat.server.config.ServerConfig;
@@ -151,8 +152,29 @@ final class ServerRun {
             LOGGER.log(System.Logger.Level.ERROR, "stopped, but the store has failed", failure.get());
             return ExitCode.STORE_FAILED;
         }
+        if (server.backupDebt().isPresent()) {
+            LOGGER.log(
+                    System.Logger.Level.ERROR,
+                    "stopped, everything acknowledged is on disk, but not in a backup: {0}",
+                    server.backupDebt().get());
+            return ExitCode.BACKUP_FAILED;
+        }
         LOGGER.log(System.Logger.Level.INFO, "stopped, everything acknowledged is on disk");
         return ExitCode.STOPPED;
+    }
+
+    /// Makes the place of `--backup-to` ready for backups.
+    ExitCode initBackups() throws ConfigException {
+        BackupLocation place =
+                config.backups().to().orElseThrow(() -> new ConfigException(List.of("init-backups needs --backup-to")));
+        try {
+            out.println(
+                    place + (place.initialise(config.backups().s3()) ? " is now" : " was already") + " initialised");
+            return ExitCode.STOPPED;
+        } catch (IOException | StoreException e) {
+            tell(place + " cannot be initialised: " + FileErrors.describe(e));
+            return ExitCode.BACKUP_FAILED;
+        }
     }
 
     /// Describes the files in the data directory and changes nothing. No server should have the

@@ -9,18 +9,23 @@ import dev.longboat.backup.internal.IndexHeader;
 import dev.longboat.backup.internal.ObjectStore;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.disk.LinuxDisk;
+import dev.longboat.engine.internal.inspect.StoreVerifier;
 import dev.longboat.server.config.Setting;
 import dev.longboat.server.node.RunningNode;
 import dev.longboat.server.node.RunningServer;
+import dev.longboat.testkit.HangTimeout;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -43,7 +48,7 @@ final class BackedUpServersTest {
     void open(@TempDir Path directory) {
         folder = directory;
         kept = folder.resolve("kept");
-        settings = new HashMap<>(Map.of(Setting.BACKUP_TO, kept.toString()));
+        settings = new HashMap<>(Map.of(Setting.BACKUP_TO, EtcdServers.destination(kept)));
         servers = new EtcdServers(folder);
     }
 
@@ -79,9 +84,8 @@ final class BackedUpServersTest {
         assertThat(isInBackup("last")).isEqualTo(isTaken);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void sendingNode_takesALastBackup_evenIfTheOthersHaveStopped(boolean stopsLast) throws Exception {
+    /// Starts three nodes, and returns them with the one that sends the backups first.
+    private List<RunningNode> startCluster() {
         long process = ProcessHandle.current().pid();
         String host = "127." + (1 + (process >> 16)) + "." + (process >> 8 & 0xff) + "." + (process & 0xff);
         settings.put(Setting.CLUSTER, "n1=%1$s:22301,n2=%1$s:22302,n3=%1$s:22303".formatted(host));
@@ -91,21 +95,74 @@ final class BackedUpServersTest {
             settings.putAll(Map.of(Setting.NODE, name, Setting.DATA, folder + "/" + name));
             nodes.put(name, servers.startNode(Map.copyOf(settings)));
         }
-        RunningNode sender =
-                Objects.requireNonNull(nodes.remove(awaitBackup().writer())).join();
-        sender.server().store().put("last", "value");
-        if (stopsLast) {
-            nodes.values().forEach(node -> node.join().close());
+        CompletableFuture<RunningNode> sender =
+                Objects.requireNonNull(nodes.remove(awaitBackup().writer()));
+        return Stream.concat(Stream.of(sender), nodes.values().stream())
+                .map(CompletableFuture::join)
+                .toList();
+    }
+
+    private static void putLast(RunningNode node) {
+        await().atMost(HangTimeout.DURATION)
+                .ignoreExceptions()
+                .untilAsserted(() -> node.server().store().put("last", "value"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sender first", "sender last", "all at once"})
+    void clusterThatStops_hasItsLastWriteInABackup(String order) throws Exception {
+        List<RunningNode> nodes = startCluster();
+        if (order.equals("sender first")) {
+            nodes.getFirst().close();
+        }
+        putLast(nodes.getLast());
+
+        if (order.equals("all at once")) {
+            try (ExecutorService threads = Executors.newCachedThreadPool()) {
+                nodes.forEach(node -> threads.execute(node::close));
+            }
+        }
+        nodes.reversed().forEach(RunningNode::close);
+
+        assertThat(nodes).allSatisfy(node -> assertThat(node.backupDebt()).isEmpty());
+        assertThat(isInBackup("last")).isTrue();
+    }
+
+    @Test
+    void node_owesABackupOnlyIfItLeavesNoMajority() throws Exception {
+        List<RunningNode> nodes = startCluster();
+        Files.move(kept, folder.resolve("unmounted"));
+        putLast(nodes.getFirst());
+        nodes.forEach(node -> node.server().store().barrier().join());
+
+        nodes.forEach(RunningNode::close);
+
+        assertThat(nodes).extracting(node -> node.backupDebt().isPresent()).containsExactly(false, true, true);
+    }
+
+    @Test
+    void startWithoutTheOption_isUnhealthy_andOwesABackup_untilItIsTurnedOff() throws Exception {
+        servers.start(settings).close();
+        assertThat(StoreVerifier.verify(folder.resolve("data"), _ -> {}).findings())
+                .isEmpty();
+        List<Boolean> debts = new ArrayList<>();
+
+        for (String place : List.of("", "", "off", "")) {
+            RunningServer server = servers.start(place.isEmpty() ? Map.of() : Map.of(Setting.BACKUP_TO, place));
+            boolean isRemembered = Files.exists(folder.resolve("data/BACKUP_TO"));
+            if (isRemembered) {
+                await().until(() -> server.health().report().join().toString().contains("--backup-to off"));
+            }
+            server.close();
+            debts.add(server.backupDebt().isPresent());
         }
 
-        sender.close();
-
-        assertThat(isInBackup("last")).isTrue();
+        assertThat(debts).containsExactly(true, true, false, false);
     }
 
     /// Opening a named pipe blocks, as on a mount that hangs.
     @Test
-    void stop_withAPlaceThatHangs_namesTheRevisions_andExitsWithZero() throws Exception {
+    void stop_withAPlaceThatHangs_namesTheRevisions_andExitsWithAnError() throws Exception {
         try (ServerChild server =
                         ServerChild.start(folder.resolve("data"), "--backup-to=" + kept, "--backup-on-stop=1s");
                 LongboatClient client = TestClients.connect(server.endpoint())) {
@@ -120,7 +177,7 @@ final class BackedUpServersTest {
 
             server.terminate();
 
-            assertThat(server.exitStatus()).isZero();
+            assertThat(server.exitStatus()).isEqualTo(ExitCode.BACKUP_FAILED.status());
             assertThat(server.log())
                     .contains("no backup has revisions " + (saved + 1) + " to " + last + ": the last backup took");
         }

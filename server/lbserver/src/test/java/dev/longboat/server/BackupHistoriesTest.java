@@ -36,10 +36,12 @@ import dev.longboat.s3.schedule.BackupOrigin;
 import dev.longboat.s3.schedule.BackupPolicy;
 import dev.longboat.s3.schedule.BackupSchedule;
 import dev.longboat.server.backup.Founding;
+import dev.longboat.server.config.BackupConfig;
 import dev.longboat.server.config.ConfigException;
 import dev.longboat.server.config.Setting;
 import dev.longboat.testkit.HangTimeout;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -50,8 +52,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,6 +74,24 @@ final class BackupHistoriesTest {
 
     private BackupLocation place() {
         return BackupLocation.parse(folder + "/kept").orElseThrow();
+    }
+
+    @BeforeEach
+    void initialise() throws IOException {
+        place().initialise(NO_BUCKET);
+    }
+
+    /// Frees the destination, as a stop does.
+    private void release() {
+        try {
+            ObjectStore objects = place().open(NO_BUCKET);
+            for (String lease : objects.list(BackupRepository.OWNER).keySet()) {
+                objects.delete(BackupRepository.OWNER + "/" + lease);
+            }
+            place().initialise(NO_BUCKET);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private Store open(String name, String... keys) {
@@ -99,6 +119,7 @@ final class BackupHistoriesTest {
             BackupSchedule schedule = schedule(store, name);
             schedule.step();
             schedule.upkeep().step();
+            release();
             return status.failures();
         }
     }
@@ -140,28 +161,28 @@ final class BackupHistoriesTest {
     }
 
     @Test
-    void restoredCopy_stopsBesideItsOriginal_andARestoreWantsAChoice() throws IOException {
+    void restoredCopy_keepsItsLineBesideItsOriginal_andARestoreWantsAChoice() throws IOException {
         run("production", "a");
         restore("staging");
-        assertCopyStops();
+        assertBothLinesStay();
     }
 
     @Test
-    void plainCopy_stopsBesideItsOriginal_andARestoreWantsAChoice() throws IOException {
+    void plainCopy_keepsItsLineBesideItsOriginal_andARestoreWantsAChoice() throws IOException {
         run("production", "a");
         copy("production", "staging");
-        assertCopyStops();
+        assertBothLinesStay();
     }
 
-    private void assertCopyStops() throws IOException {
+    private void assertBothLinesStay() throws IOException {
         run("staging", "b");
 
         assertThat(run("production", "first")).isOne();
         assertThat(run("staging", "c")).isOne();
-        assertThat(run("production", "order")).isZero();
+        assertThat(run("production", "order")).isOne();
 
-        assertThat(numbers()).containsExactly(2L, 4L);
-        assertThatThrownBy(() -> restore("check")).hasMessageContainingAll("overlap", "0000000002", "0000000004");
+        assertThat(numbers()).containsExactly(4L, 5L);
+        assertThatThrownBy(() -> restore("check")).hasMessageContainingAll("overlap", "0000000004", "0000000005");
     }
 
     @Test
@@ -191,7 +212,7 @@ final class BackupHistoriesTest {
 
         assertThat(run("snapshot", "e")).isOne();
 
-        assertThat(run("snapshot", "f")).isZero();
+        assertThat(run("snapshot", "f")).isOne();
         assertChoiceBetween(2, 4);
     }
 
@@ -215,7 +236,7 @@ final class BackupHistoriesTest {
 
         assertThat(run("production")).isOne();
         assertThat(run("clone", "c")).isOne();
-        assertThat(run("production", "order")).isZero();
+        assertThat(run("production", "order")).isOne();
 
         assertChoiceBetween(4, 5);
     }
@@ -299,15 +320,26 @@ final class BackupHistoriesTest {
     }
 
     @Test
-    void lostServerThatBootsAgain_doesNotDisturbItsSuccessor() throws IOException {
+    void formerOwnerThatBootsAgain_makesARestoreAsk_andStopsNoBackup() throws IOException {
         run("lost", "a");
         restore("next");
         run("next", "b");
 
         assertThat(run("lost")).isOne();
 
-        assertThat(run("next", "c")).isZero();
-        assertRestoreHas("c");
+        run("next", "c");
+        assertChoiceBetween(3, 4);
+    }
+
+    @Test
+    void outdatedCopyOfADirectory_keepsItsWrites_andReplacesNothing() throws IOException {
+        run("production", "a");
+        copy("production", "staging");
+        run("production", "order");
+
+        run("staging", "b");
+
+        assertChoiceBetween(2, 3);
     }
 
     @Test
@@ -315,7 +347,7 @@ final class BackupHistoriesTest {
         run("data", "a");
         Files.writeString(folder.resolve("data/RUNS"), "damage");
 
-        assertThat(run("data", "b") + run("data", "c")).isOne();
+        assertThat(run("data", "b") + run("data", "c")).isEqualTo(2);
 
         assertChoiceBetween(1, 3);
     }
@@ -380,10 +412,15 @@ final class BackupHistoriesTest {
 
     private FoundingRule.Decision decision(String source, long revision) throws ConfigException {
         try (EtcdServers servers = new EtcdServers(folder)) {
-            return new Founding(
-                            servers.config(Map.of(Setting.BACKUP_TO, place().toString(), Setting.FOUND_FROM, source))
-                                    .backups())
-                    .decide(OptionalLong.of(revision));
+            BackupConfig config = servers.config(
+                            Map.of(Setting.BACKUP_TO, place().toString(), Setting.FOUND_FROM, source))
+                    .backups();
+            FoundingRule.Decision decision =
+                    new Founding(config, folder.resolve("empty"), Optional.empty()).decide(OptionalLong.of(revision));
+            if (!(decision instanceof FoundingRule.Wait)) {
+                release();
+            }
+            return decision;
         }
     }
 
@@ -420,8 +457,11 @@ final class BackupHistoriesTest {
         logger.setLevel(Level.WARN);
         logger.addAppender(events);
         try (EtcdServers servers = new EtcdServers(folder);
-                Founding founding = new Founding(servers.config(Map.of(Setting.FOUND_FROM, place().toString()))
-                        .backups())) {
+                Founding founding = new Founding(
+                        servers.config(Map.of(Setting.FOUND_FROM, place().toString()))
+                                .backups(),
+                        folder.resolve("empty"),
+                        Optional.empty())) {
             var _ = founding.open(_ -> {});
         } finally {
             logger.detachAppender(events);
@@ -434,6 +474,7 @@ final class BackupHistoriesTest {
 
     @Test
     void placeOutOfReach_isNotEmpty_andStopsNoServerWithData() throws Exception {
+        Files.move(folder.resolve("kept"), folder.resolve("away"));
         Files.writeString(folder.resolve("kept"), "");
         assertThat(decision(place().toString(), 0).toString()).contains("cannot tell");
 
@@ -470,32 +511,6 @@ final class BackupHistoriesTest {
 
         try (EtcdServers servers = new EtcdServers(folder)) {
             assertThat(servers.start(settings).store().get("a")).isPresent();
-        }
-    }
-
-    /// A node that changes its name sees the backups as those of another sender.
-    private record RenamedNode(Store store, String series, AtomicReference<String> current) implements BackupOrigin {
-        @Override
-        public String name() {
-            return String.valueOf(current.get());
-        }
-    }
-
-    @Test
-    void rival_isReportedOnlyByTheSender() throws IOException {
-        AtomicReference<String> name = new AtomicReference<>("n1");
-        try (Store store = open("data", "a")) {
-            BackupOrigin node = new RenamedNode(store, "cluster-1", name);
-            schedule(node).step();
-            restore("next");
-            run("next", "b");
-            BackupSchedule schedule = schedule(node);
-            schedule.step();
-            assertThat(schedule.failure().orElseThrow()).contains("a copy or a successor");
-
-            name.set("n2");
-            schedule.step();
-            assertThat(schedule.failure()).isEmpty();
         }
     }
 }

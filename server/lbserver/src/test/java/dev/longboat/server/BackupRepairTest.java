@@ -39,6 +39,7 @@ import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -103,6 +104,11 @@ final class BackupRepairTest {
                 new BackupPolicy(Duration.ofHours(1), new KeepPolicy(2, Duration.ZERO), Duration.ofDays(7)),
                 clock,
                 _ -> {});
+    }
+
+    @BeforeEach
+    void initialise() throws IOException {
+        new BackupRepository(objects).initialise();
     }
 
     @AfterEach

@@ -44,6 +44,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -115,12 +116,17 @@ final class BackupScheduleTest {
         @Override
         public byte[] read(String name) throws IOException {
             requests++;
-            reads.add(name);
+            if (!name.startsWith(BackupRepository.OWNER)) {
+                reads.add(name);
+            }
             return objects.read(name);
         }
 
         @Override
         public boolean create(String name, byte[] bytes) throws IOException {
+            if (name.startsWith(BackupRepository.OWNER)) {
+                return objects.create(name, bytes);
+            }
             Runnable now = duringNextUpload;
             duringNextUpload = () -> {};
             now.run();
@@ -142,6 +148,11 @@ final class BackupScheduleTest {
     private BackupSchedule start(Duration every) {
         return new BackupSchedule(
                 new Server(), Bucket::new, new BackupPolicy(every, keep, verifyEvery), clock, next -> status = next);
+    }
+
+    @BeforeEach
+    void initialise() throws IOException {
+        new BackupRepository(objects).initialise();
     }
 
     @AfterEach
@@ -495,8 +506,13 @@ final class BackupScheduleTest {
     @Test
     @Tag("ci")
     void server_backsUpToADirectory_andReportsTheAgeAfterARestart(@TempDir Path folder) throws Exception {
-        Map<Setting, String> settings =
-                Map.of(Setting.BACKUP_TO, folder + "/kept", Setting.HTTP_PORT, "0", Setting.BACKUP_ON_STOP, "5m");
+        Map<Setting, String> settings = Map.of(
+                Setting.BACKUP_TO,
+                EtcdServers.destination(folder.resolve("kept")),
+                Setting.HTTP_PORT,
+                "0",
+                Setting.BACKUP_ON_STOP,
+                "5m");
         List<Set<String>> afterStops = new ArrayList<>();
         for (int start = 0; start < 2; start++) {
             try (EtcdServers servers = new EtcdServers(folder)) {

@@ -194,7 +194,7 @@ final class DamagedNodesTest {
         found();
         nodes.values().forEach(RunningNode::close);
         Files.delete(files("n1", ".tbl").getFirst());
-        settings.put(Setting.BACKUP_TO, folder.resolve("backups").toString());
+        settings.put(Setting.BACKUP_TO, EtcdServers.destination(folder.resolve("backups")));
         start("n1");
 
         assertThat(status("n1").getVerdict()).startsWith("Down.").contains("n1 cannot open its damaged store");

@@ -1,5 +1,7 @@
 package dev.longboat.server;
 
+import dev.longboat.schedule.BackupPlan;
+import dev.longboat.schedule.ScheduledBackups;
 import dev.longboat.server.config.ConfigException;
 import dev.longboat.server.config.ConfigReading;
 import dev.longboat.server.config.Given;
@@ -29,6 +31,12 @@ final class EtcdServers implements AutoCloseable {
 
     EtcdServers(Path folder) {
         this.folder = folder;
+    }
+
+    /// Initialises a destination of backups, and returns it as the value of `--backup-to`.
+    static String destination(Path directory) {
+        ScheduledBackups.init(BackupPlan.to(directory));
+        return directory.toString();
     }
 
     static int port(RunningServer server) {

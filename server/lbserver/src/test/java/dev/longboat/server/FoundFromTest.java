@@ -15,6 +15,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -38,13 +39,16 @@ final class FoundFromTest {
 
     private static boolean failsTemporarily(URI endpoint, Map<String, String> variables) throws IOException {
         S3Options options = new S3Options(variables, Optional.of(endpoint), false);
-        try (SeedSource source = new Founding(new BackupConfig(
-                Optional.empty(),
-                new BackupPolicy(Duration.ZERO, KeepPolicy.DEFAULT, Duration.ofDays(7)),
-                options,
-                Optional.empty(),
-                BackupLocation.parse("s3://bucket/prefix"),
-                Duration.ZERO))) {
+        try (SeedSource source = new Founding(
+                new BackupConfig(
+                        Optional.empty(),
+                        new BackupPolicy(Duration.ZERO, KeepPolicy.DEFAULT, Duration.ofDays(7)),
+                        options,
+                        Optional.empty(),
+                        BackupLocation.parse("s3://bucket/prefix"),
+                        Duration.ZERO),
+                Path.of("data"),
+                Optional.empty())) {
             Exception failure = catchException(() -> source.open(_ -> {}));
             assertThat(failure).hasMessageContaining("s3://bucket/prefix");
             return source.isTemporary(failure);

@@ -55,7 +55,7 @@ final class LeftAloneTest {
                         "--secure",
                         "--http-port=0",
                         "--root-password-file=" + Files.writeString(folder.resolve("password"), PASSWORD),
-                        "--backup-to=" + folder.resolve("backups"),
+                        "--backup-to=" + EtcdServers.destination(folder.resolve("backups")),
                         "--backup-every=1s")
                 .ready()) {
             // A cold server may not finish its first handshake in time.

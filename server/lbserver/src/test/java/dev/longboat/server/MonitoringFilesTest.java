@@ -156,7 +156,7 @@ final class MonitoringFilesTest {
                 Setting.DATA,
                 folder.resolve(name).toString(),
                 Setting.BACKUP_TO,
-                folder.resolve(name + "-backups").toString(),
+                EtcdServers.destination(folder.resolve(name + "-backups")),
                 Setting.HTTP_PORT,
                 "0",
                 Setting.ETCD_PORT,

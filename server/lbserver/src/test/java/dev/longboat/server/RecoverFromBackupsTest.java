@@ -60,7 +60,7 @@ final class RecoverFromBackupsTest {
     }
 
     private ObjectStore place() throws IOException {
-        return ObjectStore.on(LinuxDisk.at(Files.createDirectories(folder.resolve("place"))));
+        return ObjectStore.on(LinuxDisk.at(Path.of(EtcdServers.destination(folder.resolve("place")))));
     }
 
     private void backUp(Store store, String series) {
@@ -71,7 +71,10 @@ final class RecoverFromBackupsTest {
                 new BackupPolicy(Duration.ofHours(1), KeepPolicy.DEFAULT, Duration.ofDays(7)),
                 clock,
                 _ -> {});
-        schedule.step();
+        while (schedule.coverage().gap(store.revision()).isPresent()) {
+            schedule.step(); // The lease of another store must expire first.
+            clock.advance(Duration.ofSeconds(5));
+        }
         assertThat(schedule.failure()).isEmpty();
         schedule.disconnect();
     }

@@ -32,7 +32,7 @@ public final class BackupLocation {
     private static final String SEPARATOR = "[/\\" + File.separator + "]";
     private static final Pattern ONE_BACKUP =
             Pattern.compile("(.+)" + SEPARATOR + "backups" + SEPARATOR + "([0-9]{10})");
-    private static final Set<String> IN_A_REPOSITORY = Set.of("backups", "pieces", "LOCK", "INCOMING");
+    private static final Set<String> IN_A_REPOSITORY = Set.of("backups", "pieces", "owner", "LOCK", "INCOMING");
 
     private final String text;
     private final Optional<Path> keyFile;
@@ -134,10 +134,33 @@ public final class BackupLocation {
         return volume.filter(own -> own.isShared(other)).isPresent();
     }
 
-    /// Opens the repository for new backups. A directory is made if it does not exist.
+    /// Makes this a destination of scheduled backups.
+    ///
+    /// @return false if it was one already
+    public boolean initialise(S3Options options) throws IOException {
+        try (ObjectStore objects = openToWrite(options)) {
+            return new BackupRepository(objects).initialise();
+        }
+    }
+
+    /// Opens the repository for scheduled backups. Nothing is made in a directory that is not
+    /// initialised, even if it turns into an empty mount point later.
+    public ObjectStore openForSchedule(S3Options options) throws IOException {
+        if (path().isPresent() && number().isEmpty()) {
+            requireMounted();
+            new BackupRepository(ObjectStore.on(LinuxDisk.at(Path.of(text)))).requireInitialised();
+        }
+        return openToWrite(options, true);
+    }
+
+    /// Opens the repository for a manual backup. A directory is made if it does not exist.
     ///
     /// @throws BackupException when the location holds something else, or its volume is not mounted
     public ObjectStore openToWrite(S3Options options) throws IOException {
+        return openToWrite(options, false);
+    }
+
+    private ObjectStore openToWrite(S3Options options, boolean isScheduled) throws IOException {
         if (ONE_BACKUP.matcher(text).matches()) {
             throw new BackupException(text + " names one backup; leave out its last two parts");
         }
@@ -152,7 +175,7 @@ public final class BackupLocation {
                 }
             }
         }
-        ObjectStore objects = open(options);
+        ObjectStore objects = open(options, isScheduled);
         try {
             checkNotMixed(objects instanceof EncryptedObjects encrypted ? encrypted.stored() : objects);
             return objects;
@@ -184,11 +207,15 @@ public final class BackupLocation {
 
     /// Opens the repository as it is.
     public ObjectStore open(S3Options options) throws IOException {
+        return open(options, false);
+    }
+
+    private ObjectStore open(S3Options options, boolean isScheduled) throws IOException {
         if (keyFile.isEmpty()) {
-            return openStored(root(), options);
+            return openStored(root(), options, isScheduled);
         }
         BackupKey key = BackupKey.read(keyFile.get());
-        return new EncryptedObjects(openStored(root(), options), key);
+        return new EncryptedObjects(openStored(root(), options, isScheduled), key);
     }
 
     /// Opens one backup of the repository: the one that is named, or else the newest.
@@ -207,9 +234,10 @@ public final class BackupLocation {
         }
     }
 
-    private ObjectStore openStored(String repository, S3Options options) throws IOException {
+    private ObjectStore openStored(String repository, S3Options options, boolean isScheduled) throws IOException {
         if (!isUrl(repository)) {
-            return new SharedDirectory(ObjectStore.on(LinuxDisk.at(Path.of(repository))), volume.orElseThrow());
+            return new SharedDirectory(
+                    ObjectStore.on(LinuxDisk.at(Path.of(repository))), volume.orElseThrow(), isScheduled);
         }
         Matcher url = BUCKET.matcher(repository);
         if (!url.matches()) {

@@ -16,9 +16,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Tells whether the volume of a directory for backups is mounted. Its empty mount point would look
-/// like a new destination: backups would go to the disk below it, and an empty server would start
-/// without its data. Safe for concurrent use.
+/// Tells whether the volume of a directory for backups is mounted. Otherwise an initialisation
+/// or a manual backup would go to the disk below it. Safe for concurrent use.
 ///
 /// A volume is expected where `/etc/fstab` or a mount unit of systemd has one, and where an earlier
 /// check has seen one. A system without `/proc` is not checked.

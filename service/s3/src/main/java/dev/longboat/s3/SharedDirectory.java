@@ -1,6 +1,7 @@
 package dev.longboat.s3;
 
 import dev.longboat.backup.internal.BackupIndex;
+import dev.longboat.backup.internal.BackupRepository;
 import dev.longboat.backup.internal.ObjectStore;
 import dev.longboat.disk.LockedException;
 import java.io.IOException;
@@ -9,7 +10,9 @@ import java.util.concurrent.locks.LockSupport;
 
 /// The objects of a directory in which others write too: a write waits for their lock. Confined to
 /// one thread at a time.
-record SharedDirectory(ObjectStore objects, BackupVolume volume) implements ObjectStore {
+///
+/// @param isScheduled whether a write needs the directory to be initialised
+record SharedDirectory(ObjectStore objects, BackupVolume volume, boolean isScheduled) implements ObjectStore {
     private static final int ATTEMPTS_MAX = 2000;
     private static final long PAUSE_NANOS = 5_000_000;
 
@@ -36,6 +39,9 @@ record SharedDirectory(ObjectStore objects, BackupVolume volume) implements Obje
     @Override
     public boolean create(String name, byte[] bytes) throws IOException {
         volume.requireMounted();
+        if (isScheduled) {
+            new BackupRepository(objects).requireInitialised();
+        }
         for (int attempt = 1; attempt < ATTEMPTS_MAX; attempt++) {
             try {
                 return objects.create(name, bytes);

@@ -13,6 +13,7 @@ import dev.longboat.s3.BackupLocation;
 import dev.longboat.s3.BackupMoment;
 import dev.longboat.s3.BackupReader;
 import dev.longboat.s3.schedule.BackupLog;
+import dev.longboat.s3.schedule.SuccessorDriver;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
@@ -26,32 +27,37 @@ import java.util.function.Consumer;
 final class PlanRestore {
     private PlanRestore() {}
 
-    /// Whether there is something to restore. It says no only if backups can go there.
-    static boolean hasBackups(BackupPlan plan) {
+    /// Makes the store in an empty directory the next owner of the destination.
+    static Optional<Restored> succeed(BackupPlan plan, Path data) {
         BackupLocation place = plan.location();
         if (place.number().isPresent()) {
-            return true;
+            return Optional.of(restore(plan, data, Optional.empty()));
         }
-        try (ObjectStore objects = place.openToWrite(plan.s3)) {
-            BackupListing listing = new BackupListing();
-            listing.refresh(objects);
+        SuccessorDriver successor = new SuccessorDriver(place, plan.s3, data, Optional.empty());
+        try {
+            var _ = hasBackups(plan); // A wrong key is refused before the wait.
+            successor.await();
+            successor.startRenewing();
+            Optional<Restored> restored =
+                    hasBackups(plan) ? Optional.of(restore(plan, data, Optional.empty())) : Optional.empty();
+            successor.passToStore();
+            return restored;
+        } catch (IOException e) {
+            throw new BackupException("no store is made from " + place + ": " + FileErrors.describe(e), e);
+        } finally {
+            successor.release();
+        }
+    }
+
+    private static boolean hasBackups(BackupPlan plan) throws IOException {
+        try (ObjectStore objects = plan.location().openForSchedule(plan.s3)) {
+            BackupListing listing = BackupListing.of(objects);
             if (listing.hasLostIndexes(objects)) {
                 throw new BackupException(
-                        place
+                        plan.location()
                                 + " has the pieces of several backups, but no index. Bring its folder backups back, or name another destination");
-            } else if (listing.isEmpty()) {
-                String name = place.path()
-                        .map(path -> path.toAbsolutePath().toString())
-                        .orElseGet(place::toString);
-                BackupLog.LOGGER.log(
-                        Level.WARNING,
-                        name + " has no backup, so the store begins empty."
-                                + " Unless this is its first start, stop the program, check that name and its mount,"
-                                + " and move the new store away");
             }
             return !listing.isEmpty();
-        } catch (IOException e) {
-            throw new BackupException("it is unknown whether " + place + " has backups: " + FileErrors.describe(e), e);
         }
     }
 

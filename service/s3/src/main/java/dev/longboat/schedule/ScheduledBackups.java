@@ -3,7 +3,6 @@ package dev.longboat.schedule;
 import dev.longboat.api.BackupException;
 import dev.longboat.backup.Restored;
 import dev.longboat.backup.internal.BackupStatus;
-import dev.longboat.backup.internal.LastWrite;
 import dev.longboat.backup.internal.ScheduleSlot;
 import dev.longboat.backup.internal.ShutdownLogger;
 import dev.longboat.disk.Clock;
@@ -37,7 +36,8 @@ import java.util.stream.Stream;
 /// } // This takes the last backup.
 /// ```
 ///
-/// Each backup sends only what is new. Old ones are pruned, stored ones are read back, and damaged
+/// A new destination needs [#init] once. Each backup sends only what is new. Old ones are pruned, stored ones are read
+/// back, and damaged
 /// files of the open store are repaired from them. A failure is logged, and tried again.
 public final class ScheduledBackups implements AutoCloseable {
     private final ScheduleSlot slot;
@@ -46,6 +46,20 @@ public final class ScheduledBackups implements AutoCloseable {
     private ScheduledBackups(ScheduleSlot slot, Run run) {
         this.slot = slot;
         this.run = run;
+    }
+
+    /// Makes a new destination ready for backups. Do this once, as a step of the installation. A
+    /// program that did it at every start would take a wrong name or a missing volume for a new
+    /// destination, and begin empty.
+    ///
+    /// @return false if it was initialised already, or has backups
+    /// @throws BackupException when it cannot be written, or holds something else
+    public static boolean init(BackupPlan plan) {
+        try {
+            return plan.location().initialise(plan.s3);
+        } catch (IOException e) {
+            throw new BackupException(plan.location() + " cannot be initialised: " + FileErrors.describe(e), e);
+        }
     }
 
     /// Starts the backups of a store. They end when it is closed, with a last one that has all its
@@ -105,14 +119,12 @@ public final class ScheduledBackups implements AutoCloseable {
 
     /// Says why backups cannot be taken, pruned or checked now, that one is damaged, or that
     /// [#restoreIfEmpty] could not choose one. After the close, it says why the last one was not
-    /// taken or lacks writes, or that restores use the writes of another store. Empty if all
-    /// is well.
+    /// taken or lacks writes. Empty if all is well.
     public Optional<String> failure() {
         BackupSchedule schedule = run.driver.schedule();
         return (run.hasEnded ? run.outcome : schedule.failure())
                 .or(schedule.upkeep()::damage)
                 .or(schedule::overlap)
-                .or(schedule::successor)
                 .or(() -> schedule.coverage()
                         .newest()
                         .filter(newest -> !newest.isSound())
@@ -124,6 +136,8 @@ public final class ScheduledBackups implements AutoCloseable {
     ///
     /// If the store takes more writes, its close warns that no backup has them. But if this is
     /// called while the JVM shuts down, as Spring does, the store's close takes one more backup.
+    ///
+    /// @throws BackupException when the backups lack changes because the last one has failed
     @Override
     public void close() {
         slot.end(run);
@@ -132,13 +146,18 @@ public final class ScheduledBackups implements AutoCloseable {
     /// Restores the newest backup if a directory has no store and the destination has backups. Call
     /// it before each opening, so that a program which has lost its disk does not begin empty.
     ///
+    /// While another store owns the destination, this waits for it to close, and logs who that is.
+    /// An owner that has died is replaced after 30 seconds. The store in `data` is the next owner,
+    /// so go on with [#start]. To look at a backup, use [#restore], which never waits.
+    ///
     /// @return empty if there is a store already, or no backup yet
     /// @throws StoreException as for [#restore], and when there is no store and the destination
-    ///     cannot tell whether it has backups
+    ///     cannot be reached or is not [initialised][#init]
+    /// @throws java.util.concurrent.CancellationException when the wait is interrupted
     public static Optional<Restored> restoreIfEmpty(BackupPlan plan, Path data) {
         checkOutside(plan, data);
-        return Files.notExists(data.resolve(DataDirectory.IDENTITY)) && PlanRestore.hasBackups(plan)
-                ? Optional.of(restore(plan, data))
+        return Files.notExists(data.resolve(DataDirectory.IDENTITY))
+                ? PlanRestore.succeed(plan, data)
                 : Optional.empty();
     }
 
@@ -171,8 +190,7 @@ public final class ScheduledBackups implements AutoCloseable {
     private static final class Run implements ScheduleSlot.Running {
         private final AtomicReference<BackupStatus> status = new AtomicReference<>(BackupStatus.UNKNOWN);
 
-        private final Store store;
-        private final LastWrite lastWrite;
+        private final StoreImages images;
         private final BackupDriver driver;
         private final Duration timeout;
 
@@ -185,23 +203,26 @@ public final class ScheduledBackups implements AutoCloseable {
         private long endedWrite;
 
         Run(Store store, Path data, BackupPlan plan) {
-            this.store = store;
-            this.lastWrite = new StoreImages(store.core()).unwrap(LastWrite.class);
+            this.images = new StoreImages(store.core());
             this.timeout = plan.onClose;
             this.driver = new BackupDriver(
                     new BackupOrigin.OfServer(store, data), data, plan.location(), plan.s3, plan.policy, status::set);
         }
 
         @Override
-        public void end(boolean isStoreClosing) {
+        public Optional<String> end(boolean isStoreClosing) {
             String event = isStoreClosing ? "the store closes" : "the schedule ends";
             try {
-                long write = lastWrite.upTo(store.revision());
-                if (!hasEnded || (write > endedWrite && isUnsaved(write))) {
-                    endedWrite = write;
-                    outcome = driver.finish(new BackupDriver.Stop(event, timeout, "closeTimeout", isStoreClosing));
-                    hasEnded = true;
+                long write = images.lastWrite();
+                if (hasEnded && !(write > endedWrite && isUnsaved(write))) {
+                    return Optional.empty();
                 }
+                endedWrite = write;
+                BackupDriver.End end =
+                        driver.finish(new BackupDriver.Stop(event, timeout, "closeTimeout", isStoreClosing));
+                outcome = end.failure();
+                hasEnded = true;
+                return end.debt();
             } finally {
                 // A shutdown closes the parts of a program in an order that nobody has chosen.
                 if (isStoreClosing || !ShutdownLogger.isShuttingDown()) {

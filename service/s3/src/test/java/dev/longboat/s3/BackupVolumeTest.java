@@ -89,7 +89,8 @@ final class BackupVolumeTest {
 
     @Test
     void volumeThatIsUnmountedMeanwhile_stopsTheNextWrite() throws IOException {
-        ObjectStore objects = new SharedDirectory(ObjectStore.on(new SimDisk()), new BackupVolume(point, system));
+        ObjectStore objects =
+                new SharedDirectory(ObjectStore.on(new SimDisk()), new BackupVolume(point, system), false);
         mount(mounted);
         objects.create("f/first", new byte[1]);
 
@@ -103,7 +104,8 @@ final class BackupVolumeTest {
     @Test
     void emptyMountPoint_isNotTakenForALossOfAllBackups() throws IOException {
         Files.writeString(system.resolve("etc/fstab"), line);
-        ObjectStore objects = new SharedDirectory(ObjectStore.on(new SimDisk()), new BackupVolume(point, system));
+        ObjectStore objects =
+                new SharedDirectory(ObjectStore.on(new SimDisk()), new BackupVolume(point, system), false);
 
         assertThatThrownBy(() -> BackupListing.of(objects)).hasMessageContaining("not mounted");
         mount(mounted);

@@ -60,6 +60,7 @@ final class ClosingOrderTest {
                 job.finish(() -> store.map("result/", Codec.TEXT, Codec.TEXT).set(job.value(), "shipped"));
             });
             running.await();
+            ScheduledBackups.init(planOf(home));
             return new Beans(store, workers, ScheduledBackups.start(store, planOf(home)), stopping);
         }
 
@@ -132,7 +133,7 @@ final class ClosingOrderTest {
                 store.get("result/oar").ifPresent(_ -> shipped.add(order));
             }
         }
-        assertThat(printed.lines().filter(line -> line.contains("Keep the data directory")))
+        assertThat(printed.lines().filter(line -> line.startsWith("Longboat") && line.contains("Keep the data")))
                 .as("the jobs of %s are backed up, and the program printed %s", shipped, printed)
                 .singleElement()
                 .asString()

@@ -53,6 +53,7 @@ final class ScheduledBackupsTest {
         this.data = directory.resolve("data");
         this.place = directory.resolve("copies");
         this.plan = BackupPlan.to(place).closeTimeout(Duration.ofMinutes(1));
+        ScheduledBackups.init(plan);
         loggers.forEach(logger -> logger.setFilter(line -> !logged.add(line.getLevel() + " " + line.getMessage())));
     }
 
@@ -101,9 +102,46 @@ final class ScheduledBackupsTest {
     @Test
     void store_comesBackFromADirectory() throws IOException {
         liveThreeLives(plan);
-        assertThat(logged)
-                .filteredOn(line -> line.startsWith("WARNING " + place + " has no backup"))
-                .hasSize(1);
+    }
+
+    @Test
+    void emptyMountPoint_isNoNewDestination_andNothingIsMadeThere() throws IOException {
+        Path volume = Files.createDirectory(directory.resolve("volume"));
+        for (Path missing : List.of(volume, volume.resolve("a/backups"))) {
+            assertThatThrownBy(() -> ScheduledBackups.restoreIfEmpty(BackupPlan.to(missing), data))
+                    .isInstanceOf(BackupException.class)
+                    .hasMessageContainingAll("not initialised", "ScheduledBackups.init");
+        }
+        assertThat(data).doesNotExist();
+        Store store = open();
+        var _ = ScheduledBackups.start(store, BackupPlan.to(volume));
+        assertThatThrownBy(store::close).hasMessageContaining("not initialised");
+        assertThat(volume).isEmptyDirectory();
+    }
+
+    @Test
+    void destinationWithBackups_needsNoMarker() throws IOException {
+        assertThat(failureAfterAWrite(data)).isEmpty();
+        Files.move(place.resolve("owner"), directory.resolve("gone"));
+        loseData();
+
+        assertThat(ScheduledBackups.init(plan)).isFalse();
+        assertThat(ScheduledBackups.restoreIfEmpty(plan, data)).isPresent();
+    }
+
+    @Test
+    void volumeThatIsEmptiedUnderAStore_getsNoBackup() throws Exception {
+        Store store = open();
+        ScheduledBackups backups = ScheduledBackups.start(store, plan.every(Duration.ofSeconds(1)));
+        await(() -> backups.age().isPresent());
+        Files.move(place, directory.resolve("unmounted"));
+        Files.createDirectory(place);
+        store.put("a", "1");
+
+        await(() -> backups.failure().orElse("").contains("not initialised"));
+
+        assertThatThrownBy(store::close).isInstanceOf(BackupException.class);
+        assertThat(place).isEmptyDirectory();
     }
 
     @Test
@@ -140,6 +178,7 @@ final class ScheduledBackupsTest {
                     .closeTimeout(Duration.ofMinutes(1));
             ScheduledBackups.createKeyFile(directory.resolve("key"));
             ScheduledBackups.createKeyFile(directory.resolve("other"));
+            ScheduledBackups.init(bucket);
             liveThreeLives(bucket.keyFile(directory.resolve("key")));
             for (BackupPlan wrong : List.of(bucket, bucket.keyFile(directory.resolve("other")))) {
                 assertThatThrownBy(() -> ScheduledBackups.restoreIfEmpty(wrong, data))
@@ -177,6 +216,7 @@ final class ScheduledBackupsTest {
 
     @Test
     void failure_isLoggedAndTold_andTheScheduleGoesOn_withGenerations() throws Exception {
+        Files.move(place, directory.resolve("away"));
         Files.writeString(place, "a file is in the way");
         assertThatThrownBy(() -> ScheduledBackups.restoreIfEmpty(plan, data)).isInstanceOf(BackupException.class);
         Instant between;
@@ -187,6 +227,7 @@ final class ScheduledBackupsTest {
             assertThat(backups.failure()).isPresent();
             assertThat(backups.age()).isEmpty();
             Files.delete(place);
+            Files.move(directory.resolve("away"), place);
             await(() -> backups.age().isPresent() && backups.failure().isEmpty());
             between = Instant.now();
             store.delete("a");
@@ -229,11 +270,9 @@ final class ScheduledBackupsTest {
             var _ = ScheduledBackups.start(store, plan);
         }
         loseData();
-        ScheduledBackups backups;
-        try (Store store = open()) {
-            backups = ScheduledBackups.start(store, plan.keep(1));
-        }
-        assertThat(backups.failure().orElseThrow()).contains("holds backups of store " + lost);
+        Store store = open();
+        var _ = ScheduledBackups.start(store, plan.keep(1));
+        assertThatThrownBy(store::close).hasMessageContaining("holds backups of store " + lost);
         assertThat(ScheduledBackups.restore(plan, directory.resolve("again")).store())
                 .isEqualTo(lost);
     }
@@ -242,14 +281,15 @@ final class ScheduledBackupsTest {
     void bucketThatHangs_holdsUpTheCloseOnlyForItsTimeout() throws Exception {
         try (MockS3 s3 = new MockS3(directory)) {
             IntStream.range(0, 10).forEach(_ -> s3.faults.add(_ -> s3.hang()));
-            ScheduledBackups backups;
-            try (Store store = open()) {
-                backups = ScheduledBackups.start(
-                        store,
-                        BackupPlan.to("s3://bucket/hung")
-                                .s3Environment(s3.variables)
-                                .closeTimeout(Duration.ofSeconds(1)));
-            }
+            Store store = open();
+            ScheduledBackups backups = ScheduledBackups.start(
+                    store,
+                    BackupPlan.to("s3://bucket/hung")
+                            .s3Environment(s3.variables)
+                            .closeTimeout(Duration.ofSeconds(1)));
+            assertThatThrownBy(store::close)
+                    .isInstanceOf(BackupException.class)
+                    .hasMessageContaining("Keep the data directory");
             assertThat(backups.failure()).contains("the last backup took more than 1 s (closeTimeout)");
             assertThat(logged).anyMatch(line -> line.startsWith("WARNING the store closes"));
             open().close();

@@ -48,6 +48,9 @@ public final class DataDirectory implements Closeable {
     /// The name of the file by which a store knows its own backups.
     public static final String RUNS = "RUNS";
 
+    /// The name of the file by which a server remembers that it takes backups.
+    public static final String BACKUP_TO = "BACKUP_TO";
+
     /// The name of the file that says how far the journal was synced.
     public static final String END = "END";
 

@@ -1,5 +1,6 @@
 package dev.longboat.engine;
 
+import dev.longboat.api.BackupException;
 import dev.longboat.api.Commit;
 import dev.longboat.api.FileUse;
 import dev.longboat.api.HistoryPage;
@@ -686,11 +687,14 @@ public final class Store extends AbstractStore {
     ///
     /// Before that, its locks and claimed jobs are reported as lost, and then released. A
     /// store with scheduled backups then takes the last one.
+    ///
+    /// @throws BackupException when that has failed, so that the directory has the only copy of some
+    ///     changes; the store is closed all the same
     @Override
     public void close() {
         parts.writer().checkMayWait();
         structures.close(true);
-        core.schedule().close(parts::endWrites);
+        Optional<BackupException> unsaved = core.schedule().close(parts::endWrites);
         if (core.markClosed()) {
             try {
                 core.scrub().close();
@@ -704,5 +708,8 @@ public final class Store extends AbstractStore {
             Threads.await(released);
         }
         parts.callers().close();
+        if (unsaved.isPresent()) {
+            throw unsaved.get();
+        }
     }
 }

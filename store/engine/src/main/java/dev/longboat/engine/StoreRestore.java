@@ -260,7 +260,8 @@ public final class StoreRestore {
     ///
     /// @param ports its disk has the directory of the new store in its root
     /// @param options the options with which the new store is opened once
-    static Restored restore(
+    /// @hidden
+    public static Restored restore(
             FinishedBackup backup, StorePorts ports, String name, long revisionBump, StoreOptions options) {
         return restore(backup, ports, name, revisionBump, options, Optional.empty())
                 .restored();

@@ -19,6 +19,8 @@ import dev.longboat.engine.StoreRecovery;
 import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.rig.Mosquitto;
 import dev.longboat.rig.Ports;
+import dev.longboat.schedule.BackupPlan;
+import dev.longboat.schedule.ScheduledBackups;
 import dev.longboat.server.config.Setting;
 import dev.longboat.server.node.RunningServer;
 import dev.longboat.testkit.Installed;
@@ -145,6 +147,7 @@ final class ServerTroubles {
     }
 
     private static RunningServer withBackups(Installation at) throws Exception {
+        ScheduledBackups.init(BackupPlan.to(at.path("backups")));
         return at.server("data", Map.of(Setting.BACKUP_TO, at.path("backups"), Setting.BACKUP_EVERY, "1s"));
     }
 
@@ -152,8 +155,8 @@ final class ServerTroubles {
         try (RunningServer first = at.server("data", Map.of())) {
             first.store().put("key", "value");
         }
-        Path obstacle =
-                Files.createFile(Files.createDirectory(at.path("backups")).resolve("backups"));
+        ScheduledBackups.init(BackupPlan.to(at.path("backups")));
+        Path obstacle = Files.createFile(at.path("backups").resolve("backups"));
         return Trouble.endedBy(withBackups(at), at.path("backups").toString(), () -> Files.delete(obstacle));
     }
 

@@ -78,6 +78,14 @@ final class ContainerFilesTest {
     }
 
     @Test
+    void destination_isInitialisedOnlyAtTheRevisionThatIsNamed() throws IOException {
+        String backups = "settings.backup-to=s3://bucket/shop,initBackupsAtRevision=";
+
+        assertThat(render(backups + 1)).containsSubsequence("kind: Job", "[lbserver, init-backups]", "LB_BACKUP_TO");
+        assertThat(render(backups + 0) + render(backups + 2)).doesNotContain("init-backups");
+    }
+
+    @Test
     void accountAndVolumes_reachThePod_andItsIdsCanBeLeftOut() throws IOException {
         assertThat(
                         render(

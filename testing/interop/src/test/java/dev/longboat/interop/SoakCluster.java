@@ -74,6 +74,7 @@ final class SoakCluster implements Closeable {
         };
         Map<String, String> variables = new HashMap<>(bucket.variables());
         variables.put("LB_HEAP", "512m");
+        Program.ours("lbserver").withVariables(variables).run("init-backups", "--backup-to=" + PLACE);
         List<Integer> ports = Ports.free(3 * NODES);
         List<Product.Node> nodes = IntStream.range(0, NODES)
                 .mapToObj(i -> new Product.Node(

@@ -13,6 +13,8 @@ import dev.longboat.api.RevisionException;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
 import dev.longboat.backup.internal.BackupListing;
+import dev.longboat.backup.internal.BackupRepository;
+import dev.longboat.backup.internal.FinishedBackup;
 import dev.longboat.backup.internal.IndexHeader;
 import dev.longboat.backup.internal.ObjectStore;
 import dev.longboat.client.ClusterCalls.HealthCondition;
@@ -315,19 +317,18 @@ final class RecordedStatesTest {
 
     @ParameterizedTest
     @MethodSource("successors")
-    void noteOfABackup_saysThatTheSuccessorHasStoppedWithoutAWrite(Recording recording) throws IOException {
+    void backupsWithNotes_open_andTheLineOfTheSuccessorCounts(Recording recording) throws IOException {
         ObjectStore backups =
                 ObjectStore.on(LinuxDisk.at(recording.unpack(directory).resolve("backup")));
-        List<IndexHeader> headers = BackupListing.of(backups).headers();
-        IndexHeader newest = headers.getLast();
-        long ofOriginal = headers.stream()
-                .filter(header -> !header.series().equals(newest.series()))
-                .mapToLong(IndexHeader::revision)
-                .max()
-                .orElseThrow();
+        BackupListing listing = BackupListing.of(backups);
+        IndexHeader newest = listing.headers().getLast();
 
-        assertThat(newest.isStopped()).isTrue();
-        assertThat(newest.lastWrite()).isEqualTo(ofOriginal).isLessThan(newest.revision());
+        assertThat(listing.lines().ends()).hasSize(2);
+        assertThat(listing.lines().current()).containsExactly(newest);
+        assertThat(FinishedBackup.on(new BackupRepository(backups).open())
+                        .verify()
+                        .revision())
+                .isEqualTo(newest.revision());
     }
 
     private static void eventually(Runnable check) {

@@ -112,7 +112,8 @@ final class SpringBootTest {
                         "-jar",
                         "target/shop-1.jar",
                         "--longboat.data=" + data,
-                        "--longboat.backups=backups")
+                        "--longboat.backups=backups",
+                        "--longboat.init-backups=" + data.equals("first"))
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .start();

@@ -38,7 +38,7 @@ public final class EmptyStart {
 
     private EmptyStart(ServerConfig config, WebPort webPort, CompletableFuture<?> stop) {
         this.data = config.data();
-        this.founding = new Founding(config.backups());
+        this.founding = new Founding(config.backups(), data, Optional.empty());
         this.webPort = webPort;
         this.stop = stop;
     }
@@ -75,6 +75,20 @@ public final class EmptyStart {
 
     /// @return why the start is refused
     private Optional<String> run() {
+        try {
+            Optional<String> refusal = begin();
+            if (refusal.isEmpty() && !stop.isDone()) {
+                founding.passToStore();
+            }
+            return refusal;
+        } catch (IOException _) {
+            return Optional.empty(); // The opening says what is wrong with the directory.
+        } finally {
+            founding.release();
+        }
+    }
+
+    private Optional<String> begin() {
         while (!stop.isDone() && isEmpty(data)) {
             try {
                 switch (founding.decide(sourceRevision)) {

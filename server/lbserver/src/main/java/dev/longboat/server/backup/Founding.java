@@ -9,32 +9,49 @@ import dev.longboat.backup.internal.Lines;
 import dev.longboat.backup.internal.ObjectStore;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.FileErrors;
+import dev.longboat.peers.Entrance;
 import dev.longboat.peers.FoundingRule;
 import dev.longboat.peers.SeedSource;
 import dev.longboat.s3.BackupLocation;
 import dev.longboat.s3.BucketException;
 import dev.longboat.s3.schedule.BackupLog;
+import dev.longboat.s3.schedule.SuccessorDriver;
 import dev.longboat.server.config.BackupConfig;
+import dev.longboat.server.config.NodeConfig;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Decides what an empty server or cluster begins with, from `--found-from` and from the backups in
-/// `--backup-to`. It never begins with less than those have, unless the operator has chosen so.
-/// Confined to one thread at a time.
+/// `--backup-to`. It never begins with less than those have, unless the operator has chosen so,
+/// and only as the owner of that destination. Confined to one thread at a time.
 public final class Founding implements FoundingRule {
     private final BackupConfig config;
     private final BackupListing listing = new BackupListing();
     private BackupLocation.@Nullable OpenBackup backup;
-    private boolean isEmptyLogged;
+    private final Optional<SuccessorDriver> successor;
 
-    public Founding(BackupConfig config) {
+    /// @param node empty for a single server
+    public Founding(BackupConfig config, Path data, Optional<NodeConfig> node) {
         this.config = config;
+        this.successor =
+                config.to().map(place -> new SuccessorDriver(place, config.s3(), data, node.map(Founding::founder)));
+    }
+
+    /// Returns the name under which a cluster owns its destination until it has an id. All nodes of
+    /// its list know that name.
+    static String founder(NodeConfig node) {
+        return node.entrance() instanceof Entrance.Listed listed
+                ? "founder-"
+                        + HexFormat.of()
+                                .toHexDigits(listed.plan().places().toString().hashCode())
+                : "";
     }
 
     @Override
@@ -48,28 +65,48 @@ public final class Founding implements FoundingRule {
             return hasSource() ? new FromSource() : new Empty();
         }
         BackupLocation place = config.to().get();
-        Optional<BackupLocation> within = config.foundFrom().filter(place::isBeside);
-        Optional<Path> missing =
-                place.path().map(path -> path.toAbsolutePath().getParent()).filter(Files::notExists);
-        if (within.isPresent() && missing.isPresent()) {
-            return new Wait("it cannot tell whether " + place + " has backups: mount or make " + missing.get());
+        SuccessorDriver owner = successor.orElseThrow();
+        try {
+            Decision decision = byBackups(place, OptionalLong.empty());
+            if (!(decision instanceof Wait)) {
+                Optional<String> objection = owner.objection();
+                if (objection.isPresent()) {
+                    return new Wait(objection.get());
+                }
+                decision = byBackups(place, sourceRevision); // The former owner may have added one.
+            }
+            if (decision instanceof Wait) {
+                owner.release();
+            }
+            return decision;
+        } catch (IOException | StoreException e) {
+            return new Wait("it cannot tell whether " + place + " has backups: " + FileErrors.describe(e));
         }
-        try (ObjectStore objects = place.openToWrite(config.s3())) {
+    }
+
+    /// Lets the schedule of a single server go on as the owner.
+    void passToStore() throws IOException {
+        if (successor.isPresent()) {
+            successor.get().passToStore();
+        }
+    }
+
+    /// Gives up the destination, unless it has been passed on.
+    void release() {
+        successor.ifPresent(SuccessorDriver::release);
+    }
+
+    private Decision byBackups(BackupLocation place, OptionalLong sourceRevision) throws IOException {
+        Optional<BackupLocation> within = config.foundFrom().filter(place::isBeside);
+        try (ObjectStore objects = place.openForSchedule(config.s3())) {
             listing.refresh(objects);
             if (listing.hasLostIndexes(objects)) {
                 return new Wait(
                         place
                                 + " has the pieces of several backups, but no index. Bring its folder backups back, or name another --backup-to");
             }
-        } catch (IOException | StoreException e) {
-            return new Wait("it cannot tell whether " + place + " has backups: " + FileErrors.describe(e));
         }
-
         if (listing.isEmpty()) {
-            if (!isEmptyLogged) {
-                isEmptyLogged = true;
-                BackupLog.LOGGER.log(Level.INFO, place + " has no backup yet");
-            }
             return !hasSource() || within.filter(it -> it.number().isEmpty()).isPresent()
                     ? new Empty()
                     : new FromSource();
@@ -127,6 +164,7 @@ public final class Founding implements FoundingRule {
 
     /// Does what [#open] does, but leaves the warning of known damage to the restore.
     Disk openSource(Consumer<String> progress) throws IOException {
+        successor.ifPresent(SuccessorDriver::startRenewing);
         BackupLocation location = config.foundFrom().orElseThrow();
         if (!location.isRepository()) {
             if (location.path().filter(Files::isRegularFile).isPresent()) {
@@ -160,6 +198,7 @@ public final class Founding implements FoundingRule {
 
     @Override
     public void close() {
+        successor.ifPresent(SuccessorDriver::stopRenewing);
         try (BackupLocation.OpenBackup _ = backup) {
             backup = null;
         }

@@ -1,6 +1,7 @@
 package dev.longboat.server.backup;
 
 import dev.longboat.calls.CallStatistics;
+import dev.longboat.calls.ConditionType;
 import dev.longboat.s3.schedule.BackupDriver;
 import dev.longboat.s3.schedule.BackupLog;
 import dev.longboat.s3.schedule.BackupOrigin;
@@ -8,6 +9,8 @@ import dev.longboat.s3.schedule.BackupRepair;
 import dev.longboat.server.config.BackupConfig;
 import dev.longboat.server.config.ServerConfig;
 import dev.longboat.server.health.BackupCheck;
+import dev.longboat.server.health.HealthCheck;
+import dev.longboat.server.health.HealthFinding;
 import dev.longboat.server.listen.Backing;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
@@ -15,43 +18,48 @@ import java.util.Optional;
 
 /// The scheduled backups of a server, if it takes any. Safe for concurrent use.
 public final class RunningBackups implements AutoCloseable {
+    private static final String REMEDY = "Start it with --backup-to again, or once with --backup-to off.";
+
     private final StartRecorder recorder;
     private final BackupConfig config;
+    private final BackupOrigin origin;
     private final Optional<BackupDriver> running;
 
-    private RunningBackups(StartRecorder recorder, BackupConfig config, Optional<BackupDriver> running) {
-        this.recorder = recorder;
-        this.config = config;
-        this.running = running;
-    }
+    /// Says that the store has had backups, and that this start has left the option out.
+    private final Optional<String> lapse;
+
+    private volatile Optional<String> debt = Optional.empty();
+    private volatile boolean isClosed;
 
     /// Records the start, which manual backups need too, and runs the schedule if there is one.
-    public static RunningBackups start(ServerConfig config, Backing backing, CallStatistics statistics) {
-        StartRecorder recorder = new StartRecorder(backing.store());
-        BackupConfig backups = config.backups();
-        if (backups.to().isEmpty()) {
-            return new RunningBackups(recorder, backups, Optional.empty());
-        }
-        backups.warning().ifPresent(warning -> BackupLog.LOGGER.log(Level.WARNING, warning));
-        BackupOrigin origin = backing.member().isPresent()
+    public RunningBackups(ServerConfig server, Backing backing, CallStatistics statistics) {
+        this.recorder = new StartRecorder(backing.store());
+        this.config = server.backups();
+        this.origin = backing.member().isPresent()
                 ? new NodeOrigin(
-                        backing.store(),
-                        backing.member().get(),
-                        config.node().orElseThrow().entrance().name(),
-                        config.data())
-                : new BackupOrigin.OfServer(backing.store(), config.data());
-        BackupDriver driver = new BackupDriver(
-                origin, config.data(), backups.to().get(), backups.s3(), backups.policy(), statistics::noteBackups);
-        return new RunningBackups(recorder, backups, Optional.of(driver));
+                        backing.store(), backing.member().get(), server.node().orElseThrow(), server.data())
+                : new BackupOrigin.OfServer(backing.store(), server.data());
+        this.lapse = DestinationFile.update(server)
+                .map(place -> "The store was backed up to " + place + ", but this server has no --backup-to.");
+        lapse.ifPresent(sentence -> BackupLog.LOGGER.log(Level.ERROR, sentence + " " + REMEDY));
+        config.to().flatMap(_ -> config.warning()).ifPresent(warning -> BackupLog.LOGGER.log(Level.WARNING, warning));
+        this.running = config.to()
+                .map(place -> new BackupDriver(
+                        origin, server.data(), place, config.s3(), config.policy(), statistics::noteBackups));
     }
 
-    /// Returns the check of the schedule, if there is one.
-    public Optional<BackupCheck> healthCheck(CallStatistics statistics) {
-        return running.map(driver -> new BackupCheck(
-                driver.schedule(),
+    /// Returns the check of the schedule, or of its absence.
+    public HealthCheck healthCheck(CallStatistics statistics) {
+        if (running.isEmpty()) {
+            return () -> lapse.stream()
+                    .map(sentence -> new HealthFinding(ConditionType.BACKUP_FAILING, sentence, REMEDY))
+                    .toList();
+        }
+        return new BackupCheck(
+                running.get().schedule(),
                 statistics,
                 config.policy().every(),
-                config.to().orElseThrow().toString()));
+                config.to().orElseThrow().toString());
     }
 
     /// Returns the next step for a single server with damage.
@@ -70,13 +78,25 @@ public final class RunningBackups implements AutoCloseable {
     /// Takes a last backup within the time of `--backup-on-stop`, and logs what the backups lack.
     /// To be called when no write can be acknowledged any more.
     public void finish() {
-        running.ifPresent(driver ->
-                driver.finish(new BackupDriver.Stop("the server stops", config.onStop(), "--backup-on-stop", true)));
+        if (!isClosed) {
+            BackupDriver.Stop stop =
+                    new BackupDriver.Stop("the server stops", config.onStop(), "--backup-on-stop", true);
+            debt = running.isPresent()
+                    ? running.get().finish(stop).debt()
+                    : lapse.filter(_ -> origin.others() != BackupOrigin.Others.MAJORITY)
+                            .map(sentence -> sentence + " " + REMEDY);
+        }
     }
 
-    /// Lets go of the store. A request to the bucket is not waited for.
+    /// Says what this server should have backed up at its stop, and has not.
+    public Optional<String> debt() {
+        return debt;
+    }
+
+    /// Lets go of the store.
     @Override
     public void close() {
+        isClosed = true;
         recorder.close();
         running.ifPresent(BackupDriver::close);
     }

@@ -37,6 +37,9 @@ public final class ServerCommand {
         config.addSubcommand("print", command("print", "Prints what every setting is, and where it comes from."));
         server.addSubcommand("config", config);
         server.addSubcommand(
+                "init-backups",
+                command("init-backups", "Makes a new place of --backup-to ready for backups. Run it once."));
+        server.addSubcommand(
                 "dump", command("dump", "Describes the files of a data directory; start no server on it meanwhile."));
         server.addSubcommand(
                 "verify", command("verify", "Reads everything in a data directory against its checksums."));
@@ -69,6 +72,7 @@ public final class ServerCommand {
                 .customSynopsis(
                         "lbserver [OPTION]...",
                         "lbserver config check|print [OPTION]...",
+                        "lbserver init-backups --backup-to PLACE",
                         "lbserver dump|verify [--data DIR]",
                         "lbserver doctor [--data DIR] [--repair]",
                         "lbserver recover --data DIR --to NEW_DIR [--backup-to PLACE]")
@@ -79,7 +83,7 @@ public final class ServerCommand {
                         "  lbserver                            (data in ./data, console at http://localhost:8080/)",
                         "  lbserver --etcd-port 2379           (also serves the clients of etcd)",
                         "  lbserver --secure --listen 0.0.0.0 --data secure-data  (with TLS and a first user)",
-                        "  lbserver --backup-to /mnt/backups   (takes a backup every hour)")
+                        "  lbserver --backup-to /mnt/backups   (a backup every hour; run init-backups first)")
                 .footer(
                         "",
                         "Each setting may also be a variable (LB_PORT, LB_LOG_FORMAT, …) or a line of the",

@@ -60,7 +60,7 @@ public enum Setting {
             "off",
             "bootstraps a new cluster from a stopped store or a backup, also in s3://BUCKET/PREFIX; it counts only"
                     + " while all nodes of --cluster are empty. An empty single server can begin from a backup too."
-                    + " If DIR is also the place of --backup-to, DIR may be empty"),
+                    + " If DIR is also the place of --backup-to, DIR may have no backup yet"),
     JOIN(
             "join",
             "HOST:PORT",
@@ -192,7 +192,7 @@ public enum Setting {
             "DIR",
             "off",
             "a directory or s3://BUCKET/PREFIX to which the server, or one node of a cluster, takes incremental"
-                    + " backups"),
+                    + " backups. A new one needs lbserver init-backups. Only off ends the backups of a store"),
     BACKUP_EVERY("backup-every", "TIME", "1h", "the time from one backup to the next, 1s to 365d"),
     BACKUP_ON_STOP("backup-on-stop", "TIME", "10s", "how long a normal stop may take for a last backup; off for none"),
     BACKUP_KEEP(

@@ -49,7 +49,7 @@ final class HealthSetup {
         if (resources.sites() instanceof NoSite(String name, String _) && !name.isEmpty()) {
             monitor.add(() -> List.of(SiteCheck.notStarted(name)));
         }
-        backups.healthCheck(resources.statistics()).ifPresent(monitor::add);
+        monitor.add(backups.healthCheck(resources.statistics()));
         resources.statistics().reportConditionsBy(monitor::report);
         return monitor;
     }

@@ -144,7 +144,7 @@ public final class NodeOpening {
         PeerOptions options =
                 listening.isEverywhere() ? PeerOptions.DEFAULTS.withListeningEverywhere() : PeerOptions.DEFAULTS;
         options = secrets.clusterSecret().map(options::withSecret).orElse(options);
-        options = options.withSeed(new Founding(config.backups()));
+        options = options.withSeed(new Founding(config.backups(), config.data(), config.node()));
         return node.listenAddress().map(options::withListenAddress).orElse(options);
     }
 

@@ -1,5 +1,6 @@
 package dev.longboat.server.node;
 
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /// A single server or a node, while it runs. Safe for concurrent use.
@@ -10,6 +11,9 @@ public interface Running extends AutoCloseable {
     /// Ends the network side after a failure. Callers that wait still get their answers, and new
     /// ones are refused.
     void abandon();
+
+    /// Says what it should have backed up when it was closed, and has not.
+    Optional<String> backupDebt();
 
     /// Stops it in order.
     @Override

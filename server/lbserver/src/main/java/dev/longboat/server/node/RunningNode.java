@@ -269,6 +269,11 @@ public final class RunningNode implements Running {
     }
 
     @Override
+    public Optional<String> backupDebt() {
+        return server().backupDebt();
+    }
+
+    @Override
     public void abandon() {
         server().abandon();
     }

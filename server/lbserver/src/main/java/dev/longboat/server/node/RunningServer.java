@@ -214,7 +214,7 @@ public final class RunningServer implements Running {
                 site.isPresent() ? site.get() : RunningSite.withoutSite(store));
         watchPatience(config, resources);
         Listeners listeners = new Listeners();
-        RunningBackups backups = RunningBackups.start(config, backing, resources.statistics());
+        RunningBackups backups = new RunningBackups(config, backing, resources.statistics());
         CertificateCheck certificates = protection.certificateCheck(config, backing, copy.map(it -> it::certificates));
         HealthMonitor health = HealthSetup.monitor(config, backing, resources, site, backups, certificates);
         CallTimer calls = new CallTimer(Clock.system());
@@ -389,6 +389,11 @@ public final class RunningServer implements Running {
     @Override
     public CompletableFuture<Throwable> failure() {
         return store().failure();
+    }
+
+    @Override
+    public Optional<String> backupDebt() {
+        return backups.debt();
     }
 
     @Override

@@ -2,7 +2,6 @@ package dev.longboat.s3.schedule;
 
 import dev.longboat.api.StoreException;
 import dev.longboat.backup.internal.BackupStatus;
-import dev.longboat.backup.internal.IndexHeader;
 import dev.longboat.backup.internal.ShutdownLogger;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.LinuxDisk;
@@ -19,9 +18,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
-/// Runs a [BackupSchedule] on three threads: one sends, one prunes and checks, and one guards the
-/// store's space and reports stalls while those wait for the bucket. A store that is no replica has
-/// a fourth for its [BackupRepair]. Safe for concurrent use.
+/// Runs a [BackupSchedule] on four threads: one sends, one prunes and checks, one renews the
+/// [OwnerLease], and one guards the store's space and reports stalls while those wait for the
+/// bucket. A store that is no replica has a fifth for its [BackupRepair]. Safe for concurrent use.
 public final class BackupDriver implements AutoCloseable {
     private static final Duration SEND_STEP = Duration.ofMillis(50);
     private static final Duration OTHER_STEP = Duration.ofMillis(200);
@@ -29,7 +28,11 @@ public final class BackupDriver implements AutoCloseable {
     /// This is half of the time after which `docker stop` kills a process.
     private static final Duration SLOW_SHUTDOWN = Duration.ofSeconds(5);
 
+    /// A lease that cannot be released within this time is left to expire.
+    private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(3);
+
     private final Thread.Builder threads = Thread.ofPlatform().daemon().name("lb-backup-", 1);
+    private final BackupOrigin origin;
     private final Store store;
     private final BackupLocation place;
     private final BackupSchedule schedule;
@@ -37,6 +40,9 @@ public final class BackupDriver implements AutoCloseable {
 
     private volatile Optional<LastBackup> finishing = Optional.empty();
     private volatile boolean isClosed;
+
+    /// Whether a successor would find all that it can expect, and no other node holds the lease.
+    private volatile boolean mayRelease;
 
     /// How the schedule ends. Immutable.
     ///
@@ -46,8 +52,14 @@ public final class BackupDriver implements AutoCloseable {
     /// @param isStoreClosing whether no write can be acknowledged any more
     public record Stop(String event, Duration timeout, String setting, boolean isStoreClosing) {}
 
+    /// What has become of the last backup. Immutable.
+    ///
+    /// @param failure why none was taken; empty if one was, or if that is left to another node
+    /// @param debt what this store should have backed up and has not, in a sentence
+    public record End(Optional<String> failure, Optional<String> debt) {}
+
     /// @param outcome completes after the backup, with the reason if it has failed
-    private record LastBackup(boolean isStoreClosing, CompletableFuture<Optional<String>> outcome) {}
+    private record LastBackup(boolean isStoreClosing, boolean owes, CompletableFuture<Optional<String>> outcome) {}
 
     /// @param data the directory of the store
     /// @param listener is told each new status, the first one at once
@@ -58,9 +70,10 @@ public final class BackupDriver implements AutoCloseable {
             S3Options s3,
             BackupPolicy policy,
             Consumer<BackupStatus> listener) {
+        this.origin = origin;
         this.store = origin.store();
         this.place = place;
-        this.schedule = new BackupSchedule(origin, () -> place.openToWrite(s3), policy, Clock.system(), listener);
+        this.schedule = new BackupSchedule(origin, () -> place.openForSchedule(s3), policy, Clock.system(), listener);
         this.repair = store.core().isReplica()
                 ? Optional.empty()
                 : Optional.of(BackupRepair.of(store, data.toString(), () -> place.openMounted(s3), Clock.system()));
@@ -68,6 +81,7 @@ public final class BackupDriver implements AutoCloseable {
         Thread.startVirtualThread(() -> warnIfLocal(place, data));
         repeat(this::send, SEND_STEP, schedule::disconnect);
         repair.ifPresent(it -> repeat(it::step, OTHER_STEP, () -> {}));
+        repeat(schedule.lease()::renew, OTHER_STEP, schedule.lease()::disconnect);
         repeat(schedule::guard, OTHER_STEP, () -> {});
         repeat(schedule.upkeep()::step, OTHER_STEP, schedule.upkeep()::disconnect);
     }
@@ -77,7 +91,10 @@ public final class BackupDriver implements AutoCloseable {
         if (last.isEmpty()) {
             schedule.step();
         } else if (!last.get().outcome().isDone()) {
-            last.get().outcome().complete(schedule.finish(last.get().isStoreClosing()));
+            last.get()
+                    .outcome()
+                    .complete(schedule.finish(
+                            last.get().isStoreClosing(), last.get().owes()));
         }
     }
 
@@ -107,7 +124,6 @@ public final class BackupDriver implements AutoCloseable {
         return repair.map(BackupRepair::outlook).orElse(BackupRepair.Outlook.NO_COPY);
     }
 
-    /// Nothing else shows that a volume is missing if it is mounted by hand.
     private static void warnIfLocal(BackupLocation location, Path data) {
         location.path().ifPresent(path -> LinuxDisk.at(path).warnIfInMemory());
         boolean isWithData = location.sharesVolumeWith(data);
@@ -116,54 +132,49 @@ public final class BackupDriver implements AutoCloseable {
             BackupLog.LOGGER.log(
                     Level.WARNING,
                     "the backups in " + location + " are on the file system of " + (isWithData ? "the data" : "/")
-                            + ", and would be lost with it"
-                            + (hasMounts ? ". If a volume belongs there, mount it and list it in /etc/fstab" : ""));
+                            + ", and would be lost with it");
         }
     }
 
     /// Takes a last backup, and logs what the backups lack. No backup follows by the clock, but
     /// this may be called again. After [#close], it only logs.
-    ///
-    /// @return why none was taken; empty if one was, or if that is left to another node
-    public Optional<String> finish(Stop stop) {
+    public End finish(Stop stop) {
         long revision = store.revision();
+        BackupOrigin.Others others = origin.others();
+        boolean owes = others != BackupOrigin.Others.MAJORITY;
         Optional<String> failure = Optional.empty();
         if (store.failure().isDone()) {
             failure = Optional.of("the store has ended before the last backup");
         } else if (isClosed) {
             failure = Optional.of("the schedule was closed before the store, which then took more writes");
-        } else if (schedule.coverage().isSender()) {
-            failure = stop.timeout().isZero() ? Optional.of(stop.setting() + " is off") : takeLast(stop, revision);
+        } else if (owes || schedule.coverage().isSender()) {
+            failure =
+                    stop.timeout().isZero() ? Optional.of(stop.setting() + " is off") : takeLast(stop, owes, revision);
         }
-        report(stop, schedule.coverage(), Math.min(revision, schedule.revisionToSave()), failure);
-        return failure;
-    }
-
-    private void report(Stop stop, BackupCoverage coverage, long revision, Optional<String> failure) {
-        Optional<String> gap = coverage.gap(revision);
-        if (gap.isEmpty()) {
+        Optional<String> gap = schedule.coverage().gap(revision);
+        String reason = failure.map(": "::concat).orElse("");
+        Optional<String> warning = gap.filter(_ -> owes)
+                .map(it -> stop.event() + ", and in " + place + " " + it + reason + ". Keep the data directory");
+        if (warning.isPresent()) {
+            BackupLog.LOGGER.log(Level.WARNING, warning.get());
+        } else if (gap.isPresent()) {
+            BackupLog.LOGGER.log(
+                    Level.INFO,
+                    "the other nodes go on with the backups; as far as this node knows, " + gap.get() + " yet");
+        } else {
             BackupLog.LOGGER.log(
                     Level.INFO,
                     "all changes up to revision " + revision + " have been backed up to " + place
                             + failure.map(", as far as this server has last seen: "::concat)
                                     .orElse(""));
-        } else if (coverage.isSender()) {
-            BackupLog.LOGGER.log(
-                    Level.WARNING,
-                    stop.event() + ", and in " + place + " " + gap.get()
-                            + failure.map(": "::concat).orElse("") + ". Keep the data directory");
-        } else {
-            BackupLog.LOGGER.log(
-                    Level.INFO,
-                    coverage.newest()
-                                    .map(IndexHeader::writer)
-                                    .filter(name -> !name.isEmpty())
-                                    .orElse("the leader") + " sends the backups; as far as this node knows, "
-                            + gap.get() + " yet");
         }
+        boolean isWaived = isClosed || stop.timeout().isZero();
+        Optional<String> debt = failure.isEmpty() || isWaived ? Optional.empty() : warning;
+        mayRelease = others == BackupOrigin.Others.NONE && debt.isEmpty() && !isClosed;
+        return new End(failure, debt);
     }
 
-    private Optional<String> takeLast(Stop stop, long revision) {
+    private Optional<String> takeLast(Stop stop, boolean owes, long revision) {
         String limit = stop.timeout().toSeconds() + " s";
         // This comes first, because whoever stops the server may not wait that long.
         schedule.coverage()
@@ -176,7 +187,7 @@ public final class BackupDriver implements AutoCloseable {
                         Optional.of("the last backup took more than " + limit + " (" + stop.setting() + ")"),
                         stop.timeout().toMillis(),
                         TimeUnit.MILLISECONDS);
-        finishing = Optional.of(new LastBackup(stop.isStoreClosing(), finished));
+        finishing = Optional.of(new LastBackup(stop.isStoreClosing(), owes, finished));
         if (ShutdownLogger.isShuttingDown()) {
             warnIfSlow(finished, revision);
         }
@@ -197,11 +208,18 @@ public final class BackupDriver implements AutoCloseable {
         }
     }
 
-    /// Lets go of the store. A request to the bucket is not waited for.
+    /// Lets go of the store. After a [#finish] without a debt, this releases the destination, and
+    /// waits briefly for that. No other request to the bucket is waited for.
     @Override
     public void close() {
         isClosed = true;
         repair.ifPresent(BackupRepair::close);
         schedule.stop();
+        if (mayRelease) {
+            mayRelease = false;
+            CompletableFuture.runAsync(schedule.lease()::end, threads::start)
+                    .completeOnTimeout(null, RELEASE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                    .join();
+        }
     }
 }

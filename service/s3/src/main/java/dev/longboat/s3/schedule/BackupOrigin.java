@@ -12,8 +12,15 @@ import java.util.HexFormat;
 import java.util.Objects;
 
 /// The server whose store is backed up. The defaults are those of one that is alone. Confined to
-/// the thread of the [BackupSchedule], but for [#store].
+/// the thread of the [BackupSchedule], but for [#store] and [#others].
 public interface BackupOrigin {
+    /// How many voters of its cluster go on running when this server stops.
+    enum Others {
+        NONE,
+        MINORITY,
+        MAJORITY
+    }
+
     Store store();
 
     /// Returns the name of its line, which all nodes of a cluster share.
@@ -22,6 +29,33 @@ public interface BackupOrigin {
     /// Returns what its backups call their writer.
     default String name() {
         return "server";
+    }
+
+    /// Returns the name under which its cluster has claimed the destination before it was founded.
+    default String founder() {
+        return "";
+    }
+
+    /// Tells people where it runs.
+    default String address() {
+        return name();
+    }
+
+    /// Names this machine and a directory. No name server is asked.
+    static String addressOf(Path data) {
+        String machine;
+        try {
+            machine = Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
+        } catch (IOException _) {
+            machine = System.getenv().getOrDefault("COMPUTERNAME", "localhost");
+        }
+        return machine + ":" + data.toAbsolutePath().normalize();
+    }
+
+    /// Asks the other nodes. This node must have told them that it stops, so that of several which
+    /// stop at once, at least the last one knows that it leaves no majority.
+    default Others others() {
+        return Others.NONE;
     }
 
     default boolean isLeading() {
@@ -73,9 +107,18 @@ public interface BackupOrigin {
                         .numbersOf(data.resolve(DataDirectory.IDENTITY))
                         .inode();
                 boolean isCopy = new StoreImages(store.core()).firstInode(inode) != inode;
-                series = "server-" + HexFormat.of().toHexDigits(node) + (isCopy ? "-" + Long.toHexString(inode) : "");
+                series = seriesOf(node) + (isCopy ? "-" + Long.toHexString(inode) : "");
             }
             return series;
+        }
+
+        static String seriesOf(long node) {
+            return "server-" + HexFormat.of().toHexDigits(node);
+        }
+
+        @Override
+        public String address() {
+            return addressOf(data);
         }
 
         @Override

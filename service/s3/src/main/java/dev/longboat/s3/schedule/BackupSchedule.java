@@ -21,8 +21,8 @@ import java.lang.System.Logger.Level;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -32,8 +32,11 @@ import java.util.stream.Collectors;
 
 /// Takes the backups of `--backup-to` when they are due and the store has changed. The repository
 /// alone says when the last one was taken, so that a restart or another sender keeps the rhythm,
-/// and every node knows the age. Confined to one thread, but for [#upkeep], [#guard], [#coverage],
-/// [#failure], [#successor], [#overlap], [#beginStop] and [#stop].
+/// and every node knows the age. Confined to one thread, but for [#upkeep], [#lease], [#guard],
+/// [#coverage], [#failure], [#overlap], [#beginStop] and [#stop].
+///
+/// Only the holder of the [OwnerLease] begins a line. A store that has one always goes on with it,
+/// whoever holds the lease: its writes must reach a backup, and a restore must learn that it lives.
 public final class BackupSchedule {
     /// How long a server at most goes without a look at its store, and how old a listing may be
     /// while a backup is due.
@@ -50,7 +53,7 @@ public final class BackupSchedule {
     /// How long the last backup waits for a leader. The other nodes may have stopped already.
     private static final long LAST_BARRIER_MILLIS = 1000;
 
-    private static final int LAST_ATTEMPTS_MAX = 3;
+    private static final int LAST_ATTEMPTS_MAX = 5;
 
     private final BackupOrigin origin;
     private final long everyMillis;
@@ -59,6 +62,7 @@ public final class BackupSchedule {
     private final BackupConnection place;
     private final StoreImages images;
     private final RevocableImage source;
+    private final OwnerLease lease;
     private final Lineage lineage;
     private final SenderChoice choice;
     private final BackupUpkeep upkeep;
@@ -88,13 +92,15 @@ public final class BackupSchedule {
     private long retryMillis = RETRY_MILLIS_MIN;
     private boolean wasLeading;
 
+    /// Whether this node stops without leaving a majority that could take the missing backup.
+    private boolean isOwing;
+
     /// How many files the store had healed before the last backup of this run; -1 before the first.
     private long healedAtBackup = -1;
 
     private volatile BackupCoverage coverage = BackupCoverage.UNKNOWN;
     private volatile boolean isStopping;
     private volatile boolean hasOverlap;
-    private volatile boolean isRetired;
     private volatile Optional<String> lastFailure = Optional.empty();
 
     /// The barrier that a step waits for.
@@ -123,7 +129,8 @@ public final class BackupSchedule {
         this.place = new BackupConnection(opener, clock);
         this.images = new StoreImages(origin.store().core());
         this.source = new RevocableImage(images);
-        this.lineage = new Lineage(origin, images, place, log, clock);
+        this.lease = new OwnerLease(opener, clock);
+        this.lineage = new Lineage(origin, images);
         this.choice = new SenderChoice(origin, place, clock);
         this.upkeep = new BackupUpkeep(origin.store(), new BackupConnection(opener, clock), policy, clock, log);
         this.nextLookMillis = nowMillis();
@@ -149,19 +156,21 @@ public final class BackupSchedule {
     private long attempt() {
         try {
             list();
+            Optional<String> objection = objection();
+            if (objection.isPresent()) {
+                upkeep.pause();
+                reportAge();
+                lastFailure = Optional.of("no backup is taken: " + objection.get());
+                log.failure(Level.ERROR, lastFailure.orElseThrow());
+                return LOOK_MILLIS;
+            }
             long beganMillis = clock.wallMillis();
             barrier = origin.store().barrier().copy();
             if (isStopping) {
                 return 0;
             }
             barrier.join();
-            Optional<String> objection = lineage.objection(listing.lines(), beganMillis);
-            if (objection.isPresent()) {
-                upkeep.pause();
-                log.protectedUntil(OptionalLong.empty());
-                coverage = BackupCoverage.of(listing.lines().of(lineage.series()), choice::continues);
-                return failed(Level.ERROR, "no backup is taken: " + objection.get());
-            }
+            lineage.choose(listing.lines());
             long pauseMillis = look(beganMillis);
             ledMillis = nowMillis();
             retryMillis = RETRY_MILLIS_MIN;
@@ -178,6 +187,35 @@ public final class BackupSchedule {
             }
             return failed(Level.WARNING, "the backup has failed: " + FileErrors.describe(cause));
         }
+    }
+
+    /// Claims the destination, and returns why this store must not write now; empty if it may.
+    private Optional<String> objection() throws IOException {
+        if (foreignStore().isEmpty()) {
+            Optional<String> owner =
+                    lease.claim(new OwnerLease.Claimant(origin.series(), origin.founder(), origin.address(), true));
+            boolean hasLine = !lineage.ownEnds(listing.lines()).isEmpty();
+            if (owner.isPresent() || !hasLine) {
+                var _ = listing.advance(place);
+            }
+            if (foreignStore().isEmpty()) {
+                return owner.filter(_ -> !hasLine)
+                        .map(clause -> clause + ". Stop that owner, or give this store another --backup-to (in Java,"
+                                + " BackupPlan.to). An owner that has died is replaced after "
+                                + OwnerLease.LIFE.toSeconds() + " s");
+            }
+        }
+        lease.release();
+        return foreignStore();
+    }
+
+    private Optional<String> foreignStore() {
+        UUID id = origin.store().id();
+        return listing.headers().reversed().stream()
+                .findFirst()
+                .filter(newest -> !newest.store().equals(id))
+                .map(newest -> place + " holds backups of store " + newest.store() + ", not of " + id
+                        + ": restore them, or name another place");
     }
 
     /// The next backup must follow an election at once, so there is no growing pause.
@@ -225,34 +263,27 @@ public final class BackupSchedule {
         Lines lines = listing.lines();
         Optional<IndexHeader> last = lines.newestOf(lineage.series());
         boolean isOwn = last.filter(choice::continues).isPresent();
-        if (!isOwn) {
-            lineage.forgetRival();
-        }
         Optional<BackupIndex> own = isOwn ? indexOf(last.orElseThrow()) : Optional.empty();
-        last.ifPresent(it -> lineage.watchSuccessors(lines, it));
-        isRetired = last.filter(it -> lineage.isRetired(lines, it)).isPresent();
         boolean isUrgent = last.isEmpty()
-                || (isOwn
-                        && (lineage.reportRival(lines, last.get(), isRetired)
-                                || lineage.hasStaleNote(lines, last.get(), isStopping)
-                                || isSpoilt(own)
-                                || isHealedSince(last.get())));
+                || lines.isReplaced(last.get())
+                || (isOwn && (isSpoilt(own) || isHealedSince(last.get())));
         boolean hasChanged = isUrgent || hasChanged(last.orElseThrow());
-        if ((isRetired || !hasChanged) && last.orElseThrow().isSound()) {
+        if (!hasChanged && last.orElseThrow().isSound()) {
             confirmedMillis = beganMillis;
         }
         reportAge();
         own.ifPresentOrElse(
                 index -> upkeep.tend(lines.prunable(index.header().series(), beganMillis), index), upkeep::pause);
-        if (isRetired) {
-            return everyMillis;
-        }
         long millisLeft = isUrgent || isStopping ? 0 : millisUntilNext(last.orElseThrow());
         if (millisLeft > 0) {
             return millisLeft;
         }
         boolean isWanted = hasChanged || own.filter(this::hasOtherFiles).isPresent();
-        return isWanted && choice.sends(last, listing.nextNumber()) ? millisUntilNext(take(lines, last)) : everyMillis;
+        boolean isOwed = isOwing
+                && last.stream().allMatch(it -> it.revision() < origin.store().revision());
+        return isOwed || (isWanted && choice.sends(last, listing.nextNumber()))
+                ? millisUntilNext(take(lines, last))
+                : everyMillis;
     }
 
     /// A single server also sends files that have no new change, so that it can repair them.
@@ -279,7 +310,9 @@ public final class BackupSchedule {
     }
 
     private void reportAge() throws IOException {
+        boolean hadOverlap = hasOverlap;
         hasOverlap = listing.lines().current().size() > 1;
+        overlap().filter(_ -> !hadOverlap).ifPresent(message -> log.failure(Level.ERROR, message));
         coverage = BackupCoverage.of(listing.lines().of(lineage.series()), choice::continues)
                 .spoiltUpTo(spoiltNumber);
         log.protectedUntil(coverage.sound().stream()
@@ -326,10 +359,7 @@ public final class BackupSchedule {
                             number,
                             new ImageUpload.Known(before, isLost, present, fingerprints),
                             this::checkNotOvertaken)
-                    .send(
-                            lineage.series(),
-                            takenMillis,
-                            Optional.of(provenance(lines, last, number, image.revision())));
+                    .send(lineage.series(), takenMillis, Optional.of(provenance(lines, last, number)));
         }
         checkNotOvertaken();
         if (!BackupListing.publish(place, index)) {
@@ -340,9 +370,9 @@ public final class BackupSchedule {
         return index.header();
     }
 
-    private IndexHeader.Provenance provenance(Lines lines, Optional<IndexHeader> last, long number, long revision)
-            throws IOException {
-        long follows = last.isPresent() ? lineage.follows(lines, last.get(), number) : lineage.follows(lines, number);
+    private IndexHeader.Provenance provenance(Lines lines, Optional<IndexHeader> last, long number) throws IOException {
+        long follows =
+                last.isPresent() ? lineage.follows(lines, last.get()) : lineage.follows(lines, number, lease.since());
         return new IndexHeader.Provenance(
                 last.map(lines::first).orElse(number),
                 follows,
@@ -350,8 +380,7 @@ public final class BackupSchedule {
                 origin.host(),
                 images.recordLast(),
                 images.lastEntry(),
-                images.lastCommitMillis(),
-                lineage.note(revision, follows, isStopping));
+                images.lastCommitMillis());
     }
 
     /// Ends a long backup early if it can no longer be published.
@@ -391,32 +420,26 @@ public final class BackupSchedule {
         log.failure(Level.ERROR, message);
     }
 
-    /// Says why backups cannot be taken, pruned or checked now, or that a rival writes them too.
+    /// Says why backups cannot be taken, pruned or checked now, or that they [#overlap].
     public Optional<String> failure() {
-        return place.stall().or(() -> lastFailure).or(upkeep::failure).or(lineage::rival);
-    }
-
-    /// Says that restores use another line, which may have writes that this store lacks.
-    public Optional<String> successor() {
-        return lineage.rivalWithWrites().filter(_ -> isRetired);
+        return place.stall()
+                .or(lease.connection()::stall)
+                .or(() -> lastFailure)
+                .or(upkeep::failure)
+                .or(this::overlap);
     }
 
     /// Says that a restore would fail without a person's choice.
     public Optional<String> overlap() {
         return hasOverlap
-                ? Optional.of(place + " has histories that overlap, as after a rollback, so a restore needs a choice."
-                        + " Delete the line that is not wanted; lbclient backups " + place + " lists them")
+                ? Optional.of(place + " has histories that overlap, as when a copy or a former owner has run, so a"
+                        + " restore needs a choice. Stop the store that is not wanted there, and delete its line;"
+                        + " lbclient backups " + place + " lists them")
                 : Optional.empty();
     }
 
     public BackupCoverage coverage() {
         return coverage;
-    }
-
-    /// Returns the revision that a backup must have. After a successor has taken over, the ends of
-    /// leases do not count, because it ends them too. Any thread may call this.
-    long revisionToSave() {
-        return isRetired ? lineage.lastWrite() : origin.store().revision();
     }
 
     /// Says that the server takes no more calls, and ends the wait of a step for a leader.
@@ -432,11 +455,13 @@ public final class BackupSchedule {
     ///
     /// @return why it has failed; empty if it has not
     public Optional<String> finish() {
-        return finish(true);
+        return finish(true, true);
     }
 
     /// @param isStoreClosing false if the store goes on, and so must keep its housekeeping
-    Optional<String> finish(boolean isStoreClosing) {
+    /// @param owes whether it sends what is missing even if that is the job of another node
+    Optional<String> finish(boolean isStoreClosing, boolean owes) {
+        isOwing = owes;
         images.noteStop();
         Optional<String> failure = Optional.empty();
         for (int attempt = 0; attempt < LAST_ATTEMPTS_MAX; attempt++) {
@@ -487,17 +512,19 @@ public final class BackupSchedule {
     }
 
     /// Without a leader, a node may lag, and cannot judge the backups of others. So it only goes on
-    /// from one that it has found to be its own.
+    /// from one that it has reached.
     private Optional<String> lastObjection() throws IOException {
         boolean isCurrent = origin.store()
                 .barrier()
                 .handle((_, failure) -> failure == null)
                 .completeOnTimeout(false, LAST_BARRIER_MILLIS, TimeUnit.MILLISECONDS)
                 .join();
-        Lines lines = listing.lines();
-        Optional<String> objection = isCurrent || lineage.isSettled(lines)
-                ? lineage.objection(lines, clock.wallMillis())
-                : Optional.of("this node has no leader");
+        Optional<String> objection = objection();
+        if (objection.isEmpty() && (isCurrent || lineage.hasReached(listing.lines()))) {
+            lineage.choose(listing.lines());
+        } else if (objection.isEmpty()) {
+            objection = Optional.of("this node has no leader");
+        }
         reportAge();
         return objection;
     }
@@ -507,9 +534,15 @@ public final class BackupSchedule {
         return upkeep;
     }
 
+    /// Returns the lease, whose renewal must not wait for a backup.
+    OwnerLease lease() {
+        return lease;
+    }
+
     /// Reports a stalled request, and gives up a backup if the store needs the space of its files.
     public void guard() {
         place.reportStall(log);
+        lease.connection().reportStall(log);
         upkeep.reportStall();
         source.revokeIfInTheWay();
     }

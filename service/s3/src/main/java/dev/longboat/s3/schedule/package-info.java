@@ -4,6 +4,8 @@
 /// the line, and [SenderChoice] the node that uploads. [BackupUpkeep] prunes old backups, and
 /// [BackupScrub] reads them back. All of them report to the [BackupLog]. [BackupRepair] brings
 /// damaged files of the store back from them.
+///
+/// The [OwnerLease] gives a destination one owner, for whom a [SuccessorDriver] waits.
 @NullMarked
 package dev.longboat.s3.schedule;
 

@@ -18,6 +18,7 @@ import java.util.function.Predicate;
 /// ```
 /// backups/0000000012                an index: a catalogue, and the pieces of its files
 /// pieces/0000000009-9f86d081…0a08   a part of a file, which backup 9 has sent
+/// owner/0000000077                  the lease of the store whose schedule writes here
 /// ```
 ///
 /// Writers need no lock. A writer that has seen backup N as the newest uses only the pieces of that
@@ -28,6 +29,11 @@ import java.util.function.Predicate;
 /// A store and those restored from it have the same id. The *series* of a backup tells them apart,
 /// and a writer prunes only its own.
 public final class BackupRepository {
+    /// The folder of the lease. Its object 0 only says that the place is initialised.
+    public static final String OWNER = "owner";
+
+    private static final List<String> FOLDERS = List.of(OWNER, BackupIndex.FOLDER, Piece.FOLDER);
+
     private final ObjectStore objects;
 
     public BackupRepository(ObjectStore objects) {
@@ -36,7 +42,33 @@ public final class BackupRepository {
 
     /// Whether the root of a disk is a repository, or has begun to become one.
     public static boolean isOn(Disk disk) throws IOException {
-        return !disk.exists(BackupCatalogue.NAME) && (disk.exists(BackupIndex.FOLDER) || disk.exists(Piece.FOLDER));
+        return !disk.exists(BackupCatalogue.NAME)
+                && (disk.exists(BackupIndex.FOLDER) || disk.exists(Piece.FOLDER) || disk.exists(OWNER));
+    }
+
+    /// Makes the place a destination of scheduled backups.
+    ///
+    /// @return false if it was one already
+    public boolean initialise() throws IOException {
+        return !isInitialised() && objects.create(OWNER + "/" + BackupIndex.digits(0), new byte[1]);
+    }
+
+    /// Refuses a place that may be a wrong name or an empty mount point, by a [BackupException].
+    public void requireInitialised() throws IOException {
+        if (!isInitialised()) {
+            throw new BackupException(objects + " is not initialised for backups. If it should have some, check its"
+                    + " name and mount its volume. If it is new, run lbserver init-backups with this --backup-to"
+                    + " (in Java, ScheduledBackups.init)");
+        }
+    }
+
+    private boolean isInitialised() throws IOException {
+        for (String folder : FOLDERS) {
+            if (!objects.list(folder).isEmpty()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// Begins the next backup. It counts as taken now, so the image must be taken afterwards.

@@ -55,12 +55,6 @@ public final class IndexCodec {
             Pattern.compile("piece (" + Piece.NAME + "|=[A-Za-z0-9+/=]+) ([1-9][0-9]{0,8})\n");
     private static final Pattern FINGERPRINT = Pattern.compile("fingerprint (\\S+) ([0-9a-f]+)\n");
 
-    /// A note has the form of a fingerprint, because earlier releases skip that of an unknown file.
-    private static final String NOTE_NAME = "NOTE.1";
-
-    private static final Pattern NOTE =
-            Pattern.compile("\nfingerprint " + Pattern.quote(NOTE_NAME) + " (?<write>[0-9a-f]{16})(?<stopped>[01])\n");
-
     private final ObjectStore objects;
     private Optional<BackupIndex.Base> lastBase = Optional.empty();
 
@@ -105,23 +99,10 @@ public final class IndexCodec {
     }
 
     static String deltaOf(BackupIndex index) {
-        String note = index.header()
-                .provenance()
-                .flatMap(IndexHeader.Provenance::note)
-                .map(it -> line(
-                        "fingerprint",
-                        NOTE_NAME,
-                        HexFormat.of().toHexDigits(it.lastWrite()) + (it.isStopped() ? "1" : "0")))
-                .orElse("");
-        return LineDelta.encode(index.base().map(BackupIndex.Base::text).orElse(""), listOf(index, note));
+        return LineDelta.encode(index.base().map(BackupIndex.Base::text).orElse(""), listOf(index));
     }
 
-    /// Returns the list for a base. It has no note, so a note always stands in the index itself.
     static String listOf(BackupIndex index) {
-        return listOf(index, "");
-    }
-
-    private static String listOf(BackupIndex index, String note) {
         StringBuilder text = new StringBuilder();
         for (HeldFile file : index.catalogue().files()) {
             index.piecesOf(file).forEach(piece -> text.append("piece " + piece.name() + " " + piece.bytes() + "\n"));
@@ -129,7 +110,7 @@ public final class IndexCodec {
         if (index.header().provenance().isPresent()) {
             new TreeMap<>(index.fingerprints()).forEach((name, hash) -> text.append(line("fingerprint", name, hash)));
         }
-        return text + note + new String(index.catalogue().encode(), StandardCharsets.ISO_8859_1);
+        return text + new String(index.catalogue().encode(), StandardCharsets.ISO_8859_1);
     }
 
     /// Reads the header of a backup, by one request. It throws what [#read] throws.
@@ -138,7 +119,7 @@ public final class IndexCodec {
         Matcher header = HEADER_2.matcher(body);
         try {
             return header.lookingAt()
-                    ? header(number, header, body)
+                    ? header(number, header)
                     : decode(number, body).header();
         } catch (IllegalArgumentException e) {
             throw malformed(number, e);
@@ -176,8 +157,7 @@ public final class IndexCodec {
                         new DamagedFileException(place, 0, "its last line is not the checksum of the lines before"));
     }
 
-    private static IndexHeader header(long number, Matcher fields, String body) {
-        Matcher note = NOTE.matcher(body);
+    private static IndexHeader header(long number, Matcher fields) {
         IndexHeader.Provenance from = new IndexHeader.Provenance(
                 Long.parseLong(fields.group("first")),
                 Long.parseLong(fields.group("follows")),
@@ -185,12 +165,7 @@ public final class IndexCodec {
                 HexFormat.fromHexDigits(fields.group("host")),
                 HexFormat.fromHexDigitsToLong(fields.group("run")),
                 Long.parseLong(fields.group("entry")),
-                Long.parseLong(fields.group("committed")),
-                note.find()
-                        ? Optional.of(new IndexHeader.Note(
-                                HexFormat.fromHexDigitsToLong(note.group("write")),
-                                note.group("stopped").equals("1")))
-                        : Optional.empty());
+                Long.parseLong(fields.group("committed")));
         return new IndexHeader(
                 number,
                 fields.group("series"),
@@ -214,7 +189,7 @@ public final class IndexCodec {
             throw new ForeignFormatException(
                     BackupIndex.placeOf(number) + " has a newer format; use the build that wrote it");
         }
-        IndexHeader header = header(number, second, body);
+        IndexHeader header = header(number, second);
         String rest = body.substring(second.end());
         if (second.group("base") == null) {
             return decodeList(number, header.series(), header.provenance(), rest);
@@ -246,7 +221,6 @@ public final class IndexCodec {
                 at = line.end()) {
             fingerprints.put(line.group(1), line.group(2));
         }
-        fingerprints.remove(NOTE_NAME);
         BackupCatalogue catalogue =
                 BackupCatalogue.decode(place, list.substring(at).getBytes(StandardCharsets.ISO_8859_1));
         return new BackupIndex(

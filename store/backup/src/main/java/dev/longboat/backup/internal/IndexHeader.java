@@ -45,22 +45,8 @@ public record IndexHeader(
     /// @param run as in [BackupMark]
     /// @param entry the index of its last entry
     /// @param commitMillis the time of its last commit, by the store's clock
-    /// @param note empty if the writer had nothing to add, is a node, or is of an earlier release
     public record Provenance(
-            long first,
-            long follows,
-            String writer,
-            int host,
-            long run,
-            long entry,
-            long commitMillis,
-            Optional<Note> note) {}
-
-    /// What other stores must know to decide which line goes on. Immutable.
-    ///
-    /// @param lastWrite what [LastWrite] says of the backup's revision
-    /// @param isStopped whether the backup was taken because its schedule ended
-    public record Note(long lastWrite, boolean isStopped) {}
+            long first, long follows, String writer, int host, long run, long entry, long commitMillis) {}
 
     /// Returns the header of a backup with this catalogue.
     public static IndexHeader of(
@@ -94,16 +80,6 @@ public record IndexHeader(
                 provenance.map(Provenance::run).orElse(0L),
                 revision,
                 provenance.map(Provenance::commitMillis).orElse(latestMillis)));
-    }
-
-    /// Returns the newest revision in it that may be a write.
-    public long lastWrite() {
-        return provenance.flatMap(Provenance::note).map(Note::lastWrite).orElse(revision);
-    }
-
-    /// Whether it says that its schedule has ended.
-    public boolean isStopped() {
-        return provenance.flatMap(Provenance::note).filter(Note::isStopped).isPresent();
     }
 
     public boolean isManual() {

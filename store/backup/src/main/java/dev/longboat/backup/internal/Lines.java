@@ -57,19 +57,18 @@ public record Lines(List<IndexHeader> headers) {
         return ends().stream().mapToLong(this::follows).max().orElse(0);
     }
 
-    /// Whether a line had all its changes by the backup of a number. Its later backups may have
-    /// other files, as when an idle store is closed after its successor has begun. But a
-    /// line that follows that number itself has gone on in spite of its successor.
-    ///
-    /// @param end the newest backup of the line
-    public boolean hasEndedBy(IndexHeader end, long number) {
-        return follows(end) < number
-                && of(end.series()).stream().anyMatch(it -> it.number() <= number && it.revision() == end.revision());
+    /// Whether restores no longer use the line with this newest backup.
+    public boolean isReplaced(IndexHeader end) {
+        return hasEndedBy(end, replacedUpTo());
     }
 
-    /// Whether a backup is of a restored store that has taken no write since the restore.
-    public boolean hasJumpAfterLastWrite(IndexHeader backup) {
-        return backup.revision() - backup.lastWrite() >= RESTORE_DISTANCE_MIN;
+    /// Whether a line had all its changes by the backup of a number. A line that follows that
+    /// number itself has gone on in spite of its successor.
+    ///
+    /// @param end the newest backup of the line
+    private boolean hasEndedBy(IndexHeader end, long number) {
+        return follows(end) < number
+                && of(end.series()).stream().anyMatch(it -> it.number() <= number && it.revision() == end.revision());
     }
 
     /// Returns the newest backup of each history that nothing has replaced. A manual backup counts

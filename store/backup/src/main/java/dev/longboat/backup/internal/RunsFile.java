@@ -20,7 +20,6 @@ import java.util.regex.Pattern;
 /// inode 1835017                  of IDENTITY at the first scheduled backup; a copy has another
 /// run 5c1f0a9e33d07b42 4711      this opening has given out backups up to this revision
 /// start 000001a0c0ffee00 4700    the cluster had no higher revision before this time
-/// leases.1 4711 4713             revisions 4712 to 4713 have only ended leases
 /// crc32c 89abcdef
 /// ```
 public final class RunsFile {
@@ -28,7 +27,6 @@ public final class RunsFile {
     private static final String TITLE = "Longboat runs\nformat 1\n";
     private static final Pattern HEADER = Pattern.compile(TITLE + "inode (-?\\d{1,19})\n");
     private static final Pattern LINE = Pattern.compile("(run|start) ([0-9a-f]{16}) (\\d{1,19})\n");
-    private static final Pattern LEASES = Pattern.compile("\nleases\\.1 (\\d{1,19}) (\\d{1,19})\n");
     private static final int LINES_MAX = 1000;
     private static final int BYTES_MAX = 128 << 10;
 
@@ -37,10 +35,6 @@ public final class RunsFile {
     private final SequencedMap<Long, Long> starts = new LinkedHashMap<>();
     private long inode;
     private boolean isDurable = true;
-
-    // The revisions after the first of these two, up to the second, have only ended leases.
-    private long lastWrite;
-    private long lastLeaseEnd;
 
     /// Reads the file. One that is missing or damaged knows no run.
     public RunsFile(Disk disk) throws IOException {
@@ -54,10 +48,6 @@ public final class RunsFile {
             LOGGER.log(Level.WARNING, "RUNS in " + disk + " is damaged, so no earlier backup is replaced");
         }
         HEADER.matcher(body).results().forEach(header -> inode = Long.parseLong(header.group(1)));
-        LEASES.matcher(body).results().forEach(line -> {
-            lastWrite = Long.parseLong(line.group(1));
-            lastLeaseEnd = Long.parseLong(line.group(2));
-        });
         LINE.matcher(body)
                 .results()
                 .forEach(line -> (line.group(1).equals("run") ? runs : starts)
@@ -91,8 +81,7 @@ public final class RunsFile {
 
     /// Forgets what lies above a revision, in case the other files are older than this one.
     public void limitTo(long revision) {
-        if (lastLeaseEnd > revision || runs.values().stream().anyMatch(given -> given > revision)) {
-            lastLeaseEnd = Math.min(lastLeaseEnd, revision);
+        if (runs.values().stream().anyMatch(given -> given > revision)) {
             runs.replaceAll((_, given) -> Math.min(given, revision));
             write();
         }
@@ -107,20 +96,6 @@ public final class RunsFile {
         return isDurable;
     }
 
-    /// Returns the newest revision up to this one that is not noted as the end of a lease.
-    public long lastWriteUpTo(long revision) {
-        return revision <= lastLeaseEnd ? Math.min(revision, lastWrite) : revision;
-    }
-
-    /// Notes that the revisions after a write, up to this one, have only ended leases.
-    public void noteLeaseEnds(long write, long revision) {
-        if (write < revision && lastLeaseEnd < revision) {
-            lastWrite = write;
-            lastLeaseEnd = revision;
-            write();
-        }
-    }
-
     /// Notes the newest revision before a time.
     public void noteStart(long millis, long revision) {
         starts.merge(millis, revision, Math::min);
@@ -128,8 +103,7 @@ public final class RunsFile {
     }
 
     private void write() {
-        String body = TITLE + "inode " + inode + "\n" + newestLines("run", runs) + newestLines("start", starts)
-                + (lastWrite < lastLeaseEnd ? "leases.1 " + lastWrite + " " + lastLeaseEnd + "\n" : "");
+        String body = TITLE + "inode " + inode + "\n" + newestLines("run", runs) + newestLines("start", starts);
         try {
             SealedText.write(disk, DataDirectory.RUNS, SealedText.of(body));
             disk.syncDirectory("");

@@ -1,5 +1,6 @@
 package dev.longboat.backup.internal;
 
+import dev.longboat.api.BackupException;
 import dev.longboat.api.StoreClosedException;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.LinuxDisk;
@@ -21,7 +22,9 @@ public final class ScheduleSlot {
     /// A schedule that has been started.
     public interface Running {
         /// Takes the last backup. If the store goes on, this is called again at its close.
-        void end(boolean isStoreClosing);
+        ///
+        /// @return what the backups lack because it has failed
+        Optional<String> end(boolean isStoreClosing);
 
         /// Lets go of the store after an end, because another schedule begins.
         void release();
@@ -51,24 +54,30 @@ public final class ScheduleSlot {
     }
 
     /// Ends a schedule while the store goes on. Does nothing if it has ended.
+    ///
+    /// @throws BackupException when the backups lack changes because the last one has failed
     public synchronized void end(Running schedule) {
         if (isRunning && last.equals(Optional.of(schedule))) {
             isRunning = false;
-            schedule.end(false);
+            schedule.end(false).ifPresent(debt -> {
+                throw new BackupException(debt);
+            });
         }
     }
 
     /// Ends the schedule of a store that closes, if it has one.
     ///
     /// @param endWrites is run first, so that the last backup has all that was acknowledged
-    public synchronized void close(Runnable endWrites) {
+    /// @return what the store must throw once it is closed
+    public synchronized Optional<BackupException> close(Runnable endWrites) {
         Optional<Running> ending = last;
         isClosed = true;
         isRunning = false;
         last = Optional.empty();
-        ending.ifPresent(schedule -> {
-            endWrites.run();
-            schedule.end(true);
-        });
+        return ending.flatMap(schedule -> {
+                    endWrites.run();
+                    return schedule.end(true);
+                })
+                .map(BackupException::new);
     }
 }

@@ -55,7 +55,7 @@ final class KeepPolicyTest {
     void backupsWithTheSameChanges_displaceOnlyOneEarlierState() {
         List<IndexHeader> line = new ArrayList<>();
         for (long entry : List.of(1L, 2L, 3L, 3L, 3L)) {
-            var from = Optional.of(new IndexHeader.Provenance(1, 0, "", 0, 1, entry, 0, Optional.empty()));
+            var from = Optional.of(new IndexHeader.Provenance(1, 0, "", 0, 1, entry, 0));
             line.add(new IndexHeader(
                     line.size() + 1, "line", new UUID(0, 0), entry, 0, 0, true, 0, from, Optional.empty()));
         }

@@ -4,6 +4,8 @@ import static dev.longboat.releases.life.Waits.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.rig.Scratch;
+import dev.longboat.schedule.BackupPlan;
+import dev.longboat.schedule.ScheduledBackups;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,9 +19,17 @@ record Backups(Deployment store) {
     private static final String OPTION = "--backup-to";
 
     /// Lets the store take backups from its next start on.
-    void schedule() {
+    void schedule() throws IOException {
+        init(store.directory().resolve("backups"));
         store.set(OPTION, store.directory().resolve("backups"));
         store.set("--backup-every", "1s");
+    }
+
+    /// Initialises a destination. With both folders in it, the last release accepts it too.
+    static void init(Path place) throws IOException {
+        ScheduledBackups.init(BackupPlan.to(place));
+        Files.createDirectories(place.resolve("backups"));
+        Files.createDirectories(place.resolve("pieces"));
     }
 
     boolean areScheduled() {

@@ -13,7 +13,7 @@ record BackupsUse() implements Use {
     }
 
     @Override
-    public void prepare(Deployment store) {
+    public void prepare(Deployment store) throws IOException {
         new Backups(store).schedule();
     }
 

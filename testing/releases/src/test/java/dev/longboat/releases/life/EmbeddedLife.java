@@ -74,6 +74,7 @@ final class EmbeddedLife implements Closeable {
     }
 
     private void live(Event event) throws Exception {
+        Backups.init(backups);
         start(
                 event instanceof Upgrade ? Build.lastRelease() : TrainedBuild.BUILD,
                 event instanceof FullStore ? QUOTA_BYTES : 0);
@@ -126,12 +127,14 @@ final class EmbeddedLife implements Closeable {
         start();
     }
 
-    /// The new instance starts from the backups, and the old one stops only after that.
+    /// The new instance waits for the old one, which goes on writing until it is stopped.
     private void updateRolling() throws Exception {
         EmbeddedInstance old = program();
         data = newDirectory();
         start();
-        awaitBackup();
+        eventually(() -> assertThat(Path.of(data + ".log")).content().contains("the restore waits"));
+        assertThat(old.ask("put late yes")).containsOnlyDigits();
+        expected.put("get late", "yes");
         old.stop();
     }
 
@@ -214,11 +217,10 @@ final class EmbeddedLife implements Closeable {
         return Backups.await(backups.toString(), revision);
     }
 
-    /// Restores the backups as the next instance would.
+    /// Restores the backups by hand.
     private void checkBackup() {
         Path restored = newDirectory();
-        assertThat(ScheduledBackups.restoreIfEmpty(BackupPlan.to(backups), restored))
-                .isPresent();
+        ScheduledBackups.restore(BackupPlan.to(backups), restored);
         try (Store store = Store.open(restored, EmbeddedProgram.options().build())) {
             expected.forEach((read, value) -> assertThat(EmbeddedProgram.answer(store, read))
                     .as("%s in the restored backup", read)

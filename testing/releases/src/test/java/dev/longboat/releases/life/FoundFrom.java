@@ -11,7 +11,7 @@ record FoundFrom() implements Event {
     public void happen(Deployment store, Workload uses) throws Exception {
         Backups backups = new Backups(store);
         String place = backups.place();
-        if (!backups.areScheduled() || store.isCluster()) {
+        if (!backups.areScheduled()) {
             backups.take(); // Otherwise the stop takes it.
         }
         store.stop();

@@ -53,6 +53,8 @@ public final class StoreExamination {
             "journal",
             TABLES,
             "manifest",
+            DataDirectory.BACKUP_TO,
+            SealedText.beingMade(DataDirectory.BACKUP_TO),
             DataDirectory.RUNS,
             SealedText.beingMade(DataDirectory.RUNS),
             NumbersFile.VACUUM,

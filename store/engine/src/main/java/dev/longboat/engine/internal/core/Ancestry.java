@@ -92,26 +92,6 @@ final class Ancestry {
         return true;
     }
 
-    /// See [dev.longboat.backup.internal.LastWrite]. A single store records the ends of leases that
-    /// this finds, so that its next run knows them too.
-    long lastWriteUpTo(long revision) {
-        long write = store.parts().lessor().ends().lastWriteUpTo(revision);
-        if (!store.isReplica() && !store.parts().health().failure().isDone()) {
-            write = recordLeaseEnds(write, revision);
-        }
-        for (Restoration restoration :
-                store.parts().state().past().restorations().reversed()) {
-            write = write == restoration.resumed() ? restoration.backup() : write;
-        }
-        return write;
-    }
-
-    private synchronized long recordLeaseEnds(long writeOfThisRun, long revision) {
-        long write = runs().lastWriteUpTo(writeOfThisRun);
-        runs().noteLeaseEnds(write, revision);
-        return write;
-    }
-
     synchronized long firstInode(long current) {
         return runs().firstInode(current);
     }

@@ -7,7 +7,6 @@ import dev.longboat.backup.internal.BackupMark;
 import dev.longboat.backup.internal.BackupSource;
 import dev.longboat.backup.internal.CheckpointWriter;
 import dev.longboat.backup.internal.Image;
-import dev.longboat.backup.internal.LastWrite;
 import dev.longboat.backup.internal.MarkedImage;
 import dev.longboat.backup.internal.ScheduleSlot;
 import dev.longboat.backup.internal.UrlPaths;
@@ -89,13 +88,15 @@ public final class StoreImages {
         }
     }
 
-    /// Returns an internal part, without making its type public: `FileRepair`, `LastWrite` or
-    /// `ScheduleSlot`.
+    /// Returns the newest revision that may have done more than end a lease.
+    public long lastWrite() {
+        return store.parts().lessor().ends().lastWriteUpTo(store.parts().state().revision());
+    }
+
+    /// Returns an internal part, without making its type public: `FileRepair` or `ScheduleSlot`.
     public <T> T unwrap(Class<T> type) {
         if (type == ScheduleSlot.class) {
             return type.cast(store.schedule());
-        } else if (type == LastWrite.class) {
-            return type.cast((LastWrite) store.ancestry::lastWriteUpTo);
         }
         return type.cast(FileRepair.of(
                 store.parts().files(), store.parts().pins(), store.parts().writer()));
