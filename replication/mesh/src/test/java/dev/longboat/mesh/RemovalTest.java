@@ -82,6 +82,32 @@ final class RemovalTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"purge", "erase", "purge of a conflict"})
+    void removedValue_leavesTheFilesOfEverySite(String removal) {
+        SimulatedSite bergen = station("bergen", ROOMY);
+        SimulatedSite oslo = station("oslo", ROOMY);
+        meet();
+        store(bergen).put("a", "LEAKED123");
+        if (removal.endsWith("conflict")) {
+            store(oslo).put("a", "LEAKED123 too");
+        }
+        world.pass(3000);
+        assertThat(stations).allMatch(it -> it.holds("LEAKED123"));
+
+        commit(
+                bergen,
+                removal.equals("erase")
+                        ? new Operation.Erase(A, revision(bergen, "a"))
+                        : new Operation.Purge(KeyRange.only(A)));
+        for (int second = 0; second < 15; second++) {
+            world.pass(1000);
+            stations.forEach(it -> store(it).core().parts().background().wake());
+        }
+
+        assertThat(stations).noneMatch(it -> it.holds("LEAKED123"));
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"purge", "purge of what is deleted", "trim", "erase"})
     void transactionWithARemoval_arrivesAsOne(String removal) {
         SimulatedSite bergen = station("bergen", ROOMY);

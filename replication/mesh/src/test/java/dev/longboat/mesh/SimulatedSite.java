@@ -53,6 +53,12 @@ final class SimulatedSite implements Clock, MessageSender {
         this.randomness = new SimRandomness(world.samples().below(Integer.MAX_VALUE));
     }
 
+    /// Whether a text is in any file.
+    boolean holds(String text) {
+        return disk.atRest().files().stream()
+                .anyMatch(file -> new String(disk.atRest().bytes(file), StandardCharsets.ISO_8859_1).contains(text));
+    }
+
     String name() {
         return name;
     }

@@ -89,6 +89,31 @@ final class ReclaimTest {
         }
     }
 
+    @Test
+    void purgedValue_leavesEveryNodeWithoutACall_alsoOneThatWasAway() throws IOException {
+        try (Trio trio = open(0)) {
+            Store store = trio.store(trio.leader());
+            NodeId away = trio.followers().getFirst();
+            store.put("token", SECRET.repeat(100));
+            trio.catchUp(away, trio.leader());
+            trio.cutOnly(away);
+            List<NodeId> nodes = all(trio);
+
+            store.sweep(KeyRange.prefix("token"), new Sweep.Purge());
+
+            trio.runUntil(() -> nodes.stream().allMatch(node -> isLeaking(trio, node) == node.equals(away)));
+            trio.cutOnly();
+            trio.runUntil(() -> nodes.stream().noneMatch(node -> isLeaking(trio, node)));
+            assertThat(trio.store(away).get("token")).isEmpty();
+        }
+    }
+
+    /// A store without threads works only when it is woken.
+    private static boolean isLeaking(Trio trio, NodeId node) {
+        trio.store(node).core().parts().background().wake();
+        return leaks(trio.disk(node));
+    }
+
     private static VacuumStatus.State vacuum(Trio trio, NodeId node, long id) {
         Supplier<VacuumStatus.State> state =
                 () -> trio.store(node).space().vacuum(id).state();

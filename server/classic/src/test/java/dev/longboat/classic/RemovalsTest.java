@@ -4,17 +4,25 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longboat.access.GuardedStore;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Operation;
+import dev.longboat.api.Sweep;
 import dev.longboat.calls.ConnectionBudget;
+import dev.longboat.engine.internal.lsm.TableSet;
+import dev.longboat.engine.internal.shared.PurgeMark;
 import dev.longboat.proto.kvs.ChaveVersao;
+import java.io.IOException;
 import java.util.AbstractList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -38,6 +46,43 @@ final class RemovalsTest {
                 assertThat(text(removed)).isEqualTo("newest");
             }
             assertThat(server.store.get(KEY)).isEmpty();
+        }
+    }
+
+    @Test
+    void deletesOfBothApis_askForNoVacuum_unlikeAPurge() throws IOException {
+        try (ClassicServer server = new ClassicServer()) {
+            ConnectionBudget budget = server.resources.budget().open();
+            Supplier<GuardedStore> store = server.resources.access()::withoutCredentials;
+            Executor steps = server.resources.readers().steps(budget);
+            Stream.of("key", "all", "one", "own").forEach(key -> server.store.put(key, "value"));
+
+            new Removals(store, steps, budget)
+                    .remove(List.of(KEY), key -> new Operation.Purge(KeyRange.only(key)))
+                    .join()
+                    .close();
+            for (ChaveVersao.Builder item : List.of(
+                    ChaveVersao.newBuilder().setChave("all"),
+                    ChaveVersao.newBuilder().setChave("one").setVersao(1))) {
+                new CounterRemovals(store, steps)
+                        .remove(List.of(item.build()), budget.caller())
+                        .getFirst()
+                        .join();
+            }
+
+            assertThat(server.store.statistics().keys()).isOne();
+            assertThat(hasPurgeMark(server)).isFalse();
+            server.store.sweep(KeyRange.prefix("own"), new Sweep.Purge());
+            assertThat(hasPurgeMark(server)).isTrue();
+        }
+    }
+
+    private static boolean hasPurgeMark(ClassicServer server) throws IOException {
+        TableSet rows = server.store.core().parts().state().hold();
+        try {
+            return rows.find(PurgeMark.KEY.stored(), Long.MAX_VALUE).isPresent();
+        } finally {
+            rows.release();
         }
     }
 

@@ -6,6 +6,7 @@ import dev.longboat.api.VacuumStatus;
 import dev.longboat.disk.DiskFullException;
 import dev.longboat.engine.internal.lsm.LiveTable;
 import dev.longboat.engine.internal.lsm.TableSet;
+import dev.longboat.engine.internal.read.SiteKeys;
 import dev.longboat.engine.internal.space.Shortage;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -45,7 +46,10 @@ public final class Reclaimer {
     private final List<CompletableFuture<VacuumStatus>> served = new ArrayList<>();
 
     /// A copy of the store that waits until it would lack what was purged up to a revision.
-    private record Copy(long revision, CompletableFuture<Void> mayBegin) {}
+    ///
+    /// @param looksAgain whether later purges count once more. A site purges the versions that it
+    ///     keeps beside a key a moment after the key
+    private record Copy(long revision, boolean looksAgain, CompletableFuture<Void> mayBegin) {}
 
     private final Queue<Copy> copies = new ConcurrentLinkedQueue<>();
 
@@ -96,7 +100,7 @@ public final class Reclaimer {
         if (marked <= unlisted) {
             return CompletableFuture.completedFuture(null);
         }
-        Copy copy = new Copy(marked, newFuture());
+        Copy copy = new Copy(marked, SiteKeys.mayBeSite(parts.state()), newFuture());
         copies.add(copy);
         return copy.mayBegin();
     }
@@ -163,7 +167,7 @@ public final class Reclaimer {
     }
 
     private boolean stepVacuum(TableSet set, ReclaimPass.Merges merges) throws IOException {
-        answerCopies(unlisted, Optional.empty());
+        admitCopies();
         if (vacuum == null || (served.isEmpty() && !asking.isEmpty())) {
             for (var each = asking.poll(); each != null; each = asking.poll()) {
                 served.add(each);
@@ -176,15 +180,18 @@ public final class Reclaimer {
                     "a vacuum begins at revision " + parts.state().revision());
             vacuum = new ReclaimPass(parts, ReclaimPass.Goal.EVERYTHING, 0);
         }
+        if (!copies.isEmpty()) {
+            parts.collector().hurry();
+        }
         boolean hasWorked = vacuum.step(set, merges);
         VacuumStatus status = vacuum.status();
         if (vacuum.hasUnlistedOldFiles()) {
             unlisted = vacuum.revision();
-            answerCopies(unlisted, Optional.empty());
+            admitCopies();
         }
         if (!vacuum.hasEnded()) {
             if (!copies.isEmpty() && vacuum.idleNanos(awaitedNanos) >= COPY_PATIENCE_NANOS) {
-                answerCopies(Long.MAX_VALUE, Optional.of("the vacuum " + status.detail() + "; let those end"));
+                refuseCopies(Long.MAX_VALUE, "the vacuum " + status.detail());
             }
             awaitedNanos = copies.isEmpty() ? parts.clock().monotonicNanos() : awaitedNanos;
             progress = status;
@@ -194,7 +201,7 @@ public final class Reclaimer {
             LOGGER.log(System.Logger.Level.INFO, "the vacuum is done");
         } else {
             LOGGER.log(System.Logger.Level.WARNING, "the vacuum has failed: " + status.detail());
-            answerCopies(vacuum.revision(), Optional.of(status.detail()));
+            refuseCopies(vacuum.revision(), status.detail());
         }
         schedule.ended(vacuum.revision(), status.state() == VacuumStatus.State.DONE);
         vacuum = null;
@@ -204,15 +211,27 @@ public final class Reclaimer {
         return true;
     }
 
-    private void answerCopies(long upTo, Optional<String> obstacle) {
+    private void admitCopies() throws IOException {
+        for (Copy copy : copies) {
+            if (copy.revision() <= unlisted) {
+                long marked = copy.looksAgain() ? schedule.marked() : 0;
+                copies.remove(copy);
+                if (marked > unlisted) {
+                    copies.add(new Copy(marked, false, copy.mayBegin()));
+                } else {
+                    copy.mayBegin().complete(null);
+                }
+            }
+        }
+    }
+
+    private void refuseCopies(long upTo, String why) {
         for (Copy copy : copies) {
             if (copy.revision() <= upTo && copies.remove(copy)) {
-                obstacle.ifPresentOrElse(
-                        why -> copy.mayBegin()
-                                .completeExceptionally(new BackupException(
-                                        "no backup is made, because it would have purged or erased values: " + why
-                                                + ". Then try again. A scheduled backup takes the files as they are")),
-                        () -> copy.mayBegin().complete(null));
+                copy.mayBegin()
+                        .completeExceptionally(new BackupException("no backup is made, because it would have purged or"
+                                + " erased values: " + why + ". Try again when that has changed, or let a scheduled"
+                                + " backup take the files as they are"));
             }
         }
     }

@@ -124,7 +124,7 @@ public final class SegmentCollector {
             pins.keep(taken);
             throw e;
         }
-        pauseNanos = Math.min(pauseNanos, PAUSE_NANOS_MIN);
+        hurry();
         applied.stream().filter(segment -> taken.contains(segment.id())).forEach(undeleted::add);
         deleteFiles();
         return true;
@@ -166,6 +166,11 @@ public final class SegmentCollector {
             collectedNanos = clock.monotonicNanos();
             pauseNanos = Math.clamp(2 * pauseNanos, PAUSE_NANOS_MIN, PAUSE_NANOS_MAX);
         }
+    }
+
+    /// Shortens the pause of [#findDroppedResults] again, because somebody waits.
+    void hurry() {
+        pauseNanos = Math.min(pauseNanos, PAUSE_NANOS_MIN);
     }
 
     /// Returns how many bytes readers keep on the disk: the retired tables that they hold, and the
