@@ -10,6 +10,7 @@ import dev.longboat.proto.v1.LongboatGrpc;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -51,6 +52,60 @@ final class ImportFileTest {
 
     private String value(String key) {
         return store.get(key).orElseThrow().value().text();
+    }
+
+    private Duration remaining(String key) {
+        return store.lease(store.get(key).orElseThrow().version().lease())
+                .orElseThrow()
+                .remaining();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ndjson", "json", "csv"})
+    void expiry_travelsWithTheValue(String format) {
+        store.put("s/code", "ada", Duration.ofHours(1));
+        store.put("s/plain", "stays");
+        store.put("u/code", "ada");
+        served.lbclient("export", "s/", "--strip-prefix", "-o", format);
+        String file = served.out();
+
+        assertThat(importing(file, "--prefix", "t/")).isZero();
+        assertThat(importing(file, "--prefix", "u/", "--replace")).isZero();
+        assertThat(importing(file, "--prefix", "v/", "--without-ttl")).isZero();
+
+        assertThat(List.of(remaining("t/code"), remaining("u/code")))
+                .allSatisfy(left -> assertThat(left).isBetween(Duration.ofMinutes(50), Duration.ofHours(1)));
+        assertThat(List.of("t/plain", "v/code"))
+                .allMatch(key -> store.get(key).orElseThrow().version().lease() == 0);
+    }
+
+    @Test
+    void keyWhoseTimeIsUp_isNotImported() {
+        long then = store.put("s/code", "ada", Duration.ofHours(1)).revision();
+        store.delete("s/code");
+        served.lbclient("export", "--rev", Long.toString(then));
+
+        assertThat(importing(served.out() + "{\"key\":\"old\",\"value\":\"\",\"expires_ms\":1700000000000}\n"))
+                .isZero();
+
+        assertThat(served.err()).contains("keys that have expired were left out: 2");
+        assertThat(store.statistics().keys()).isZero();
+    }
+
+    @Test
+    void whatWouldLoseAnExpiry_isRefused_unlessThatIsAskedFor() {
+        store.put("s/CODE", "ada", Duration.ofHours(1));
+        assertThat(served.lbclient("export", "s/", "-o", "env")).isEqualTo(4);
+        assertThat(served.out()).isEmpty();
+        assertThat(served.err()).contains("--without-ttl");
+        assertThat(served.lbclient("export", "s/", "-o", "env", "--without-ttl"))
+                .isZero();
+
+        served.lbclient("getprefix", "s/", "-o", "ndjson");
+        assertThat(importing(served.out(), "--prefix", "t/")).isEqualTo(2);
+        assertThat(served.err()).contains("has a lease", "--without-ttl");
+        assertThat(importing("key,value,expires_ms\na,1,1.8E+12\n")).isEqualTo(2);
+        assertThat(store.statistics().keys()).isOne();
     }
 
     @Test
@@ -194,11 +249,11 @@ final class ImportFileTest {
 
         assertThat(served.lbclient("export")).isEqualTo(4);
 
-        assertThat(served.err()).contains("'too long' is left out", "without their lease or time to live: 1");
+        assertThat(served.err()).contains("'too long' is left out");
         assertThat(importing(served.out(), "--prefix", "copy/"))
                 .describedAs(served.err())
                 .isZero();
         assertThat(value("copy/longest").length()).isEqualTo(Pair.VALUE_BYTES_MAX);
-        assertThat(store.get("copy/session").orElseThrow().version().lease()).isZero();
+        assertThat(store.get("copy/session").orElseThrow().version().lease()).isNotZero();
     }
 }

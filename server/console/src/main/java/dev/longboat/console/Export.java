@@ -7,6 +7,7 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyVersion;
 import dev.longboat.api.View;
 import dev.longboat.formats.Format;
 import dev.longboat.formats.Pair;
@@ -18,6 +19,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -109,7 +111,23 @@ record Export(
     private HeldExport held(OutputStream out) throws IOException {
         return new HeldExport(
                 question.request().visitor().connectionBudget(),
-                PairWriter.of(format, out, false, question.flag("typed")));
+                PairWriter.of(format, out, false, question.flag("typed")),
+                this::expiresMillis);
+    }
+
+    /// May wait for the leader.
+    private long expiresMillis(KeyVersion version) {
+        if (version.lease() == 0 || question.flag("without_ttl")) {
+            return Pair.PERMANENT;
+        }
+        Instant asked = question.store().clock().now();
+        return question.store()
+                .sharedLeases()
+                .status(version.lease(), Thread::startVirtualThread)
+                .join()
+                .filter(it -> it.lease().holds(version))
+                .map(it -> asked.plus(it.remaining()).toEpochMilli())
+                .orElse(Pair.EXPIRED);
     }
 
     private void send(Answer.Output output) throws IOException, InterruptedException {
@@ -131,7 +149,7 @@ record Export(
                 } else {
                     try (KeyCursor cursor = new PartsCursor(parts(), snapshot::range)) {
                         output.begin(type(), headers(size));
-                        sendParts(cursor, output, mustEnd);
+                        sendParts(cursor, size, output, mustEnd);
                     }
                 }
             } finally {
@@ -165,10 +183,11 @@ record Export(
         }
     }
 
-    private void sendParts(KeyCursor cursor, Answer.Output output, BooleanSupplier mustEnd)
+    private void sendParts(KeyCursor cursor, ExportSize size, Answer.Output output, BooleanSupplier mustEnd)
             throws IOException, InterruptedException {
         ByteArrayOutputStream part = new ByteArrayOutputStream();
-        PairWriter writer = PairWriter.of(format, part, asText, false);
+        PairWriter writer =
+                PairWriter.of(format, part, asText, false, size.leased() > 0 && !question.flag("without_ttl"));
         for (boolean hasMore = true; hasMore; ) {
             if (mustEnd.getAsBoolean()) {
                 throw new CancellationException("the export may not go on");
@@ -191,7 +210,8 @@ record Export(
                 KeyValue pair = cursor.current();
                 writer.write(
                         PairWriter.stripped(pair.key().bytes(), stripped),
-                        pair.value().bytes());
+                        pair.value().bytes(),
+                        expiresMillis(pair.version()));
             }
             cursor.dropAhead(); // No budget counts it while the client is waited for.
             return true;

@@ -15,7 +15,7 @@ import java.util.concurrent.CancellationException;
 /// What an export would have. It is known before the first byte is sent, because after that a
 /// refusal could not be told any more. Immutable.
 ///
-/// @param leased how many of the keys have a lease, which is not exported
+/// @param leased how many of the keys have a lease
 /// @param longestBytes the length of the longest value
 record ExportSize(long revision, long keys, long valueBytes, long leased, long longestBytes) {
     /// The memory that a byte of a value takes on its way: as it is, as text, and in the buffer.

@@ -4,13 +4,16 @@ import dev.longboat.access.GuardedSnapshot;
 import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyVersion;
 import dev.longboat.calls.ConnectionBudget;
 import dev.longboat.calls.Limits;
 import dev.longboat.calls.RefusedException;
+import dev.longboat.formats.FormatException;
 import dev.longboat.formats.Pair;
 import dev.longboat.formats.PairWriter;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.ToLongFunction;
 
 /// An export in the format of a configuration. All of it is read and checked before a byte is sent,
 /// and its connection's budget counts it until it is closed. Confined to one thread at a time.
@@ -19,10 +22,12 @@ final class HeldExport implements AutoCloseable {
 
     private final ConnectionBudget budget;
     private final PairWriter writer;
+    private final ToLongFunction<KeyVersion> expiresMillis;
     private long reserved;
     private long folderEntries;
 
-    HeldExport(ConnectionBudget budget, PairWriter writer) {
+    HeldExport(ConnectionBudget budget, PairWriter writer, ToLongFunction<KeyVersion> expiresMillis) {
+        this.expiresMillis = expiresMillis;
         this.budget = budget;
         this.writer = writer;
     }
@@ -49,9 +54,11 @@ final class HeldExport implements AutoCloseable {
                             + (ImportFile.BYTES_MAX >> 20) + " MiB; use ndjson, or lbclient export");
                 }
                 reserve(Character.BYTES * bytes + PAIR_OVERHEAD_BYTES);
-                writer.write(name, pair.value().bytes());
+                writer.write(name, pair.value().bytes(), expiresMillis.applyAsLong(pair.version()));
             }
             return writer;
+        } catch (FormatException e) {
+            throw Json.malformed(ImportFile.withParameters(e.problem().sentence(), e.arguments()));
         } catch (IOException e) {
             throw Json.malformed(String.valueOf(e.getMessage()));
         }

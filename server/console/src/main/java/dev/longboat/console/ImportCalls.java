@@ -160,7 +160,8 @@ final class ImportCalls {
                     snapshot.revision(), question.condition("unchanged_since").orElse(Long.MAX_VALUE));
         }
         requireConfirmed(question, difference.danger(question.prefix()));
-        Commit commit = question.commit(ImportDifference.replacing(difference, question.keys(), seen));
+        Commit commit =
+                question.commit(ImportDifference.replacing(difference, question.keys(), seen, file.nowMillis()));
         if (!commit.succeeded()) {
             throw new RefusedException(
                     Failure.of(ErrorReason.CONFLICT, "nothing was imported, because the folder was written meanwhile"));

@@ -33,7 +33,7 @@ final class ImportDifference {
     static ImportPlan<KeyValue> of(ImportFile file, GuardedSnapshot snapshot, Optional<KeyRange> replaced) {
         ImportPlan<KeyValue> plan = new ImportPlan<>();
         for (Pair pair : file.pairs()) {
-            plan.add(pair.key(), pair.value());
+            plan.add(pair);
             snapshot.get(Key.of(pair.key())).ifPresent(stored -> compare(plan, stored));
         }
         replaced.ifPresent(range -> visitLacking(plan, snapshot, range, stored -> {
@@ -67,7 +67,7 @@ final class ImportDifference {
 
     /// Returns the transaction that makes a range equal to the file. It fails if a key was written
     /// there after a revision, or if a key that it leaves alone is gone.
-    static Transaction replacing(ImportPlan<?> plan, KeyRange range, long seen) {
+    static Transaction replacing(ImportPlan<?> plan, KeyRange range, long seen, long nowMillis) {
         List<Condition> conditions = new ArrayList<>();
         List<Operation> operations = new ArrayList<>();
         conditions.add(new Condition.Numeric(range, Condition.Field.REVISION, Condition.Is.LESS, seen + 1));
@@ -77,8 +77,8 @@ final class ImportDifference {
                 case UNCHANGED -> conditions.add(Condition.on(key).exists());
                 case DELETED -> operations.add(Operation.delete(key));
                 case CHANGED, CREATED ->
-                    operations.add(
-                            new Operation.Put(key, NewValue.of(step.value().orElseThrow())));
+                    operations.add(new Operation.Put(
+                            key, NewValue.of(step.value().orElseThrow()), 0, plan.ttlMillis(step.key(), nowMillis)));
             }
         }
         return new Transaction(conditions, operations, List.of());

@@ -14,6 +14,8 @@ import dev.longboat.formats.Pair;
 import dev.longboat.formats.PairReader;
 import dev.longboat.formats.PairSink;
 import dev.longboat.formats.ReadOptions;
+import dev.longboat.formats.UnexpiredPairs;
+import dev.longboat.formats.Warning;
 import dev.longboat.proto.v1.ErrorReason;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -25,10 +27,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// The pairs in the body of a request, all of them checked, and few enough for one revision.
 /// Immutable.
-record ImportFile(PairReader.Summary summary, List<Pair> pairs) {
+///
+/// @param nowMillis from when on the times to live count
+record ImportFile(PairReader.Summary summary, List<Pair> pairs, long nowMillis) {
     /// What the keys and values of an import may have together.
     static final int BYTES_MAX = ImportPlan.BYTES_MAX;
 
@@ -49,12 +54,19 @@ record ImportFile(PairReader.Summary summary, List<Pair> pairs) {
                 columns,
                 options(question));
         Collector collector = new Collector();
+        long nowMillis = question.store().clock().now().toEpochMilli();
+        UnexpiredPairs sink = new UnexpiredPairs(collector, nowMillis, question.flag("without_ttl"));
         try {
             PairReader.Summary summary = reader.read(
                     new ByteArrayInputStream(question.request().body()),
                     question.text("name").orElse(""),
-                    collector);
-            return new ImportFile(summary, List.copyOf(collector.pairs));
+                    sink);
+            List<Warning> warnings = Stream.concat(summary.warnings().stream(), sink.warning().stream())
+                    .toList();
+            return new ImportFile(
+                    new PairReader.Summary(summary.format(), summary.linesSkipped(), warnings),
+                    List.copyOf(collector.pairs),
+                    nowMillis);
         } catch (FormatException e) {
             throw Json.malformed((e.line() > 0 ? "line " + e.line() + ": " : "")
                     + withParameters(e.problem().sentence(), e.arguments()));
@@ -90,10 +102,11 @@ record ImportFile(PairReader.Summary summary, List<Pair> pairs) {
     }
 
     /// Fills a sentence in. It may name options of `lbclient`, which are parameters here.
-    private static String withParameters(String sentence, List<Object> arguments) {
+    static String withParameters(String sentence, List<Object> arguments) {
         String ours = OPTION.matcher(sentence)
                 .replaceAll("$1=")
                 .replace("--format", "the parameter format")
+                .replace("--without-ttl", "without_ttl=true")
                 .replace("--lists", "lists=true")
                 .replace("--last-wins", "last_wins=true")
                 .replace("--allow-partial", "allow_partial=true");
@@ -129,7 +142,11 @@ record ImportFile(PairReader.Summary summary, List<Pair> pairs) {
 
     List<Operation> puts() {
         return pairs.stream()
-                .<Operation>map(pair -> new Operation.Put(Key.of(pair.key()), NewValue.of(pair.value())))
+                .<Operation>map(pair -> new Operation.Put(
+                        Key.of(pair.key()),
+                        NewValue.of(pair.value()),
+                        0,
+                        Pair.ttlMillis(pair.expiresMillis(), nowMillis)))
                 .toList();
     }
 }

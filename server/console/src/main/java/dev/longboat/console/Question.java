@@ -45,9 +45,18 @@ record Question(Request request, Map<String, String> parameters) {
             "last_wins",
             "lists",
             "allow_partial",
+            "without_ttl",
             "replace");
-    private static final List<String> EXPORT =
-            List.of("prefix", "prefix_base64", "at", "format", "strip_prefix", "as_text", "typed", "skip_forgotten");
+    private static final List<String> EXPORT = List.of(
+            "prefix",
+            "prefix_base64",
+            "at",
+            "format",
+            "strip_prefix",
+            "as_text",
+            "typed",
+            "without_ttl",
+            "skip_forgotten");
 
     /// The fields of each call that has a JSON body.
     static final Map<String, List<String>> FIELDS = Map.ofEntries(

@@ -342,6 +342,7 @@ paths:
         - $ref: '#/components/parameters/last_wins'
         - $ref: '#/components/parameters/lists'
         - $ref: '#/components/parameters/allow_partial'
+        - $ref: '#/components/parameters/without_ttl'
         - $ref: '#/components/parameters/replace'
         - {name: 'yes', in: query, description: Allows `replace` with an empty file or a prefix that lacks a final slash or would move stored keys one level down., schema: {type: boolean}}
         - {name: all, in: query, description: Allows `replace` without a prefix., schema: {type: boolean}}
@@ -377,6 +378,7 @@ paths:
         - $ref: '#/components/parameters/last_wins'
         - $ref: '#/components/parameters/lists'
         - $ref: '#/components/parameters/allow_partial'
+        - $ref: '#/components/parameters/without_ttl'
         - $ref: '#/components/parameters/replace'
       requestBody:
         required: true
@@ -400,6 +402,7 @@ paths:
         - $ref: '#/components/parameters/strip_prefix'
         - $ref: '#/components/parameters/as_text'
         - $ref: '#/components/parameters/typed'
+        - $ref: '#/components/parameters/without_ttl'
         - $ref: '#/components/parameters/skip_forgotten'
       responses:
         '200':
@@ -407,7 +410,7 @@ paths:
           headers:
             Longboat-Revision: {description: The revision that was read., schema: {type: integer}}
             Longboat-Folder-Entries: {description: How many empty keys that end with a slash a configuration leaves out., schema: {type: integer}}
-            Longboat-Leased-Keys: {description: How many keys lose their lease in the file., schema: {type: integer}}
+            Longboat-Leased-Keys: {description: How many keys have a lease., schema: {type: integer}}
           content: {application/x-ndjson: {}, application/json: {}, text/csv: {}, application/yaml: {}, text/plain: {}}
         default: {$ref: '#/components/responses/Refusal'}
 
@@ -422,6 +425,7 @@ paths:
         - $ref: '#/components/parameters/strip_prefix'
         - $ref: '#/components/parameters/as_text'
         - $ref: '#/components/parameters/typed'
+        - $ref: '#/components/parameters/without_ttl'
         - $ref: '#/components/parameters/skip_forgotten'
       responses:
         '200':
@@ -1024,6 +1028,11 @@ components:
       in: query
       description: In YAML and nested JSON, writes plain numbers, booleans, null and empty collections without quotes.
       schema: {type: boolean}
+    without_ttl:
+      name: without_ttl
+      in: query
+      description: Leaves out when keys expire, so that they are imported as permanent keys.
+      schema: {type: boolean}
     as_text:
       name: as_text
       in: query
@@ -1370,7 +1379,7 @@ components:
         revision: {type: integer}
         keys: {type: integer}
         value_bytes: {type: integer}
-        leased: {type: integer, description: How many keys have a lease. Leases are not exported.}
+        leased: {type: integer, description: How many keys have a lease.}
         longest_bytes: {type: integer, description: The length of the longest value.}
         folder_entries: {type: integer, description: How many empty keys that end with a slash a configuration leaves out.}
         quoted_literals: {type: integer, description: How many values are strings only because `typed` is not given.}

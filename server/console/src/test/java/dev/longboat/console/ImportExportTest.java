@@ -13,6 +13,7 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.web.Answer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
@@ -62,6 +63,26 @@ final class ImportExportTest {
         curl.send("POST", "/undo", "revision", done.number("/revision"));
         assertThat(curl.get("/value", "key", "app/zip").at("/value")).isEqualTo("old");
         assertThat(console.store.get("app/db/port")).isEmpty();
+    }
+
+    @Test
+    void expiry_travelsWithTheValue_orTheExportIsRefused() {
+        console.store.put("s/CODE", "ada", Duration.ofHours(1));
+        for (String format : new String[] {"ndjson", "csv"}) {
+            String file = new String(
+                    curl.get("/export", "prefix", "s/", "strip_prefix", true, "format", format)
+                            .body(),
+                    UTF_8);
+            curl.upload(
+                    "POST", "/import", file, "prefix", format + "/", "replace", String.valueOf(format.equals("csv")));
+
+            long lease =
+                    console.store.get(format + "/CODE").orElseThrow().version().lease();
+            assertThat(console.store.lease(lease).orElseThrow().remaining())
+                    .isBetween(Duration.ofMinutes(50), Duration.ofHours(1));
+        }
+        assertThatThrownBy(() -> curl.get("/export/preview", "prefix", "s/", "format", "env"))
+                .hasMessageContaining("without_ttl=true");
     }
 
     @Test

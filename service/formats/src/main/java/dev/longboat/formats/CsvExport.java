@@ -15,28 +15,45 @@ import java.util.Optional;
 final class CsvExport extends PairWriter {
     private final Writer out;
     private final CsvWriter table;
+    private final boolean hasExpiries;
 
-    CsvExport(OutputStream out, boolean asText) throws IOException {
+    CsvExport(OutputStream out, boolean asText, boolean hasExpiries) throws IOException {
         this.out = new BufferedWriter(new OutputStreamWriter(out, UTF_8));
+        this.hasExpiries = hasExpiries;
         this.table = new CsvWriter(
                 this.out,
-                List.of(
+                row(
                         CsvLayout.KEY,
                         CsvLayout.VALUE,
                         CsvLayout.KEY + CsvLayout.BASE64,
-                        CsvLayout.VALUE + CsvLayout.BASE64),
+                        CsvLayout.VALUE + CsvLayout.BASE64,
+                        Pair.EXPIRES),
                 asText);
+    }
+
+    /// The last cell is that of the expiry.
+    private List<String> row(String... cells) {
+        return List.of(cells).subList(0, hasExpiries ? cells.length : cells.length - 1);
     }
 
     @Override
     public void write(byte[] key, byte[] value) throws IOException {
+        write(key, value, Pair.PERMANENT);
+    }
+
+    @Override
+    public void write(byte[] key, byte[] value, long expiresMillis) throws IOException {
+        if (!hasExpiries && expiresMillis != Pair.PERMANENT) {
+            throw new FormatException(0, Problem.EXPIRY_LOST, FormatException.shown(key));
+        }
         Optional<String> keyText = text(key).filter(text -> !text.isBlank()); // A blank row is skipped.
         Optional<String> valueText = text(value);
-        table.row(List.of(
+        table.row(row(
                 keyText.orElse(""),
                 valueText.orElse(""),
                 keyText.isPresent() ? "" : Base64.getEncoder().encodeToString(key),
-                valueText.isPresent() ? "" : Base64.getEncoder().encodeToString(value)));
+                valueText.isPresent() ? "" : Base64.getEncoder().encodeToString(value),
+                expiresMillis == Pair.PERMANENT ? "" : Long.toString(expiresMillis)));
     }
 
     @Override

@@ -66,7 +66,7 @@ final class CsvPairs {
         if (value.length == 0 && cell(cells, "value_bytes").matches("[1-9]\\d*")) {
             throw new FormatException(line, Problem.VALUE_OMITTED);
         }
-        input.add(bytes(cells, CsvLayout.KEY, line), value, line);
+        input.add(bytes(cells, CsvLayout.KEY, line), value, line, Pair.expiry(unescaped(cells, Pair.EXPIRES), line));
     }
 
     private static boolean isBlank(List<String> cells) {

@@ -75,14 +75,14 @@ final class Documents {
         }
     }
 
-    void add(byte[] name, byte[] value, long line) throws IOException {
+    void add(byte[] name, byte[] value, long line, long expiresMillis) throws IOException {
         count += isAtStart ? 1 : 0;
         isAtStart = false;
         if (options.document() != 0 && options.document() != count) {
             return;
         }
         allHavePrefix &= Arrays.mismatch(prefix, name) == prefix.length;
-        Pair pair = Pair.checked(prefix, name, value, line);
+        Pair pair = Pair.checked(prefix, name, value, line).until(expiresMillis);
         if (options.makesLists()) {
             reserve(pair);
             lists.computeIfAbsent(new String(name, ISO_8859_1), _ -> new ArrayList<>())
@@ -127,7 +127,11 @@ final class Documents {
             for (int i = 0; i < items.size(); i++) {
                 Pair item = items.get(i);
                 byte[] index = ("/" + i).getBytes(UTF_8);
-                sink.accept(items.size() == 1 ? item : Pair.checked(item.key(), index, item.value(), item.line()));
+                sink.accept(
+                        items.size() == 1
+                                ? item
+                                : Pair.checked(item.key(), index, item.value(), item.line())
+                                        .until(item.expiresMillis()));
             }
         }
     }

@@ -3,6 +3,7 @@ package dev.longboat.formats;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +52,7 @@ public final class ImportPlan<S> {
     public record Step<S>(byte[] key, Optional<byte[]> value, Optional<S> stored, Effect effect) {}
 
     private final Map<ByteBuffer, Step<S>> steps = new LinkedHashMap<>();
+    private final Map<ByteBuffer, Long> expiries = new HashMap<>();
     private long writtenKeys;
     private long writtenBytes;
     private long leased;
@@ -62,20 +64,35 @@ public final class ImportPlan<S> {
         put(new Step<>(key, Optional.of(value), Optional.empty(), Effect.CREATED));
     }
 
+    /// Adds a pair of the file with its expiry.
+    public void add(Pair pair) {
+        add(pair.key(), pair.value());
+        if (pair.expiresMillis() != Pair.PERMANENT) {
+            expiries.put(ByteBuffer.wrap(pair.key()), pair.expiresMillis());
+        }
+    }
+
+    /// Returns the time to live with which a key of the file is put now; 0 for none.
+    public long ttlMillis(byte[] key, long nowMillis) {
+        return Pair.ttlMillis(expiries.getOrDefault(ByteBuffer.wrap(key), Pair.PERMANENT), nowMillis);
+    }
+
     /// Whether the file has a key.
     public boolean has(byte[] key) {
         return wanted(key).isPresent();
     }
 
     /// Takes note of a stored key, which is deleted if the file lacks it. One that would lose its
-    /// lease counts as changed.
+    /// lease or get an expiry counts as changed.
     ///
     /// @param value is asked only if the file has a value of the same length
     public void compare(byte[] key, long valueBytes, boolean hasLease, Supplier<byte[]> value, S stored) {
         Optional<byte[]> wanted = wanted(key);
-        Effect effect = wanted.map(bytes -> !hasLease && bytes.length == valueBytes && Arrays.equals(bytes, value.get())
-                        ? Effect.UNCHANGED
-                        : Effect.CHANGED)
+        boolean staysPermanent = !hasLease && !expiries.containsKey(ByteBuffer.wrap(key));
+        Effect effect = wanted.map(
+                        bytes -> staysPermanent && bytes.length == valueBytes && Arrays.equals(bytes, value.get())
+                                ? Effect.UNCHANGED
+                                : Effect.CHANGED)
                 .orElse(Effect.DELETED);
         put(new Step<>(key, wanted, Optional.of(stored), effect));
         leased += hasLease ? 1 : 0;

@@ -75,11 +75,15 @@ final class Input extends Reader {
     }
 
     void add(byte[] key, byte[] value, long line) throws IOException {
+        add(key, value, line, Pair.PERMANENT);
+    }
+
+    void add(byte[] key, byte[] value, long line, long expiresMillis) throws IOException {
         keyBytes += key.length;
         if (keyBytes > KEY_BYTES_FREE + KEY_BYTES_FOR_A_CHAR * Math.max(charsRead, head.length())) {
             throw new FormatException(line, Problem.NAMES_REPEATED, KEY_BYTES_FOR_A_CHAR);
         }
-        documents.add(key, value, line);
+        documents.add(key, value, line, expiresMillis);
         beginPair(line);
     }
 

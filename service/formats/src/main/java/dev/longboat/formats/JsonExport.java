@@ -27,11 +27,19 @@ final class JsonExport extends PairWriter {
 
     @Override
     public void write(byte[] key, byte[] value) throws IOException {
+        write(key, value, Pair.PERMANENT);
+    }
+
+    @Override
+    public void write(byte[] key, byte[] value, long expiresMillis) throws IOException {
         try {
             json.writeRaw(!isArray ? "" : isEmpty ? "[\n" : ",\n");
             json.writeStartObject();
             field("key", key);
             field("value", value);
+            if (expiresMillis != Pair.PERMANENT) {
+                json.writeNumberProperty(Pair.EXPIRES, expiresMillis);
+            }
             json.writeEndObject();
             json.writeRaw(isArray ? "" : "\n");
             isEmpty = false;

@@ -171,6 +171,9 @@ final class JsonPairs {
         byte[] value = null;
         boolean isObject = json.currentToken() == JsonToken.START_OBJECT;
         boolean hasLength = false;
+        boolean hasLease = false;
+        boolean isVersion = format == Format.ETCD;
+        long expires = Pair.PERMANENT;
         while (isObject && json.nextName() != null) {
             String name = json.currentName().toLowerCase(Locale.ROOT);
             boolean isText = json.nextToken().isScalarValue();
@@ -180,7 +183,11 @@ final class JsonPairs {
                 value = bytes(name, format != Format.NDJSON, line);
             } else if (keyFields.contains(name) || valueFields.contains(name)) {
                 throw new FormatException(line, Problem.RECORD);
+            } else if (name.equals(Pair.EXPIRES) && json.currentToken() != JsonToken.VALUE_NULL) {
+                expires = Pair.expiry(json.getString(), line);
             } else {
+                hasLease |= name.equals("lease") && json.getString().matches("-?[1-9]\\d*");
+                isVersion |= name.equals("create_revision");
                 hasLength |= name.equals("value_bytes");
                 json.skipChildren();
             }
@@ -196,7 +203,11 @@ final class JsonPairs {
         if (format == Format.CONSUL && Pair.isFolderEntry(key, stored.length)) {
             input.note(Warning.Kind.FOLDERS, line);
         } else {
-            input.add(key, stored, line);
+            input.add(
+                    key,
+                    stored,
+                    line,
+                    expires == Pair.PERMANENT && hasLease && isVersion ? Pair.EXPIRY_UNKNOWN : expires);
         }
     }
 

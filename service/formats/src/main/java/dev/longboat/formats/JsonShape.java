@@ -19,7 +19,7 @@ import tools.jackson.core.ObjectReadContext;
 final class JsonShape {
     /// The other fields that Longboat and Consul give a record, in lower case.
     private static final Set<String> DETAILS = Set.of(("revision create_revision version ordinal stamp_ms lease author"
-                    + " value_bytes deleted flags namespace partition lockindex createindex modifyindex session")
+                    + " expires_ms value_bytes deleted flags namespace partition lockindex createindex modifyindex session")
             .split(" "));
 
     private static final Set<String> ETCD_REPLY = Set.of("header", "kvs", "more", "count");

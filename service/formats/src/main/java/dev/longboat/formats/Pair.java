@@ -1,5 +1,7 @@
 package dev.longboat.formats;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.util.Arrays;
 
 /// A key and its value, with the line of the file in which they begin. The arrays are shared, and
@@ -14,12 +16,33 @@ public final class Pair {
     /// The most nested names that are joined into a key.
     public static final int DEPTH_MAX = 100;
 
+    /// The longest time to live, which is that of a store.
+    private static final long TTL_MILLIS_MAX = 9_000_000_000_000L;
+
+    /// The expiry of a pair that has none.
+    public static final long PERMANENT = 0;
+
+    /// The expiry of a pair whose lease has ended, at whatever time.
+    public static final long EXPIRED = 1;
+
+    /// The expiry of a pair whose file names a lease, but not when that ends.
+    static final long EXPIRY_UNKNOWN = -1;
+
+    /// The field or column of a record's expiry.
+    static final String EXPIRES = "expires_ms";
+
     private final byte[] key;
     private final byte[] value;
     private final long line;
+    private final long expiresMillis;
 
     /// @param line counts from 1; 0 if the source has no lines
     public Pair(byte[] key, byte[] value, long line) {
+        this(key, value, line, PERMANENT);
+    }
+
+    private Pair(byte[] key, byte[] value, long line, long expiresMillis) {
+        this.expiresMillis = expiresMillis;
         this.key = key;
         this.value = value;
         this.line = line;
@@ -39,6 +62,28 @@ public final class Pair {
             throw FormatException.valueTooLong(line);
         }
         return new Pair(key, value, line);
+    }
+
+    /// Returns this pair with an expiry, in milliseconds since 1970, or [#PERMANENT].
+    public Pair until(long millis) {
+        return millis == expiresMillis ? this : new Pair(key, value, line, millis);
+    }
+
+    public long expiresMillis() {
+        return expiresMillis;
+    }
+
+    /// Returns the time to live of a put that is made now; 0 for none.
+    public static long ttlMillis(long expiresMillis, long nowMillis) {
+        return expiresMillis == PERMANENT ? 0 : Math.clamp(expiresMillis - nowMillis, 1, TTL_MILLIS_MAX);
+    }
+
+    /// Reads the expiry of a record. No text stands for none.
+    static long expiry(String text, long line) throws FormatException {
+        if (!text.matches("|[1-9]\\d{0,13}")) {
+            throw new FormatException(line, Problem.EXPIRY, FormatException.shown(text.getBytes(UTF_8)));
+        }
+        return text.isEmpty() ? PERMANENT : Long.parseLong(text);
     }
 
     public byte[] key() {

@@ -26,9 +26,15 @@ public abstract sealed class PairWriter permits JsonExport, CsvExport, Configura
     /// @param asText whether CSV also escapes what a spreadsheet would rewrite, such as `1.10`
     /// @param isTyped whether a [nested][Format#isNested] format leaves numbers and the like bare
     public static PairWriter of(Format format, OutputStream out, boolean asText, boolean isTyped) throws IOException {
+        return of(format, out, asText, isTyped, false);
+    }
+
+    /// @param hasExpiries whether a table gets a column for them
+    public static PairWriter of(Format format, OutputStream out, boolean asText, boolean isTyped, boolean hasExpiries)
+            throws IOException {
         return switch (format) {
             case NDJSON, JSON -> new JsonExport(out, format == Format.JSON);
-            case CSV -> new CsvExport(out, asText);
+            case CSV -> new CsvExport(out, asText, hasExpiries);
             case ENV -> new EnvExport(out);
             case PROPERTIES -> new PropertiesExport(out);
             case YAML, JSON_TREE -> new NestedExport(out, format == Format.YAML, isTyped);
@@ -56,6 +62,17 @@ public abstract sealed class PairWriter permits JsonExport, CsvExport, Configura
     ///
     /// @throws FormatException if the format cannot hold it
     public abstract void write(byte[] key, byte[] value) throws IOException;
+
+    /// Writes a pair that may expire.
+    ///
+    /// @param expiresMillis since 1970, or [Pair#PERMANENT]
+    /// @throws FormatException if the format cannot hold it
+    public void write(byte[] key, byte[] value, long expiresMillis) throws IOException {
+        if (expiresMillis != Pair.PERMANENT) {
+            throw new FormatException(0, Problem.EXPIRY_LOST, FormatException.shown(key));
+        }
+        write(key, value);
+    }
 
     /// Returns how many values so far are strings only because the export is not typed.
     public long quotedLiterals() {

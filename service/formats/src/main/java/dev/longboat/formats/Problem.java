@@ -55,6 +55,11 @@ public enum Problem {
     CELL_MISSING("the row lacks the cell of its key or of its value"),
     CELL_EXTRA("the row has more cells than the header; put a value that contains '%s' in quotes"),
     NAME_IS_PREFIX("the key '%s' has no name without its prefix; keep the prefix, or export the folder above it"),
+    EXPIRY("expires_ms must be milliseconds since 1970, not '%s'"),
+    LEASE_WITHOUT_END(
+            "the key '%s' has a lease, whose end the file does not tell; import from its server or from an export, or give --without-ttl to make it permanent"),
+    EXPIRY_LOST(
+            "the key '%s' expires, which this format cannot hold; choose ndjson, json or csv, or give --without-ttl"),
     NOT_TEXT("the key '%s' or its value has bytes that this format cannot hold; ndjson holds any"),
     NOT_A_VARIABLE(
             "'%s' is no name of a variable, which has only letters, digits and _; export its own folder, or choose another format"),

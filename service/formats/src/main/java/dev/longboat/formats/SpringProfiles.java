@@ -73,10 +73,11 @@ final class SpringProfiles {
                 own.put(property(root), root);
                 String kept = spellings.getOrDefault(property(root), root) + name.substring(root.length());
                 Pair pair = Pair.checked(
-                        prefix,
-                        kept.getBytes(ISO_8859_1),
-                        entry.getValue().value(),
-                        entry.getValue().line());
+                                prefix,
+                                kept.getBytes(ISO_8859_1),
+                                entry.getValue().value(),
+                                entry.getValue().line())
+                        .until(entry.getValue().expiresMillis());
                 merged.computeIfAbsent(property(name), _ -> new ArrayList<>()).add(pair);
             }
         }

@@ -23,6 +23,7 @@ public record Warning(Kind kind, List<Object> arguments) {
         FOLDERS("empty entries of folders were left out: %d, the first in line %d"),
         WINDOWS_PATH(
                 "values that look like paths of Windows, but whose backslashes were read as escapes: %d, the first in line %d; double each backslash"),
+        EXPIRED("keys that have expired were left out: %d; --without-ttl imports them as permanent keys"),
         PROFILE_UNUSED("no document is for the profile '%s'"),
         PLATFORM("the document for a cloud platform in line %d was skipped");
 

@@ -41,6 +41,12 @@ public interface KeySource {
 
     HistoryPage history(HistoryQuery query);
 
+    /// Returns when the lease of a version ends unless it is renewed; empty if it has ended, or if
+    /// the source does not know that.
+    default Optional<Instant> leaseEnd(KeyVersion version) {
+        return Optional.empty();
+    }
+
     /// Returns the first page of a folder, without deleted keys.
     FolderPage folder(FolderQuery query);
 

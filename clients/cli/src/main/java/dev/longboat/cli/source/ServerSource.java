@@ -40,6 +40,14 @@ public record ServerSource(LongboatClient client) implements KeySource {
     }
 
     @Override
+    public Optional<Instant> leaseEnd(KeyVersion version) {
+        Instant asked = Instant.now();
+        return client.lease(version.lease())
+                .filter(it -> it.lease().holds(version))
+                .map(it -> asked.plus(it.remaining()));
+    }
+
+    @Override
     public long revisionAt(Instant time) {
         return client.revisionAt(time);
     }

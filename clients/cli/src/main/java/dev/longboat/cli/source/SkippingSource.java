@@ -36,6 +36,11 @@ record SkippingSource(KeySource whole, List<Key> skipped) implements KeySource {
     }
 
     @Override
+    public Optional<Instant> leaseEnd(KeyVersion version) {
+        return whole.leaseEnd(version);
+    }
+
+    @Override
     public long count(RangeQuery query) {
         return parts(query).mapToLong(whole::count).sum();
     }

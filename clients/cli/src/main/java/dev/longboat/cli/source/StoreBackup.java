@@ -8,6 +8,7 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyVersion;
 import dev.longboat.api.PrefixHorizon;
 import dev.longboat.api.RangeQuery;
 import dev.longboat.api.ResourceExhaustedException;
@@ -189,6 +190,13 @@ public final class StoreBackup implements Backup {
     @Override
     public Optional<Instant> taken() {
         return Optional.of(taken);
+    }
+
+    @Override
+    public Optional<Instant> leaseEnd(KeyVersion version) {
+        return store.lease(version.lease())
+                .filter(it -> it.lease().holds(version))
+                .map(it -> taken.plus(it.remaining()));
     }
 
     @Override

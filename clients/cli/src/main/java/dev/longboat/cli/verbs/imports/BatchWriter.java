@@ -1,5 +1,6 @@
 package dev.longboat.cli.verbs.imports;
 
+import dev.longboat.api.Lifetime;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Value;
 import dev.longboat.cli.run.Batches;
@@ -54,7 +55,9 @@ final class BatchWriter implements PairSink {
         if (batch.size() >= keysMax || batchBytes + bytes > BYTES_MAX) {
             flush();
         }
-        batch.add(Operation.put(GivenKeys.key(pair.key()), Value.wrap(pair.value())));
+        Lifetime left = new Lifetime(0, Pair.ttlMillis(pair.expiresMillis(), System.currentTimeMillis()));
+        batch.add(Operation.put(GivenKeys.key(pair.key()), Value.wrap(pair.value()))
+                .living(left));
         batchBytes += bytes;
     }
 

@@ -13,6 +13,7 @@ import dev.longboat.cli.run.Call;
 import dev.longboat.cli.source.GivenKeys;
 import dev.longboat.formats.ImportPlan;
 import dev.longboat.formats.ImportPlan.Effect;
+import dev.longboat.formats.Pair;
 import java.io.IOException;
 import java.util.List;
 import java.util.NavigableMap;
@@ -23,23 +24,22 @@ final class Difference {
     private static final int LISTED_VALUE_BYTES_MAX = 200;
     private static final int PAGE_KEYS = 1000;
 
-    private final NavigableMap<Key, Value> file;
+    private final NavigableMap<Key, Pair> file;
 
     /// Of each stored key it keeps the cell that shows its value.
     private final ImportPlan<Object> plan = new ImportPlan<>();
 
-    Difference(NavigableMap<Key, Value> file) {
+    Difference(NavigableMap<Key, Pair> file) {
         this.file = file;
-        file.forEach((key, value) -> plan.add(key.bytes(), value.bytes()));
+        file.values().forEach(plan::add);
     }
 
     /// Compares the keys of a file at one revision. Each page begins at one of them, so long runs
     /// of other keys are not read.
-    static Difference ofOwnKeys(Call call, NavigableMap<Key, Value> file) {
+    static Difference ofOwnKeys(Call call, NavigableMap<Key, Pair> file) {
         Difference difference = new Difference(file);
-        int longest = file.values().stream()
-                .mapToInt(value -> Math.toIntExact(value.size()))
-                .reduce(LISTED_VALUE_BYTES_MAX, Math::max);
+        int longest =
+                file.values().stream().mapToInt(pair -> pair.value().length).reduce(LISTED_VALUE_BYTES_MAX, Math::max);
         long revision = 0;
         Key next = file.isEmpty() ? null : file.firstKey();
         while (next != null) {
@@ -63,9 +63,9 @@ final class Difference {
 
     /// Whether [#compare] looks at the value of this key, and not just at its length.
     boolean needsValue(KeyValue stored) {
-        Value wanted = file.get(stored.key());
+        Pair wanted = file.get(stored.key());
         long bytes = stored.version().valueBytes();
-        return bytes <= LISTED_VALUE_BYTES_MAX || (wanted != null && wanted.size() == bytes);
+        return bytes <= LISTED_VALUE_BYTES_MAX || (wanted != null && wanted.value().length == bytes);
     }
 
     void compare(KeyValue stored) {

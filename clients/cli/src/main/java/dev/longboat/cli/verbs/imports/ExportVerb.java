@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
             "Write keys and values to standard output, as import reads them back byte for byte.",
             "The format is ndjson, unless -o says json, csv, env, properties, yaml or json-tree (nested JSON).",
             "All keys are read at one revision. What a format cannot hold is refused.",
-            "History, leases and times to live are not exported; backup keeps them."
+            "Keys keep their expiry in ndjson, json and csv. History is not exported; backup keeps it."
         },
         footer = {
             "",

@@ -2,6 +2,7 @@ package dev.longboat.cli.verbs.imports;
 
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyVersion;
 import dev.longboat.api.RangeQuery;
 import dev.longboat.api.View;
 import dev.longboat.cli.language.Phrase;
@@ -16,9 +17,11 @@ import dev.longboat.formats.FormatException;
 import dev.longboat.formats.Pair;
 import dev.longboat.formats.PairWriter;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
@@ -46,11 +49,16 @@ final class FileExport {
                     "With -o yaml or json-tree: write plain numbers, true, false, null, [] and {} without quotes; 007 and 1.10 stay text.")
     private boolean isTyped;
 
+    @Option(
+            names = "--without-ttl",
+            description = "Leave out when keys expire, so that an import makes them permanent.")
+    private boolean isPermanent;
+
     /// Refuses these options for a target that is no file.
     void requireNone(Call call) {
-        if (strips || keeps || asText || isTyped || format(call).isConfiguration()) {
+        if (strips || keeps || asText || isTyped || isPermanent || format(call).isConfiguration()) {
             throw new UsageException(
-                    "--strip-prefix, --keep-prefix, --typed, --as-text and the formats of configurations are for files only");
+                    "--strip-prefix, --keep-prefix, --typed, --as-text, --without-ttl and the formats of configurations are for files only");
         }
     }
 
@@ -73,17 +81,25 @@ final class FileExport {
                     return ExitCode.NOT_FOUND;
                 }
             }
-            return write(call, pairs, format, stripped);
+            return write(call, pairs, format, stripped, format == Format.CSV && !isPermanent && hasLeases(call, query));
         } catch (FormatException e) {
             call.say("nothing was exported: %s", FileImport.phrase(e.problem().sentence(), e.arguments()));
             return ExitCode.REFUSED;
         }
     }
 
-    private ExitCode write(Call call, Iterator<KeyValue> pairs, Format format, int stripped) throws IOException {
-        PairWriter writer = PairWriter.of(format, call.stdout().stream(), asText, isTyped);
+    /// The header of a table comes first, and has a column for expiries only if there are any.
+    private static boolean hasLeases(Call call, RangeQuery query) {
+        try (Stream<KeyValue> range = call.source().range(query.withoutValues())) {
+            return range.anyMatch(pair -> pair.version().lease() != 0);
+        }
+    }
+
+    private ExitCode write(Call call, Iterator<KeyValue> pairs, Format format, int stripped, boolean hasLeases)
+            throws IOException {
+        PairWriter writer = PairWriter.of(format, call.stdout().stream(), asText, isTyped, hasLeases);
         ExitCode code = ExitCode.OK;
-        long leased = 0;
+        long ended = 0;
         long folders = 0;
         while (pairs.hasNext()) {
             KeyValue pair = pairs.next();
@@ -91,10 +107,17 @@ final class FileExport {
                     && Pair.isFolderEntry(pair.key().bytes(), pair.value().size())) {
                 folders++;
             } else if (pair.value().isLoaded()) {
+                KeyVersion version = pair.version();
+                long expires = Pair.PERMANENT;
+                if (version.lease() != 0 && !isPermanent) {
+                    Optional<Instant> end = call.source().leaseEnd(version);
+                    ended += end.isEmpty() ? 1 : 0;
+                    expires = end.map(Instant::toEpochMilli).orElse(Pair.EXPIRED);
+                }
                 writer.write(
                         PairWriter.stripped(pair.key().bytes(), stripped),
-                        pair.value().bytes());
-                leased += pair.version().lease() == 0 ? 0 : 1;
+                        pair.value().bytes(),
+                        expires);
             } else if (format.isConfiguration()) {
                 call.say(
                         "nothing was exported: %s",
@@ -125,8 +148,8 @@ final class FileExport {
                     "numbers that stay strings, because a reader would change their digits: %d, such as '%s'",
                     numbers.size(), ShownText.of(numbers.getFirst()));
         }
-        if (leased > 0) {
-            call.say("keys that are exported without their lease or time to live: %d", leased);
+        if (ended > 0) {
+            call.say("keys whose lease has ended since, so that an import leaves them out: %d", ended);
         }
         return code;
     }

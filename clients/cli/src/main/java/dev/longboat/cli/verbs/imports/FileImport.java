@@ -17,6 +17,7 @@ import dev.longboat.cli.verbs.options.RevisionRanges;
 import dev.longboat.client.LongboatException;
 import dev.longboat.formats.FormatException;
 import dev.longboat.formats.PairReader;
+import dev.longboat.formats.UnexpiredPairs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -25,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Imports a file, standard input or a directory. All of it is read and checked before the first
 /// key is stored. Confined to the main thread.
@@ -75,14 +77,15 @@ final class FileImport {
     /// @param source a path, or `-` for standard input
     void read(String source, FileOptions options) throws IOException {
         PairReader reader = options.reader(prefix);
+        UnexpiredPairs sink = options.unexpired(spool);
         if (source.equals("-")) {
-            read(call.here().in(), ProcessEnvironment.STANDARD_INPUT, reader);
+            read(call.here().in(), ProcessEnvironment.STANDARD_INPUT, reader, sink);
             return;
         }
         Path path = new PathConverter(call.here().env()).convert(source);
         if (!Files.isDirectory(path)) {
             try (InputStream in = Files.newInputStream(path)) {
-                read(in, source, reader);
+                read(in, source, reader, sink);
             }
         } else {
             options.requireNone();
@@ -94,14 +97,14 @@ final class FileImport {
         }
     }
 
-    private void read(InputStream in, String name, PairReader reader) throws IOException {
+    private void read(InputStream in, String name, PairReader reader, UnexpiredPairs sink) throws IOException {
         try {
-            PairReader.Summary summary = reader.read(in, name, spool);
+            PairReader.Summary summary = reader.read(in, name, sink);
             spool.requireDistinctKeys();
             if (summary.linesSkipped() > 0) {
                 call.say("lines above the header were skipped: %d", summary.linesSkipped());
             }
-            summary.warnings()
+            Stream.concat(summary.warnings().stream(), sink.warning().stream())
                     .forEach(warning -> call.here().say(phrase(warning.kind().sentence(), warning.arguments())));
             facts.text("format", summary.format().toString());
         } catch (FormatException e) {

@@ -3,7 +3,9 @@ package dev.longboat.cli.verbs.imports;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.formats.Format;
 import dev.longboat.formats.PairReader;
+import dev.longboat.formats.PairSink;
 import dev.longboat.formats.ReadOptions;
+import dev.longboat.formats.UnexpiredPairs;
 import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
@@ -56,12 +58,19 @@ final class FileOptions {
     @Option(names = "--allow-partial", description = "Take a dump of etcd that lacks keys or all values.")
     private boolean allowsPartial;
 
+    @Option(names = "--without-ttl", description = "Make keys permanent that have an expiry or a lease in the file.")
+    private boolean isPermanent;
+
     /// Refuses these options for a source that is no file.
     void requireNone() {
-        if (format != null || columns != null || !options().equals(ReadOptions.DEFAULTS)) {
+        if (format != null || columns != null || isPermanent || !options().equals(ReadOptions.DEFAULTS)) {
             throw new UsageException(
-                    "--format, --columns, --encoding, --document, --profile, --lists, --last-wins and --allow-partial are for files only");
+                    "--format, --columns, --encoding, --document, --profile, --lists, --last-wins, --allow-partial and --without-ttl are for files only");
         }
+    }
+
+    UnexpiredPairs unexpired(PairSink sink) {
+        return new UnexpiredPairs(sink, System.currentTimeMillis(), isPermanent);
     }
 
     PairReader reader(byte[] prefix) {

@@ -6,10 +6,10 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.RangeCursor;
 import dev.longboat.api.RangeQuery;
-import dev.longboat.api.Value;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.run.Call;
 import dev.longboat.client.LongboatException;
+import dev.longboat.formats.Pair;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -22,7 +22,7 @@ final class Leftovers {
 
     private Leftovers() {}
 
-    static void tell(Call call, byte[] prefix, NavigableMap<Key, Value> file) {
+    static void tell(Call call, byte[] prefix, NavigableMap<Key, Pair> file) {
         List<String> names = new ArrayList<>();
         for (byte[] folder : prefix.length > 0 ? List.of(prefix) : folders(file)) {
             RangeQuery query =
@@ -46,7 +46,7 @@ final class Leftovers {
     }
 
     /// Returns the outermost folders of a file. A single value may have been a list before.
-    private static List<byte[]> folders(NavigableMap<Key, Value> file) {
+    private static List<byte[]> folders(NavigableMap<Key, Pair> file) {
         return file.keySet().stream()
                 .map(key -> new String(key.bytes(), ISO_8859_1) + "/")
                 .map(name -> name.substring(0, name.indexOf('/', 1) + 1))

@@ -1,7 +1,6 @@
 package dev.longboat.cli.verbs.imports;
 
 import dev.longboat.api.Key;
-import dev.longboat.api.Value;
 import dev.longboat.cli.source.GivenKeys;
 import dev.longboat.cli.source.ScratchDisk;
 import dev.longboat.formats.DistinctKeys;
@@ -80,6 +79,7 @@ final class PairSpool implements PairSink, AutoCloseable {
         write(overflow.out(), pair.key());
         write(overflow.out(), pair.value());
         overflow.out().writeLong(pair.line());
+        overflow.out().writeLong(pair.expiresMillis());
     }
 
     /// Hands on the first pairs, in their order. None may be added after this.
@@ -92,7 +92,7 @@ final class PairSpool implements PairSink, AutoCloseable {
             DataInputStream in = new DataInputStream(new BufferedInputStream(
                     Channels.newInputStream(overflow.file().position(0)), BUFFER_BYTES));
             for (long i = first.size(); i < Math.min(pairsMax, count); i++) {
-                sink.accept(new Pair(read(in), read(in), in.readLong()));
+                sink.accept(new Pair(read(in), read(in), in.readLong()).until(in.readLong()));
             }
         }
     }
@@ -103,9 +103,9 @@ final class PairSpool implements PairSink, AutoCloseable {
     }
 
     /// Returns all pairs by their keys.
-    NavigableMap<Key, Value> sorted() throws IOException {
-        NavigableMap<Key, Value> pairs = new TreeMap<>();
-        replay(count, pair -> pairs.put(GivenKeys.key(pair.key()), Value.wrap(pair.value())));
+    NavigableMap<Key, Pair> sorted() throws IOException {
+        NavigableMap<Key, Pair> pairs = new TreeMap<>();
+        replay(count, pair -> pairs.put(GivenKeys.key(pair.key()), pair));
         return pairs;
     }
 

@@ -3,6 +3,8 @@ package dev.longboat.cli.verbs.imports;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
+import dev.longboat.api.Lifetime;
+import dev.longboat.api.Operation;
 import dev.longboat.api.RangeQuery;
 import dev.longboat.api.Value;
 import dev.longboat.cli.language.Phrase;
@@ -16,6 +18,7 @@ import dev.longboat.concurrent.Transacted;
 import dev.longboat.concurrent.TransactionContext;
 import dev.longboat.formats.ImportPlan;
 import dev.longboat.formats.ImportPlan.Effect;
+import dev.longboat.formats.Pair;
 import java.io.IOException;
 import java.util.List;
 import java.util.NavigableMap;
@@ -27,7 +30,7 @@ final class Replacement {
     private final Call call;
     private final byte[] prefix;
     private final PairSpool spool;
-    private final NavigableMap<Key, Value> file;
+    private final NavigableMap<Key, Pair> file;
     private volatile boolean isCancelled;
 
     Replacement(Call call, byte[] prefix, PairSpool spool) throws IOException {
@@ -127,7 +130,11 @@ final class Replacement {
             if (step.effect() == Effect.DELETED) {
                 tx.delete(GivenKeys.key(step.key()));
             } else if (step.effect() != Effect.UNCHANGED) {
-                tx.put(GivenKeys.key(step.key()), Value.wrap(step.value().orElseThrow()));
+                Lifetime left = new Lifetime(0, difference.plan().ttlMillis(step.key(), System.currentTimeMillis()));
+                tx.put(Operation.put(
+                                GivenKeys.key(step.key()),
+                                Value.wrap(step.value().orElseThrow()))
+                        .living(left));
             }
         }
         requireNotCancelled();

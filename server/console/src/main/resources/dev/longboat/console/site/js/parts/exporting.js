@@ -42,7 +42,6 @@ export function Export({ address: { prefix = '', at } }) {
       ${size ? html`<p>${text.browse.holds(size)} · ${text.time.revision(size.revision)}</p>` : !error && html`<${Waiting} />`}
       <${LeftOut} prefixes=${size?.left_out} />
       ${size?.folder_entries > 0 && html`<p class="notice">${text.exporting.folders(size.folder_entries)}</p>`}
-      ${size?.leased > 0 && html`<p class="notice">${text.exporting.leased(size.leased)}</p>`}
       <div><${Choice} label=${text.importing.format} options=${formats()} chosen=${format} onChoose=${setFormat} /></div>
       ${prefix && html`<${CheckField} label=${text.exporting.strip} name="strip_prefix" checked=${strips} onCheck=${setStrips} />`}
       ${format === 'csv' && html`<${CheckField} label=${text.exporting.asText} name="as_text" checked=${asText} onCheck=${setAsText} />`}

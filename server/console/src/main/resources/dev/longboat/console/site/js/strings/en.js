@@ -356,7 +356,6 @@ export default {
     title: (/** @type {string} */ prefix) => `Export ${prefix || 'everything'}`,
     note: 'An import reads it back byte for byte.',
     folders: (/** @type {number} */ count) => `Empty entries of folders are left out. This affects ${keys(count)}.`,
-    leased: (/** @type {number} */ count) => `Times to live are not exported. This affects ${keys(count)}.`,
   },
   value: {
     as: 'Show as',

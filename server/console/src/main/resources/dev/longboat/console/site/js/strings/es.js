@@ -362,7 +362,6 @@ export default {
     title: (/** @type {string} */ prefix) => `Exportar ${prefix || 'todo'}`,
     note: 'Una importación lo lee byte por byte.',
     folders: (/** @type {number} */ count) => `Se omiten las entradas vacías de carpetas. Esto afecta a ${keys(count)}.`,
-    leased: (/** @type {number} */ count) => `Los tiempos de vida no se exportan. Esto afecta a ${keys(count)}.`,
   },
   value: {
     as: 'Mostrar como',

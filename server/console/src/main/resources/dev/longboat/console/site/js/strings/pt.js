@@ -362,7 +362,6 @@ export default {
     title: (/** @type {string} */ prefix) => `Exportar ${prefix || 'tudo'}`,
     note: 'Uma importação o lê byte a byte.',
     folders: (/** @type {number} */ count) => `As entradas vazias de pastas são omitidas. Isto afeta ${keys(count)}.`,
-    leased: (/** @type {number} */ count) => `Os tempos de vida não são exportados. Isto afeta ${keys(count)}.`,
   },
   value: {
     as: 'Mostrar como',
