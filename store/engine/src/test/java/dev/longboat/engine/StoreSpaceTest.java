@@ -11,6 +11,7 @@ import dev.longboat.api.SpaceStatistics;
 import dev.longboat.api.Sweep;
 import dev.longboat.api.Transaction;
 import dev.longboat.disk.Clock;
+import dev.longboat.engine.internal.shared.PurgeMark;
 import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.engine.internal.space.LiveBytes;
 import dev.longboat.testkit.Effort;
@@ -139,7 +140,7 @@ final class StoreSpaceTest {
 
     /// A new segment has a zeroed part, and a replica would keep the old one for its backlog.
     @Test
-    void tinyPurge_onANearlyFullDisk_beginsNoSegment() throws IOException {
+    void tinyPurgeWithoutAVacuum_onANearlyFullDisk_beginsNoSegment() throws IOException {
         SimDisk disk = new SimDisk();
         StoreOptions options = OPTIONS.toBuilder().ballastBytes(256 << 10).build();
         disk.capacityBytes(600 << 10);
@@ -147,7 +148,7 @@ final class StoreSpaceTest {
             store.put("key", "value");
             List<String> segments = disk.list("journal");
 
-            store.commit(Transaction.of(new Operation.Purge(KeyRange.all())));
+            store.commit(PurgeMark.omittedFrom(Transaction.of(new Operation.Purge(KeyRange.all())), Key.of("key")));
             await().until(() -> store.statistics().tables() > 0);
 
             assertThat(store.statistics().space().alarm()).isEqualTo(SpaceStatistics.Alarm.NONE);

@@ -212,7 +212,7 @@ public final class Reclaimer {
     }
 
     private void admitCopies() throws IOException {
-        for (Copy copy : copies) {
+        for (Copy copy : List.copyOf(copies)) {
             if (copy.revision() <= unlisted) {
                 long marked = copy.looksAgain() ? schedule.marked() : 0;
                 copies.remove(copy);
@@ -226,7 +226,7 @@ public final class Reclaimer {
     }
 
     private void refuseCopies(long upTo, String why) {
-        for (Copy copy : copies) {
+        for (Copy copy : List.copyOf(copies)) {
             if (copy.revision() <= upTo && copies.remove(copy)) {
                 copy.mayBegin()
                         .completeExceptionally(new BackupException("no backup is made, because it would have purged or"
