@@ -134,8 +134,8 @@ final class LeaseSimulation implements AutoCloseable {
                 .revision();
         State before = keys.get(key);
         // A key that may have ended before the put has a delete below its new version.
-        boolean covers = before != null && before.newest().earliest() > now();
-        keys.put(key, new State(span(revision, ttl, isGranted, begun), covers ? before.newest() : null));
+        Span covered = before != null && before.newest().earliest() > now() ? before.newest() : null;
+        keys.put(key, new State(span(revision, ttl, isGranted, begun), covered));
     }
 
     private Span span(long revision, long ttl, boolean isGranted, long begun) {

@@ -29,6 +29,8 @@ public abstract sealed class PairWriter permits JsonExport, CsvExport, Configura
         return of(format, out, asText, isTyped, false);
     }
 
+    /// Begins an export of pairs that may expire.
+    ///
     /// @param hasExpiries whether a table gets a column for them
     public static PairWriter of(Format format, OutputStream out, boolean asText, boolean isTyped, boolean hasExpiries)
             throws IOException {

@@ -71,7 +71,7 @@ final class UnfinishedCopies implements WriteFilter.Rule {
             List<ByteString> prefixes = store.localPrefixes();
             for (ByteString prefix : prefixes) {
                 if (!own.equals(Optional.of(prefix))
-                        && prefixes.stream().noneMatch(other -> store.hasTakenOver(other, prefix))) {
+                        && prefixes.stream().noneMatch(newer -> store.hasTakenOver(newer, /* other= */ prefix))) {
                     found.add(new CopyProtection(store.store(), prefix, Optional.empty()));
                 }
             }
