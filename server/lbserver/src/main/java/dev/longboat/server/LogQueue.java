@@ -13,11 +13,11 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /// Writes the log on a thread of its own, because standard error can block for any time: as a pipe
-/// that nobody reads, or as a console of Windows in which text is selected. Safe for concurrent use.
+/// that nobody reads, or as a console of Windows with selected text. Safe for concurrent use.
 ///
-/// A caller waits a moment for its event, so that a crash does not lose the last ones. Once an event
-/// has taken longer, nobody waits until the queue is empty again. Events beyond its size are dropped
-/// and counted. Logback's `AsyncAppender` does neither.
+/// A caller waits a moment for its event, so that a crash does not lose the last ones. Once an
+/// event has taken longer, nobody waits until the queue is empty again. Events beyond its size are
+/// dropped and counted. Logback's `AsyncAppender` does neither.
 final class LogQueue extends OutputStream {
     private static final Duration PATIENCE = Duration.ofMillis(100);
     private static final int BYTES_MAX = 1 << 20;

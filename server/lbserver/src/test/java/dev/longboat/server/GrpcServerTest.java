@@ -319,7 +319,7 @@ final class GrpcServerTest {
     /// Tests invariant G3. A client that sends half a request to the health service uses up its own
     /// share, as with every other service.
     @Test
-    void longRequestOfAForeignService_isRefused_whenThereIsNoRoom() {
+    void longRequestOfAForeignService_isRefusedBeforeItsEnd_whenThereIsNoRoom() {
         HealthGrpc.HealthBlockingStub health = HealthGrpc.newBlockingStub(connect());
         HealthCheckRequest usual = HealthCheckRequest.getDefaultInstance();
         HealthCheckRequest tooLong = usual.toBuilder()
@@ -331,11 +331,12 @@ final class GrpcServerTest {
                                         .build())
                         .build())
                 .build();
-        assertThatThrownBy(() -> health.check(tooLong)).hasMessageStartingWith("INVALID_ARGUMENT");
+        String wholeLength = " " + tooLong.getSerializedSize() + " bytes";
+        assertThatThrownBy(() -> health.check(tooLong)).hasMessageContainingAll("INVALID_ARGUMENT", wholeLength);
         budget.open().take(budget.bytesMax());
-        StatusRuntimeException refused =
-                catchThrowableOfType(StatusRuntimeException.class, () -> health.check(tooLong));
-        assertThat(refused.getStatus().getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
+        assertThatThrownBy(() -> health.check(tooLong))
+                .hasMessageContainingAll("INVALID_ARGUMENT", "at most 1024")
+                .hasMessageNotContaining(wholeLength);
         assertThat(health.check(usual).getStatus()).isEqualTo(ServingStatus.SERVING);
     }
 

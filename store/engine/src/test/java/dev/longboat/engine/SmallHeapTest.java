@@ -11,17 +11,17 @@ import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.api.Revisions;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.Undo;
-import dev.longboat.disk.Clock;
-import dev.longboat.disk.Randomness;
 import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.CallKind;
 import dev.longboat.testkit.Fault;
 import dev.longboat.testkit.FaultEffect;
+import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -153,7 +153,7 @@ final class SmallHeapTest {
         static void main(String[] words) {
             SimDisk disk = new SimDisk();
             Store store = Store.open(
-                    new StorePorts(disk, Clock.system(), Randomness.system(), true),
+                    new StorePorts(disk, new SimClock(), new Random(1)::nextLong, true),
                     StoreOptions.builder().ballastBytes(0).zeroAheadBytes(0).build());
             disk.plan(Fault.nth(CallKind.WRITE, 1, new FaultEffect.Delay(new CompletableFuture<>()::join))
                     .forGood());

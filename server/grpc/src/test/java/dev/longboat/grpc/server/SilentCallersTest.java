@@ -232,10 +232,8 @@ final class SilentCallersTest {
             }
             disk.plan(Fault.nth(CallKind.WRITE, 1, new FaultEffect.Delay(() -> OpenService.hold(released)))
                     .under("journal/"));
-            SweepRequest all = SweepRequest.newBuilder()
-                    .setPrefix(ByteString.EMPTY)
-                    .setDelete(true)
-                    .build();
+            SweepRequest all =
+                    SweepRequest.newBuilder().setAll(true).setDelete(true).build();
             Unread<?, ?> first = new Unread<>(hanging.channel, LongboatGrpc.getSweepMethod())
                     .send(all)
                     .half();

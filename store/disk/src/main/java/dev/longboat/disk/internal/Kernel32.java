@@ -64,7 +64,7 @@ final class Kernel32 {
     private static final int FILE_INDEX_HIGH = 44;
     private static final int FILE_INDEX_LOW = 48;
 
-    // The size of SECURITY_ATTRIBUTES, which is also its first field, and the offset of its descriptor.
+    // The size of SECURITY_ATTRIBUTES, which is its first field, and the offset of its descriptor.
     private static final int ATTRIBUTES_BYTES = 24;
     private static final int ATTRIBUTES_DESCRIPTOR = 8;
 
@@ -159,8 +159,8 @@ final class Kernel32 {
         }
     }
 
-    /// Creates a file or directory that only the user of this process may use. Its list of rights is
-    /// protected (`P`), so that it inherits nothing from its parent, neither now nor later.
+    /// Creates a file or directory that only the user of this process may use. Its list of rights
+    /// is protected (`P`), so that it inherits nothing from its parent, neither now nor later.
     ///
     /// The list names the user and not the file's owner, which in an administrator's prompt is the
     /// group of administrators. The same user would otherwise be refused in an ordinary prompt.
