@@ -69,6 +69,7 @@ final class BackupScheduleTest {
     private String name = "n1";
     private boolean isLeading = true;
     private boolean reachesOthers = true;
+    private boolean isLosingMajority;
     private KeepPolicy keep = new KeepPolicy(2, Duration.ZERO);
     private final Random random = new Random(1);
     private final List<String> reads = new ArrayList<>();
@@ -98,6 +99,11 @@ final class BackupScheduleTest {
         @Override
         public boolean isLeading() {
             return isLeading;
+        }
+
+        @Override
+        public boolean isLosingMajority() {
+            return isLosingMajority;
         }
 
         @Override
@@ -283,6 +289,19 @@ final class BackupScheduleTest {
         stepAfter(EVERY);
 
         assertThat(backups()).hasSize(2);
+    }
+
+    @Test
+    void sender_doesNotWaitForItsTurn_whileTheMajorityStops() throws IOException {
+        schedule.step();
+        change();
+        stepAfter(Duration.ofSeconds(5));
+        assertThat(backups()).hasSize(1);
+
+        isLosingMajority = true;
+        stepAfter(Duration.ofSeconds(5));
+
+        assertThat(verifyNewest().revision()).isEqualTo(store.revision());
     }
 
     @Test

@@ -36,9 +36,9 @@ import java.util.stream.Stream;
 /// } // This takes the last backup.
 /// ```
 ///
-/// A new destination needs [#init] once. Each backup sends only what is new. Old ones are pruned, stored ones are read
-/// back, and damaged
-/// files of the open store are repaired from them. A failure is logged, and tried again.
+/// A new destination needs [#init] once. Each backup sends only what is new. Old ones are pruned,
+/// stored ones are read back, and damaged files of the open store are repaired from them. A failure
+/// is logged, and tried again.
 public final class ScheduledBackups implements AutoCloseable {
     private final ScheduleSlot slot;
     private final Run run;

@@ -688,8 +688,8 @@ public final class Store extends AbstractStore {
     /// Before that, its locks and claimed jobs are reported as lost, and then released. A
     /// store with scheduled backups then takes the last one.
     ///
-    /// @throws BackupException when that has failed, so that the directory has the only copy of some
-    ///     changes; the store is closed all the same
+    /// @throws BackupException when that has failed, so that the directory has the only copy of
+    ///     some changes; the store is closed all the same
     @Override
     public void close() {
         parts.writer().checkMayWait();

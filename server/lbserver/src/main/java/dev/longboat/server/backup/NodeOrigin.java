@@ -10,7 +10,6 @@ import dev.longboat.server.config.NodeConfig;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 
 /// A node whose store is backed up. A cluster that is founded from a backup has another id, and so
 /// another line. Immutable.
@@ -32,20 +31,34 @@ record NodeOrigin(Store store, Member member, NodeConfig config, Path data) impl
 
     @Override
     public Others others() {
-        List<NodeState> nodes = member.status()
-                .exceptionally(_ -> ClusterStatus.getDefaultInstance())
-                .join()
-                .getNodesList();
-        List<NodeState> answering = nodes.stream()
-                .filter(node -> !node.getName().equals(name()) && node.getRole() != NodeState.Role.UNKNOWN)
-                .toList();
-        long staying = answering.stream()
-                .filter(node -> node.getVoter() && !node.getTrouble().contains("is stopping"))
-                .count();
-        if (2 * staying > nodes.stream().filter(NodeState::getVoter).count()) {
+        List<NodeState> nodes = nodes();
+        if (doesMajorityStay(nodes)) {
             return Others.MAJORITY;
         }
-        return answering.isEmpty() && !nodes.isEmpty() ? Others.NONE : Others.MINORITY;
+        return nodes.stream().filter(NodeOrigin::answers).count() == 1 ? Others.NONE : Others.MINORITY;
+    }
+
+    @Override
+    public boolean isLosingMajority() {
+        List<NodeState> nodes = nodes();
+        return nodes.stream().anyMatch(NodeOrigin::isStopping) && !doesMajorityStay(nodes);
+    }
+
+    private static boolean doesMajorityStay(List<NodeState> nodes) {
+        List<NodeState> voters = nodes.stream().filter(NodeState::getVoter).toList();
+        return 2
+                        * voters.stream()
+                                .filter(node -> answers(node) && !isStopping(node))
+                                .count()
+                > voters.size();
+    }
+
+    private static boolean answers(NodeState node) {
+        return node.getRole() != NodeState.Role.UNKNOWN;
+    }
+
+    private static boolean isStopping(NodeState node) {
+        return node.getTrouble().contains("is stopping");
     }
 
     @Override
@@ -65,10 +78,14 @@ record NodeOrigin(Store store, Member member, NodeConfig config, Path data) impl
 
     @Override
     public boolean reaches(String node) {
-        return nodes().anyMatch(other -> other.getName().equals(node) && other.getRole() != NodeState.Role.UNKNOWN);
+        return nodes().stream().anyMatch(other -> other.getName().equals(node) && answers(other));
     }
 
-    private Stream<NodeState> nodes() {
-        return member.status().join().getNodesList().stream();
+    /// Returns what all nodes say now, also this one; nothing if its member has ended.
+    private List<NodeState> nodes() {
+        return member.status()
+                .exceptionally(_ -> ClusterStatus.getDefaultInstance())
+                .join()
+                .getNodesList();
     }
 }

@@ -58,6 +58,11 @@ public interface BackupOrigin {
         return Others.NONE;
     }
 
+    /// Whether so many other nodes stop that no majority will be left.
+    default boolean isLosingMajority() {
+        return false;
+    }
+
     default boolean isLeading() {
         return true;
     }

@@ -92,8 +92,8 @@ public final class BackupSchedule {
     private long retryMillis = RETRY_MILLIS_MIN;
     private boolean wasLeading;
 
-    /// Whether this node stops without leaving a majority that could take the missing backup.
-    private boolean isOwing;
+    /// The revision that a backup must have because this node stops and leaves no majority; else 0.
+    private long owedRevision;
 
     /// How many files the store had healed before the last backup of this run; -1 before the first.
     private long healedAtBackup = -1;
@@ -275,12 +275,12 @@ public final class BackupSchedule {
         own.ifPresentOrElse(
                 index -> upkeep.tend(lines.prunable(index.header().series(), beganMillis), index), upkeep::pause);
         long millisLeft = isUrgent || isStopping ? 0 : millisUntilNext(last.orElseThrow());
-        if (millisLeft > 0) {
+        // A node that stops now would have to send all its files, and this one only what is new.
+        if (millisLeft > 0 && !(isOwn && hasChanged && origin.isLosingMajority())) {
             return millisLeft;
         }
         boolean isWanted = hasChanged || own.filter(this::hasOtherFiles).isPresent();
-        boolean isOwed = isOwing
-                && last.stream().allMatch(it -> it.revision() < origin.store().revision());
+        boolean isOwed = last.map(IndexHeader::revision).orElse(0L) < owedRevision;
         return isOwed || (isWanted && choice.sends(last, listing.nextNumber()))
                 ? millisUntilNext(take(lines, last))
                 : everyMillis;
@@ -385,7 +385,7 @@ public final class BackupSchedule {
 
     /// Ends a long backup early if it can no longer be published.
     private void checkNotOvertaken() throws IOException {
-        if (nowMillis() - listedMillis >= LOOK_MILLIS) {
+        if (nowMillis() - listedMillis >= (isStopping ? RETRY_MILLIS_MIN : LOOK_MILLIS)) {
             if (listing.advance(place)) {
                 throw new OvertakenException();
             }
@@ -461,7 +461,6 @@ public final class BackupSchedule {
     /// @param isStoreClosing false if the store goes on, and so must keep its housekeeping
     /// @param owes whether it sends what is missing even if that is the job of another node
     Optional<String> finish(boolean isStoreClosing, boolean owes) {
-        isOwing = owes;
         images.noteStop();
         Optional<String> failure = Optional.empty();
         for (int attempt = 0; attempt < LAST_ATTEMPTS_MAX; attempt++) {
@@ -470,6 +469,7 @@ public final class BackupSchedule {
                 listing.refresh(place);
                 failure = lastObjection();
                 if (failure.isEmpty()) {
+                    owedRevision = owes && owedRevision == 0 ? origin.store().revision() : owedRevision;
                     checkNewest();
                     var _ = look(clock.wallMillis());
                     if (isStoreClosing && !origin.store().core().isReplica()) {

@@ -38,7 +38,7 @@ final class Lineage {
         return chosen.isPresent() ? chosen.get() : origin.series();
     }
 
-    /// Returns the newest backups of the lines that this store, or a clone of its disk, has written.
+    /// Returns the newest backups of the lines that this store or a clone of it has written.
     List<IndexHeader> ownEnds(Lines lines) throws IOException {
         String trunk = origin.series();
         return lines.ends().stream()

@@ -62,7 +62,7 @@ final class OwnerLease {
     /// Who wants the destination. Immutable.
     ///
     /// @param owner the same for all nodes of a cluster
-    /// @param founder the name under which it has held the lease before it had a store; may be empty
+    /// @param founder its name in the lease before it had a store; may be empty
     /// @param address tells people where it runs
     /// @param hasStore false for a successor that has yet to restore
     record Claimant(String owner, String founder, String address, boolean hasStore) {}

@@ -22,5 +22,8 @@ record Restore() implements Event {
         store.attempt("restore --from " + place + " --data " + store.first().data() + store.drawJump())
                 .exitedWith(isDamaged ? 11 : 0);
         store.start();
+        if (backups.areScheduled()) {
+            backups.take(); // The lease of the killed owner must expire first.
+        }
     }
 }
