@@ -65,9 +65,11 @@ abstract class HistoryContract extends LeaseContract {
     }
 
     @Test
-    void revisionAt_isTheNewestAtTheBeginningOfASecond() {
+    void revisionAt_hasEveryCommitUpToItsMillisecond() {
         KeyVersion put = store().put(prefix() + "a", "");
 
+        assertThat(store().revisionAt(Instant.now())).isEqualTo(put.revision());
+        assertThat(store().revisionAt(Instant.ofEpochMilli(put.stampMs()))).isEqualTo(put.revision());
         assertThat(store().revisionAt(Instant.now().plus(HOUR))).isEqualTo(put.revision());
         assertThat(store().revisionAt(Instant.MAX)).isEqualTo(put.revision());
     }

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
@@ -42,6 +43,26 @@ abstract class WatchContract extends HistoryContract {
             }
         }
         return events;
+    }
+
+    @Test
+    void watch_goesOnAfterItsPosition_butNotAfterThatOfAnotherStore() {
+        String prefix = prefix();
+        WatchQuery query = WatchQuery.prefix(prefix);
+        String position;
+        try (Watch watch = store().watch(query)) {
+            assertThat(eventsUpTo(store().put(prefix + "a", "1").revision(), watch))
+                    .containsExactly("a=1");
+            position = watch.position();
+        }
+        long second = store().put(prefix + "a", "2").revision();
+        String foreign = position.replaceFirst("@.{36}", "@" + new UUID(1, 2));
+
+        try (Watch watch = store().watch(query.after(position))) {
+            assertThat(eventsUpTo(second, watch)).containsExactly("a=2");
+        }
+        assertFails(Kind.FORGOTTEN, () -> store().watch(query.after(foreign)).close());
+        assertFails(Kind.INVALID, () -> store().watch(query.after("7")).close());
     }
 
     @Test

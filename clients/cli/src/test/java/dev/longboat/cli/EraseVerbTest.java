@@ -46,14 +46,24 @@ final class EraseVerbTest {
     }
 
     @Test
-    void eraseAndTrim_sayThatThePastChanges() {
+    void erase_saysThatThePastChanges_andTrimHasItRefused() {
         assertThat(served.lbclient("erase", "config", "--rev", "2", "--dry-run"))
                 .isZero();
         assertThat(served.err()).contains("had never been written");
 
         assertThat(served.lbclient("trim", "config")).isZero();
-        assertThat(served.err()).contains("had never been written");
-        assertThat(served.lbclient("get", "config", "--rev", "2")).isEqualTo(3);
+        assertThat(served.err()).isEmpty();
+        assertThat(served.lbclient("get", "config", "--rev", "2")).isEqualTo(4);
+        assertThat(served.err()).contains("VERSION_FORGOTTEN");
+        assertThat(served.lbclient("export", "", "--rev", "2")).isEqualTo(4);
+        assertThat(served.lbclient("revert", "config", "--rev", "2")).isEqualTo(4);
+        assertThat(served.lbclient("watch", "config", "--from-rev", "2", "--count", "1"))
+                .isEqualTo(4);
+        assertThat(served.out()).isEmpty();
+        assertThat(served.lbclient("watch", "config", "--from-rev", "2", "--count", "1", "--skip-forgotten"))
+                .isZero();
+        assertThat(served.lbclient("getprefix", "", "--rev", "2", "--skip-forgotten"))
+                .isZero();
     }
 
     @Test

@@ -6,6 +6,7 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyVersion;
+import dev.longboat.api.PointInTime;
 import dev.longboat.api.Sweep;
 import dev.longboat.client.internal.SweepQuery;
 import dev.longboat.proto.v1.AdminGrpc;
@@ -15,7 +16,6 @@ import dev.longboat.proto.v1.CompactRequest;
 import dev.longboat.proto.v1.EraseRequest;
 import dev.longboat.proto.v1.EraseResponse;
 import dev.longboat.proto.v1.FindRevisionRequest;
-import dev.longboat.proto.v1.FindRevisionResponse;
 import dev.longboat.proto.v1.HistoryEvent;
 import dev.longboat.proto.v1.HistoryRequest;
 import dev.longboat.proto.v1.LongboatGrpc;
@@ -24,6 +24,7 @@ import dev.longboat.proto.v1.TrimToRequest;
 import dev.longboat.proto.v1.TrimToResponse;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -59,13 +60,18 @@ final class HistoryCalls {
                 : new KeyEvent.Put(WireDecoder.pair(calls, version, wire.getValue(), wire.getValueOmitted()));
     }
 
-    static UnaryCall<?, ?, Long> revisionAt(Instant time) {
+    static UnaryCall<?, ?, PointInTime> findRevision(Instant time) {
         long millis = Math.max(0, TimeUnit.MILLISECONDS.convert(Duration.between(Instant.EPOCH, time)));
         return new UnaryCall<>(
                 LongboatGrpc.getFindRevisionMethod(),
                 Effect.READ,
                 FindRevisionRequest.newBuilder().setTimeMs(millis).build(),
-                FindRevisionResponse::getRevision);
+                found -> found.getRevisionMax() > 0
+                        ? new PointInTime(
+                                found.getRevision(), found.getRevisionMax(), Instant.ofEpochMilli(found.getTimeMs()))
+                        // A server before 2.0 rounds down to the second.
+                        : new PointInTime(
+                                found.getRevision(), found.getRevision(), time.truncatedTo(ChronoUnit.SECONDS)));
     }
 
     static UnaryCall<?, ?, Boolean> erase(Key key, long revision) {

@@ -14,6 +14,7 @@ import dev.longboat.api.LeaseStatus;
 import dev.longboat.api.Lifetime;
 import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
+import dev.longboat.api.PointInTime;
 import dev.longboat.api.RangeCursor;
 import dev.longboat.api.RangeQuery;
 import dev.longboat.api.Revert;
@@ -358,8 +359,8 @@ public final class LongboatClient extends AbstractStore {
     }
 
     @Override
-    public long revisionAt(Instant time) {
-        return calls.run(HistoryCalls.revisionAt(time));
+    public PointInTime findRevision(Instant time) {
+        return calls.run(HistoryCalls.findRevision(time));
     }
 
     /// Removes one version of a key for good. No read that begins afterwards sees it.

@@ -4,7 +4,6 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.RangeCursor;
 import dev.longboat.api.RangeQuery;
-import dev.longboat.api.View;
 import dev.longboat.proto.v1.LongboatGrpc;
 import dev.longboat.proto.v1.RangeChunk;
 import dev.longboat.proto.v1.RangeEnd;
@@ -169,9 +168,7 @@ final class ServerCursor implements RangeCursor, ForgottenCursors.Cursor {
         attempt++;
         KeyValue behind = last;
         if (behind == null) {
-            RangeQuery whole = revision == 0
-                    ? query
-                    : query.in(new View(revision, query.view().bound()));
+            RangeQuery whole = revision == 0 ? query : query.in(query.view().withRevision(revision));
             answers = open(whole);
         } else if (query.limit() > 0 && delivered == query.limit()) {
             // Only the end is missing. Asking for one more key shows whether there are more pairs.
@@ -189,7 +186,7 @@ final class ServerCursor implements RangeCursor, ForgottenCursors.Cursor {
         KeyRange keys = query.selector();
         return new RangeQuery(
                 query.reverse() ? keys.before(behind.key()) : keys.after(behind.key()),
-                new View(revision, query.view().bound()),
+                query.view().withRevision(revision),
                 query.limit() == 0 ? 0 : query.limit() - given,
                 query.reverse(),
                 query.keysOnly(),

@@ -51,6 +51,10 @@ final class ServerWatch implements Watch {
     /// The highest revision that a server has reported.
     private long heard;
 
+    /// The position of `heard`, and that of `returned`; empty if no server has given one.
+    private String position;
+
+    private String returnedPosition = "";
     private boolean begun;
     private int attempt = 1;
     private Deadline patience;
@@ -73,6 +77,7 @@ final class ServerWatch implements Watch {
         this.query = query;
         this.progressMs = Math.clamp(calls.idleMs() / 3, PROGRESS_MS_MIN, PROGRESS_MS_MAX);
         this.revision = query.fromRevision() - 1;
+        this.position = query.position();
         this.answers = open();
         this.patience = calls.deadline();
     }
@@ -97,8 +102,10 @@ final class ServerWatch implements Watch {
     }
 
     private StreamDriver<WatchResponse> open() {
+        WatchQuery rest = query.from(Math.max(0, revision + 1));
         return calls.stream(
-                LongboatGrpc.getWatchMethod(), WireEncoder.watch(query.from(Math.max(0, revision + 1)), progressMs));
+                LongboatGrpc.getWatchMethod(),
+                WireEncoder.watch(position.isEmpty() ? rest : rest.after(position), progressMs));
     }
 
     /// Waits for the next batch. A batch without events comes whenever nothing has happened for a
@@ -109,10 +116,9 @@ final class ServerWatch implements Watch {
     /// keys again, and start a new watch from the revision of that read.
     ///
     /// - `REVISION_TRIMMED`: the next changes are older than the oldest readable revision.
-    /// - `REVISION_LOST`: the store was restored from a backup, and changes that were already
-    ///   reported may be undone.
-    /// - `REVISION_FUTURE`: the store is behind what it had reported, so it has been replaced.
-    ///   Only a watch that resumes notices this. A new one may begin in the future, and just waits.
+    /// - `VERSION_FORGOTTEN`: a trim of a key or the retention has removed one of them.
+    /// - `REVISION_LOST`: the store lacks changes that were already reported, because it was
+    ///   restored from a backup or is another one. A server before 2.0 may say `REVISION_FUTURE`.
     ///
     /// @return false if the watch is closed
     /// @throws LongboatException if the watch failed and could not be resumed; so does every later
@@ -174,6 +180,11 @@ final class ServerWatch implements Watch {
         return Math.max(0, Math.min(hasEvents() ? returned : revision, begun ? heard : revision));
     }
 
+    @Override
+    public String position() {
+        return hasEvents() ? returnedPosition : position;
+    }
+
     /// Waits for an answer, or for the time to connect again, but no longer than `waitMs`.
     ///
     /// @return whether an answer has come
@@ -216,9 +227,11 @@ final class ServerWatch implements Watch {
         long told = Math.max(revision, response.getRevision());
         if (!whole.isEmpty() || told > revision || response.getEventsCount() == 0) {
             returned = revision;
+            returnedPosition = position;
             next = new WatchBatch(whole, heard);
         }
         revision = told;
+        position = response.getPosition();
     }
 
     private WatchEvent event(dev.longboat.proto.v1.WatchEvent wire) {

@@ -154,7 +154,7 @@ final class ValueDownload extends InputStream implements ForgottenCursors.Cursor
                 && oldest.matches("\\d{1,18}")
                 && Long.parseLong(oldest) > view.revision();
         if (moves) {
-            view = new View(Long.parseLong(oldest), view.bound());
+            view = view.withRevision(Long.parseLong(oldest));
         }
         return moves;
     }
@@ -204,7 +204,7 @@ final class ValueDownload extends InputStream implements ForgottenCursors.Cursor
         }
         if (version == null) {
             version = found;
-            view = new View(first.getHead().getRevision(), view.bound());
+            view = view.withRevision(first.getHead().getRevision());
         }
         if (found == null) {
             hasEnded = true;

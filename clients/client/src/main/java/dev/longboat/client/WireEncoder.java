@@ -103,13 +103,16 @@ final class WireEncoder {
                 .setNoPuts(!query.puts())
                 .setNoDeletes(!query.deletes())
                 .setKeysOnly(query.keysOnly())
+                .setSkipForgotten(query.skipsForgotten())
+                .setPosition(query.position())
                 .setProgressMs(progressMs);
         select(query.keys(), wire::setPrefix, wire::setRange);
         return wire.build();
     }
 
     static ReadView view(View view) {
-        ReadView.Builder wire = ReadView.newBuilder().setRevision(view.revision());
+        ReadView.Builder wire =
+                ReadView.newBuilder().setRevision(view.revision()).setSkipForgotten(view.skipsForgotten());
         return switch (view.bound()) {
             case View.Unbounded unused -> wire.build();
             case View.OrdinalMax(long ordinal) -> wire.setOrdinalMax(ordinal).build();

@@ -43,7 +43,7 @@ final class MemberCursor implements RangeCursor {
     private RangeCursor in(Store store) {
         if (!store.equals(source.store())) {
             long limit = query.limit() == 0 ? 0 : query.limit() - pairsGiven;
-            View view = new View(revision, query.view().bound());
+            View view = query.view().withRevision(revision);
             RangeCursor next = store.range(
                     new RangeQuery(rest, view, limit, query.reverse(), query.keysOnly(), query.valueBytesMax()));
             source.cursor().close();
@@ -85,7 +85,7 @@ final class MemberCursor implements RangeCursor {
         if (hasNext()) {
             throw new IllegalStateException("the range has not ended yet");
         }
-        View view = new View(revision, query.view().bound());
+        View view = query.view().withRevision(revision);
         return isAtLimit()
                 && stores.call(store -> {
                     try (RangeCursor beyond = store.range(new RangeQuery(rest, view, 1, query.reverse(), true, 0))) {

@@ -93,6 +93,11 @@ final class MemberWatch extends AbstractWatch {
     }
 
     @Override
+    public String positionOf(long revision) {
+        return source.watch().positionOf(revision);
+    }
+
+    @Override
     protected boolean isClosed() {
         return closed.getCount() == 0;
     }

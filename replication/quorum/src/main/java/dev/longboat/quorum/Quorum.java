@@ -12,6 +12,7 @@ import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Lease;
 import dev.longboat.api.LeaseStatus;
 import dev.longboat.api.NotLeadingException;
+import dev.longboat.api.PointInTime;
 import dev.longboat.api.RangeCursor;
 import dev.longboat.api.RangeQuery;
 import dev.longboat.api.Revert;
@@ -271,8 +272,8 @@ public final class Quorum extends AbstractStore {
     }
 
     @Override
-    public long revisionAt(Instant time) {
-        return stores.call(store -> store.revisionAt(time));
+    public PointInTime findRevision(Instant time) {
+        return stores.call(store -> store.findRevision(time));
     }
 
     @Override

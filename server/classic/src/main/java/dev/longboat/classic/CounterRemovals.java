@@ -122,7 +122,7 @@ record CounterRemovals(Supplier<GuardedStore> store, Executor steps) {
         private Chunk nextChunk() {
             Chunk chunk = new Chunk(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
             Set<Key> keys = new HashSet<>();
-            try (GuardedSnapshot now = store.get().snapshot()) {
+            try (GuardedSnapshot now = store.get().snapshot(View.NEWEST.skippingForgotten())) {
                 for (ChaveVersao item : items.subList(answered, items.size())) {
                     Optional<Key> key = CounterService.key(item.getChaveBytes());
                     if (key.isEmpty()) {

@@ -223,6 +223,6 @@ public final class CounterService implements BindableService {
     /// Returns the view that sees versions up to this one, or the newest if the version is not
     /// positive.
     private static View view(int version) {
-        return version <= 0 ? View.NEWEST : View.NEWEST.ordinalMax(version);
+        return version <= 0 ? View.NEWEST : View.NEWEST.ordinalMax(version).skippingForgotten();
     }
 }

@@ -68,7 +68,7 @@ final class TimestampRange implements ReplySource {
     }
 
     private void open() {
-        GuardedSnapshot now = pinned(store.snapshot());
+        GuardedSnapshot now = pinned(store.snapshot(View.NEWEST.skippingForgotten()));
         moment = now;
         GuardedSnapshot within = pinned(now.within(bound));
         withinBound = new Walk(pinned(within.range(range, Order.ASCENDING)));

@@ -114,7 +114,7 @@ public final class TimestampService {
             responder.answer(TimestampReplies.blank(request.getKey()));
             return;
         }
-        View view = View.NEWEST.within(bound(request.getVer()));
+        View view = View.NEWEST.within(bound(request.getVer())).skippingForgotten();
         answer(responder.store().tryGet(key.get(), view), key.get(), view, responder);
     }
 
@@ -146,7 +146,10 @@ public final class TimestampService {
         View.Bound bound =
                 bound(requests.stream().mapToLong(KeyRequest::getVer).max().orElse(0));
         return store.barrier()
-                .thenApply(_ -> answers(requests, store.locally(() -> store.snapshot(View.NEWEST.within(bound)))));
+                .thenApply(_ -> answers(
+                        requests,
+                        store.locally(
+                                () -> store.snapshot(View.NEWEST.within(bound).skippingForgotten()))));
     }
 
     /// @param moment is closed with the source

@@ -47,7 +47,9 @@ record CommitTimes(CallStatistics statistics) {
 
     private static boolean existed(GuardedStore store, long revision, long second) {
         try {
-            return store.revisionAt(Instant.ofEpochSecond(second)) >= revision;
+            return store.findRevision(Instant.ofEpochSecond(second).minusMillis(1))
+                            .revision()
+                    >= revision;
         } catch (RevisionException e) { // The revision of that time has been trimmed, or lost by a restore.
             return revision < e.limit();
         }

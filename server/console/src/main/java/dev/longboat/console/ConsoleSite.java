@@ -200,7 +200,9 @@ final class ConsoleSite implements Site {
 
     private Answer read(Call call, Question question) {
         Answer answer = answer(call, question);
-        return GapHeader.of(question, whole).map(gap -> gap.addTo(answer)).orElse(answer);
+        Answer timed =
+                GapHeader.ofCoarseTime(question).map(it -> it.addTo(answer)).orElse(answer);
+        return GapHeader.of(question, whole).map(gap -> gap.addTo(timed)).orElse(timed);
     }
 
     private static Answer answer(Call call, Question question) {

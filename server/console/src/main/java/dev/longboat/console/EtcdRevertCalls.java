@@ -159,7 +159,7 @@ record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
                                 new Outages(new KubeStorage(question, "")),
                                 history.keys().prefix(),
                                 question.time(),
-                                question.at())
+                                question.exactAt())
                         .flatMap(doubt -> judge(doubt, ranges));
             }
             revert.plan(candidates, moment);

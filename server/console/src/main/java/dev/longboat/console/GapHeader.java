@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /// Tells a program that the moment which it reads lies in a gap or an outage of a live copy, so
-/// that etcd may have had other values then. Immutable.
+/// that etcd may have had other values then, or that an earlier time is read. Immutable.
 ///
-/// @param interval the times of the gap or the outage, as `FROM/TO`
+/// @param interval the times of the gap or the outage, as `FROM/TO`, or the time that is read
 record GapHeader(String name, String interval) {
     private GapHeader(String name, long fromMs, long toMs) {
         this(name, Instant.ofEpochMilli(fromMs) + "/" + Instant.ofEpochMilli(toMs));
@@ -25,6 +25,13 @@ record GapHeader(String name, String interval) {
         return ofGap(question, whole)
                 .or(() -> ShownOutage.of(question, whole)
                         .map(it -> new GapHeader("Longboat-Outage", it.fromMs(), it.toMs())));
+    }
+
+    /// Returns the header that names the time that is read, if that is not the one of `at`.
+    static Optional<GapHeader> ofCoarseTime(Question question) {
+        return question.point()
+                .filter(it -> !it.isExact())
+                .map(it -> new GapHeader("Longboat-As-Of", it.time().toString()));
     }
 
     private static Optional<GapHeader> ofGap(Question question, GuardedStore whole) {

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /// Follows several ranges of keys as if they were one: whoever may read only some folders sees what
 /// happens in all of them, in the order of revisions and each revision whole. Confined to one
@@ -94,18 +95,23 @@ final class JoinedWatch implements AutoCloseable {
 
     /// Begins to follow ranges that the caller may read.
     ///
-    /// @param from the first revision to tell
+    /// @param asked makes the query of a range, which names the first revision to tell
     /// @param horizons a prefix among them that has forgotten that revision begins later
     /// @param budget counts the events that wait to be told
     /// @throws dev.longboat.api.RevisionException when the revision is too old to begin with
     static JoinedWatch open(
-            GuardedStore store, List<KeyRange> ranges, long from, PrefixHorizons horizons, ConnectionBudget budget) {
+            GuardedStore store,
+            List<KeyRange> ranges,
+            Function<KeyRange, WatchQuery> asked,
+            PrefixHorizons horizons,
+            ConnectionBudget budget) {
         JoinedWatch joined = new JoinedWatch();
         try {
             for (KeyRange range : ranges) {
+                long from = asked.apply(range).fromRevision();
                 for (KeyRange part : cut(range, horizons.forgottenAt(range, from))) {
                     long horizon = horizons.oldestRevision(part);
-                    WatchQuery query = WatchQuery.of(part)
+                    WatchQuery query = asked.apply(part)
                             .from(from < horizon ? horizon + 1 : from)
                             .withPrevious();
                     joined.parts.add(new Part(store.watch(query, joined.signals::release), budget));
@@ -152,6 +158,11 @@ final class JoinedWatch implements AutoCloseable {
                 .min(Comparator.comparingLong(Part::next))
                 .filter(first -> parts.stream().noneMatch(part -> part.isTold() && part.next() == first.next()))
                 .map(Part::take);
+    }
+
+    /// See [StoreWatch#positionOf].
+    String positionOf(long revision) {
+        return parts.getFirst().watch.positionOf(revision);
     }
 
     /// Whether there are more events of the revision of the last one.

@@ -159,8 +159,9 @@ record KubeCalls(CommitTimes times, Optional<FollowedEtcd> etcd) {
         return translating(named.storage(), () -> {
             Restore restore = restoreIn(named.storage());
             return question.isAtTime()
-                    ? new Outages(named.storage()).plan(restore, named.key(), question.time(), question.at(), now())
-                    : restore.plan(named.key(), question.at(), now());
+                    ? new Outages(named.storage())
+                            .plan(restore, named.key(), question.time(), question.exactAt(), now())
+                    : restore.plan(named.key(), question.exactAt(), now());
         });
     }
 

@@ -75,7 +75,7 @@ record KubeStorage(Question question, String prefix) implements Storage, Target 
     @Override
     public OptionalLong revisionAt(Instant time) {
         try {
-            return OptionalLong.of(question.store().revisionAt(time));
+            return OptionalLong.of(question.store().findRevision(time).revision());
         } catch (RevisionException e) {
             if (e.reason() == RevisionException.Reason.TRIMMED) {
                 return OptionalLong.empty();

@@ -23,6 +23,7 @@ record MomentCalls(CommitTimes times, GuardedStore whole, LiveCopies copies) {
     private record Moment(
             long revision,
             Optional<Long> stampMs,
+            Optional<Long> asOfMs,
             long newest,
             long oldest,
             Optional<List<ShownGap>> gaps,
@@ -61,6 +62,7 @@ record MomentCalls(CommitTimes times, GuardedStore whole, LiveCopies copies) {
         return new Moment(
                 revision,
                 times.of(store, revision),
+                question.point().map(it -> it.time().toEpochMilli()),
                 newest,
                 store.oldestRevision(),
                 ShownGap.all(whole),

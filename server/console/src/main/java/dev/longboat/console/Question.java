@@ -7,6 +7,7 @@ import dev.longboat.access.UnauthenticatedException;
 import dev.longboat.api.Commit;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.PointInTime;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.internal.Utf8;
 import dev.longboat.calls.Failure;
@@ -405,6 +406,16 @@ record Question(Request request, Map<String, String> parameters) {
         return text("at").map(this::revision).orElse(0L);
     }
 
+    /// Like [#at], for a change of keys, which a time that may mean several revisions must not make.
+    long exactAt() {
+        return point().map(PointInTime::exactRevision).orElseGet(this::at);
+    }
+
+    /// Returns what the store knows of the time in `at`; empty if that names none.
+    Optional<PointInTime> point() {
+        return isAtTime() ? Optional.of(store().findRevision(time())) : Optional.empty();
+    }
+
     /// Whether `at` names a time, and no revision.
     boolean isAtTime() {
         return text("at").filter(at -> !at.startsWith("r")).isPresent();
@@ -437,10 +448,6 @@ record Question(Request request, Map<String, String> parameters) {
             }
             return revision;
         }
-        try {
-            return store().revisionAt(Instant.parse(at));
-        } catch (DateTimeException _) {
-            throw malformedMoment();
-        }
+        return store().findRevision(time()).revision();
     }
 }

@@ -74,7 +74,7 @@ record RevertCalls(CommitTimes times) {
     }
 
     static Revert wish(Question question) {
-        long revision = question.at();
+        long revision = question.exactAt();
         if (revision == 0) {
             throw Json.malformed("at is missing: say to which moment the keys are to go back");
         }

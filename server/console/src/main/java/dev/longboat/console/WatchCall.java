@@ -9,6 +9,7 @@ import dev.longboat.api.PrefixHorizons;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.View;
 import dev.longboat.api.WatchEvent;
+import dev.longboat.api.WatchQuery;
 import dev.longboat.calls.CallResources;
 import dev.longboat.web.Answer;
 import dev.longboat.web.Turns;
@@ -17,6 +18,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
@@ -36,8 +38,8 @@ record WatchCall(CallResources resources) {
     /// @param previous what it was before; empty if it did not exist
     private record Change(@JsonUnwrapped ShownEvent event, Optional<ShownEvent> previous) {}
 
-    /// A place in the stream. Its text is the id of an event: `48210` behind all events of a
-    /// revision, and `48210.3.9f0c41d2` behind the third of more.
+    /// A place in the stream. The id of an event is the position of the watch behind the last whole
+    /// revision. Behind the third of more events of the next one, `.3.9f0c41d2` follows.
     ///
     /// @param revision the first revision that was not told whole
     /// @param told how many of its events were told
@@ -45,27 +47,35 @@ record WatchCall(CallResources resources) {
     ///     forgotten, and the same number then leads to another place
     private record Place(long revision, int told, long checksum) {
         private static final int HEX = 16;
-        private static final Pattern ID =
-                Pattern.compile("(?<revision>[0-9]{1,18})(\\.(?<told>[1-9][0-9]{0,8})\\.(?<checksum>[0-9a-f]{1,8}))?");
+        private static final Pattern ID = Pattern.compile(
+                "(?<position>(?<revision>[0-9]{1,18})(?<store>@[^.]+)?)(\\.(?<told>[1-9][0-9]{0,8})\\.(?<checksum>[0-9a-f]{1,8}))?");
 
         static Place before(long revision) {
             return new Place(revision, 0, 0);
         }
 
-        static Place of(String id) {
+        static Matcher parts(String id) {
             Matcher parts = ID.matcher(id);
             if (!parts.matches()) {
                 throw Json.malformed("Last-Event-ID is not the id of an event of this stream");
             }
-            long revision = Long.parseLong(parts.group("revision"));
-            String told = parts.group("told");
-            return told == null
-                    ? before(revision + 1)
-                    : new Place(revision, Integer.parseInt(told), Long.parseLong(parts.group("checksum"), HEX));
+            return parts;
         }
 
-        String id() {
-            return told == 0 ? String.valueOf(revision - 1) : revision + "." + told + "." + Long.toHexString(checksum);
+        /// An id without a store, as a person types it, names the revision of its last event.
+        static Place of(Matcher id) {
+            long revision = Long.parseLong(id.group("revision"));
+            String told = id.group("told");
+            return told == null
+                    ? before(revision + 1)
+                    : new Place(
+                            id.group("store") == null ? revision : revision + 1,
+                            Integer.parseInt(told),
+                            Long.parseLong(id.group("checksum"), HEX));
+        }
+
+        String id(JoinedWatch watch) {
+            return watch.positionOf(revision - 1) + (told == 0 ? "" : "." + told + "." + Long.toHexString(checksum));
         }
     }
 
@@ -74,25 +84,28 @@ record WatchCall(CallResources resources) {
         List<KeyRange> ranges = readable(store, question.keys());
         long from = question.number("from_revision", 0, 0, Long.MAX_VALUE);
         long recent = question.number("recent", 0, 0, RECENT_MAX);
-        Place begin = question.request()
+        Optional<Matcher> id = question.request()
                 .header("last-event-id")
-                .filter(id -> !id.isEmpty())
-                .map(Place::of)
-                .orElseGet(() -> Place.before(from == 0 ? newest(store, recent) : from));
+                .filter(it -> !it.isEmpty())
+                .map(Place::parts);
+        Optional<String> position = id.filter(it -> it.group("store") != null).map(it -> it.group("position"));
+        Place begin = id.map(Place::of).orElseGet(() -> Place.before(from == 0 ? newest(store, recent) : from));
         if (begin.told() > 0) {
             // A restore may have lost this revision, and the watch checks only earlier ones.
             store.snapshot(View.at(begin.revision())).close();
-        } else if (begin.revision() > Math.max(from, store.revision() + 1)) {
+        } else if (position.isEmpty() && begin.revision() > Math.max(from, store.revision() + 1)) {
             // This stream has never given such an id. It may be of a store that was wiped since.
             throw RevisionException.future(begin.revision() - 1, store.revision());
         }
-        boolean isFirstOfRecent = from == 0
-                && recent > 0
-                && question.request().header("last-event-id").orElse("").isEmpty();
-        boolean skips = isFirstOfRecent || question.flag("skip_forgotten");
+        boolean skips = (from == 0 && recent > 0 && id.isEmpty()) || question.flag("skip_forgotten");
+        Function<KeyRange, WatchQuery> asked = keys -> {
+            WatchQuery fresh = WatchQuery.of(keys).from(begin.revision());
+            WatchQuery query = position.map(fresh::after).orElse(fresh);
+            return skips ? query.skippingForgotten() : query;
+        };
         return new Answer.Events(sink -> {
-            if (!tell(question, ranges, begin, skips, sink)) {
-                var _ = tell(question, ranges, Place.before(begin.revision()), skips, sink);
+            if (!tell(question, ranges, begin, asked, sink)) {
+                var _ = tell(question, ranges, Place.before(begin.revision()), asked, sink);
             }
         });
     }
@@ -123,18 +136,26 @@ record WatchCall(CallResources resources) {
     /// Tells events until the client leaves or may not read these keys any more, or until the store
     /// needs the room of the files that keep them.
     ///
-    /// @param skips whether a prefix that has forgotten the place begins at its horizon
+    /// @param asked makes the query of a range. If that skips what is forgotten, a prefix that has
+    ///     forgotten the place begins at its horizon
     /// @return false if the place is not in its revision any more; no event has been told then
-    private boolean tell(Question question, List<KeyRange> ranges, Place begin, boolean skips, Answer.Sink sink)
+    private boolean tell(
+            Question question,
+            List<KeyRange> ranges,
+            Place begin,
+            Function<KeyRange, WatchQuery> asked,
+            Answer.Sink sink)
             throws InterruptedException {
         Visitor visitor = question.request().visitor();
-        PrefixHorizons horizons = skips ? question.store().prefixHorizons() : PrefixHorizons.NONE;
+        PrefixHorizons horizons = asked.apply(ranges.getFirst()).skipsForgotten()
+                ? question.store().prefixHorizons()
+                : PrefixHorizons.NONE;
         resources.statistics().watches().increment();
         try (JoinedWatch watch =
-                JoinedWatch.open(question.store(), ranges, begin.revision(), horizons, visitor.connectionBudget())) {
+                JoinedWatch.open(question.store(), ranges, asked, horizons, visitor.connectionBudget())) {
             Lines lines = new Lines(watch, begin);
             sink.endWhen(watch::isInTheWay);
-            if (!sink.beginAt(begin.id())) {
+            if (!sink.beginAt(begin.id(watch))) {
                 return true;
             }
             while (sink.pause(0)) {
@@ -157,7 +178,7 @@ record WatchCall(CallResources resources) {
                     resources.statistics().watchEvents().increment();
                 }
                 if (next.isEmpty()) {
-                    lines.passed().ifPresent(place -> sink.passTo(place.id()));
+                    lines.passed().ifPresent(place -> sink.passTo(place.id(watch)));
                     watch.await(PATIENCE_MILLIS);
                 }
             }
@@ -199,7 +220,7 @@ record WatchCall(CallResources resources) {
                 boolean isLast = !watch.hasMoreOf(revision);
                 Place behind = count(event.get());
                 if (revision > begin.revision() || told > begin.told()) {
-                    Line line = new Line((isLast ? Place.before(revision + 1) : behind).id(), text(event.get()));
+                    Line line = new Line((isLast ? Place.before(revision + 1) : behind).id(watch), text(event.get()));
                     lines.add(line);
                     letters += line.text().length();
                 } else if ((isLast || told == begin.told()) && !behind.equals(begin)) {

@@ -895,7 +895,8 @@ paths:
         event in `Last-Event-ID`, as browsers do. The stream begins with an id without data, for a client that is cut off
         before the first event. While nothing happens to the keys, such an id comes every 15 seconds. If the client was cut off
         within a revision, and a version that it was told of has been removed or forgotten since, what is left of that
-        revision comes again. After `REVISION_TRIMMED`, `REVISION_LOST` or `REVISION_FUTURE`, read the keys anew.
+        revision comes again. An id names its store, and any other store refuses it.
+        After `REVISION_TRIMMED`, `VERSION_FORGOTTEN`, `REVISION_LOST` or `REVISION_FUTURE`, read the keys anew.
       parameters:
         - $ref: '#/components/parameters/key'
         - $ref: '#/components/parameters/key_base64'
@@ -911,7 +912,7 @@ paths:
           schema: {type: integer, minimum: 0, maximum: 1000, default: 0}
         - name: skip_forgotten
           in: query
-          description: A prefix whose history begins later is told from its horizon on, as it is with `recent`.
+          description: A prefix whose history begins later is told from its horizon on, and forgotten versions are passed over, as with `recent`.
           schema: {type: boolean}
       responses:
         '200':
@@ -942,7 +943,7 @@ components:
     at:
       name: at
       in: query
-      description: The moment to look at. If it lies in a gap of a live copy, the header Longboat-Gap has that gap's times as FROM/TO. If a time lies in an outage of the copy, the header Longboat-Outage has those of the outage.
+      description: The moment to look at. If the store knows a time only coarsely, the header Longboat-As-Of has the earlier one that is read, and a revert fails with TIME_AMBIGUOUS. If it lies in a gap of a live copy, the header Longboat-Gap has that gap's times as FROM/TO. If a time lies in an outage of the copy, the header Longboat-Outage has those of the outage.
       schema: {type: string}
     key: {name: key, in: query, schema: {type: string}}
     key_base64: {name: key_base64, in: query, schema: {type: string}}
@@ -1114,6 +1115,7 @@ components:
       properties:
         revision: {type: integer}
         stamp_ms: {type: integer, description: 'The second in which it was committed, as far as that is known.'}
+        as_of_ms: {type: integer, description: 'The time that is read, if at names one. It is earlier if the store knows that only coarsely.'}
         newest: {type: integer}
         oldest: {type: integer, description: The oldest revision that can be read.}
         copies:

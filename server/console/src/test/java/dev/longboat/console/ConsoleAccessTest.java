@@ -14,6 +14,7 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.Operation;
 import dev.longboat.api.PrefixHorizons;
 import dev.longboat.api.Transaction;
+import dev.longboat.api.WatchQuery;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.web.Site;
@@ -244,7 +245,8 @@ final class ConsoleAccessTest {
 
         GuardedStore store = new GuardedStore(console.store, eva.principal());
         List<KeyRange> ranges = new ArrayList<>(List.of(KeyRange.prefix("dev/"), KeyRange.prefix("prod/")));
-        assertThatThrownBy(() -> JoinedWatch.open(store, ranges, 0, PrefixHorizons.NONE, eva.connectionBudget()))
+        assertThatThrownBy(() ->
+                        JoinedWatch.open(store, ranges, WatchQuery::of, PrefixHorizons.NONE, eva.connectionBudget()))
                 .isInstanceOf(DeniedException.class);
         WeakReference<KeyRange> allowed = new WeakReference<>(ranges.removeFirst());
         System.gc();

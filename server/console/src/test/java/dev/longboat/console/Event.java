@@ -11,6 +11,7 @@ record Event(String id, JsonNode document) {
 
     /// The id without its checksum.
     String place() {
-        return id.indexOf('.') < 0 ? id : id.substring(0, id.lastIndexOf('.'));
+        long whole = Long.parseLong(id.substring(0, id.indexOf('@')));
+        return id.indexOf('.') < 0 ? "" + whole : (whole + 1) + id.substring(id.indexOf('.'), id.lastIndexOf('.'));
     }
 }

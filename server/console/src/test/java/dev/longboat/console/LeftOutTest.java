@@ -88,10 +88,10 @@ final class LeftOutTest {
         console.store.put(LEASES + "shop/new", "renewed");
 
         assertThat(page.follow("/watch", 5, "recent", 50))
-                .extracting(Event::id)
+                .extracting(Event::place)
                 .containsExactly("2", "4", "5", "7", "9");
         assertThat(page.follow("/watch", 2, "from_revision", 6, "skip_forgotten", true))
-                .extracting(Event::id)
+                .extracting(Event::place)
                 .containsExactly("7", "9");
         assertThatThrownBy(() -> page.follow("/watch", 1, "from_revision", 6)).hasMessageContaining(LEASES);
     }

@@ -90,7 +90,9 @@ final class WatchCallTest {
                     .getLast();
             small.store.put("a", "4");
 
-            assertThat(small.anybody().with("last-event-id", second.id()).follow("/watch", 3))
+            Caller again = small.anybody().with("last-event-id", second.id());
+            assertThatThrownBy(() -> again.follow("/watch", 3)).hasMessageContaining("forgotten");
+            assertThat(again.follow("/watch", 3, "skip_forgotten", true))
                     .extracting(event -> event.text("value"))
                     .containsExactly("2", "3", "4");
         }
@@ -354,9 +356,32 @@ final class WatchCallTest {
     }
 
     @Test
+    void idOfAnotherStore_isRefused_althoughThisOneHasItsRevision(@TempDir Path directory) throws Exception {
+        Event told = page.follow("/watch", 1, "from_revision", 2).getFirst();
+        try (OpenConsole other = new OpenConsole(directory, StoreOptions.tiny())) {
+            IntStream.range(0, 5).forEach(i -> other.store.put("a", "other"));
+            Caller again = other.anybody().with("last-event-id", told.id().replaceFirst("@.{8}", "@00000000"));
+
+            assertThatThrownBy(() -> again.follow("/watch", 1)).hasMessageContaining("this is the store");
+        }
+    }
+
+    @Test
+    void trimmedChange_endsTheStream_unlessThatSkipsIt() throws Exception {
+        console.store.put("b", "5");
+        console.store.commit(Transaction.of(new Operation.Trim(KeyRange.only(Key.of("b")), 1)));
+
+        assertThatThrownBy(() -> page.follow("/watch", 1, "key", "b", "from_revision", 2))
+                .hasMessageContaining("forgotten");
+        assertThat(page.follow("/watch", 1, "key", "b", "from_revision", 2, "skip_forgotten", true))
+                .extracting(Event::place)
+                .containsExactly("5");
+    }
+
+    @Test
     void emptyId_countsAsNone() throws Exception {
         assertThat(page.with("last-event-id", "").follow("/watch", 1, "from_revision", 2))
-                .extracting(Event::id)
+                .extracting(Event::place)
                 .containsExactly("2");
     }
 

@@ -76,7 +76,7 @@ final class WatchCostTest {
         } finally {
             var _ = Thread.interrupted();
         }
-        assertThat(sink.lastId()).isEqualTo(String.valueOf(console.store.revision()));
+        assertThat(sink.lastId()).startsWith(console.store.revision() + "@" + console.store.id());
     }
 
     @Test
@@ -86,7 +86,11 @@ final class WatchCostTest {
         List<KeyRange> ranges =
                 IntStream.range(0, 10).mapToObj(_ -> KeyRange.all()).toList();
         try (JoinedWatch many = JoinedWatch.open(
-                console.access.withoutCredentials(), ranges, 2, PrefixHorizons.NONE, page.connectionBudget())) {
+                console.access.withoutCredentials(),
+                ranges,
+                keys -> WatchQuery.of(keys).from(2),
+                PrefixHorizons.NONE,
+                page.connectionBudget())) {
             assertThat(many.next()).isPresent();
             try (StoreWatch other = console.store
                             .core()

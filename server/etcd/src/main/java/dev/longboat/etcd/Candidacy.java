@@ -166,7 +166,8 @@ final class Candidacy {
     /// Has the candidacy woken when a key changes after a revision.
     private void awaitEnd(GuardedStore store, Key key, long revision) {
         try {
-            StoreWatch watch = store.watch(WatchQuery.of(KeyRange.only(key)).from(revision + 1), this::wake);
+            StoreWatch watch = store.watch(
+                    WatchQuery.of(KeyRange.only(key)).from(revision + 1).skippingForgotten(), this::wake);
             watches.add(watch);
             try (PinnedBatch first = watch.poll()) {
                 if (first.more() || !first.events().isEmpty()) {

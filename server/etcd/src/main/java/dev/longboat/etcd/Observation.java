@@ -39,7 +39,8 @@ final class Observation implements ReplySource {
         this.store = store;
         this.signal = signal;
         this.known = store.revision();
-        this.watch = store.watch(WatchQuery.of(candidates.keys()).from(known + 1), signal);
+        this.watch =
+                store.watch(WatchQuery.of(candidates.keys()).from(known + 1).skippingForgotten(), signal);
         context.resources().draining().add(signal);
     }
 

@@ -2,7 +2,6 @@ package dev.longboat.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longboat.api.Retention;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.server.node.WatchWarning;
@@ -22,17 +21,6 @@ final class WatchWarningTest {
             store.advanceRevision(1_800_000_000_000_000L);
             assertThat(WatchWarning.of(store, true).orElseThrow()).contains("--revision-bump");
             assertThat(WatchWarning.of(store, false)).isEmpty();
-        }
-    }
-
-    @Test
-    void limitOfVersions_isNamed() {
-        try (Store store = Store.open(
-                directory,
-                StoreOptions.tiny().toBuilder()
-                        .retention(new Retention.Versions(3))
-                        .build())) {
-            assertThat(WatchWarning.of(store, false).orElseThrow()).contains("newest-3", "skips");
         }
     }
 }

@@ -13,6 +13,7 @@ import dev.longboat.api.LeaseStatus;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
+import dev.longboat.api.PointInTime;
 import dev.longboat.api.PrefixHorizons;
 import dev.longboat.api.Revert;
 import dev.longboat.api.Reverted;
@@ -507,10 +508,10 @@ public final class GuardedStore {
         return store.prefixHorizons();
     }
 
-    /// See [Store#revisionAt].
-    public long revisionAt(Instant time) {
+    /// See [Store#findRevision].
+    public PointInTime findRevision(Instant time) {
         requireSomewhere(Right.READ);
-        return store.revisionAt(time);
+        return store.findRevision(time);
     }
 
     /// See [Store#statistics].

@@ -102,7 +102,8 @@ final class Register implements AutoCloseable {
 
     private StoreWatch watch(long after) {
         return store.core()
-                .locally(() -> store.core().watch(WatchQuery.of(AccessKeys.WHO).from(after + 1), driver::wake));
+                .locally(() -> store.core()
+                        .watch(WatchQuery.of(AccessKeys.WHO).from(after + 1).skippingForgotten(), driver::wake));
     }
 
     /// Reads everything. Tokens that are still good stay so meanwhile.

@@ -389,7 +389,7 @@ final class Matrix {
         uses.add(new Use("revision/0", "", somewhere(Right.READ), GuardedStore::revision));
         uses.add(new Use("oldestRevision/0", "", somewhere(Right.READ), GuardedStore::oldestRevision));
         uses.add(new Use("prefixHorizons/0", "", somewhere(Right.READ), GuardedStore::prefixHorizons));
-        uses.add(new Use("revisionAt/1", "", somewhere(Right.READ), store -> store.revisionAt(Instant.MAX)));
+        uses.add(new Use("findRevision/1", "", somewhere(Right.READ), store -> store.findRevision(Instant.MAX)));
         uses.add(new Use("clock/0", "", somewhere(Right.READ), GuardedStore::clock));
         uses.add(new Use("correctClock/0", "", onAll(Right.ADMIN), GuardedStore::correctClock));
         uses.add(new Use("id/0", "", somewhere(Right.READ), GuardedStore::id));

@@ -111,7 +111,8 @@ public record Failure(ErrorReason reason, String message, Map<String, String> me
                     SESSION_ID_INVALID,
                     MESSAGE_MALFORMED,
                     ACCESS_INVALID -> Status.Code.INVALID_ARGUMENT;
-            case REVISION_FUTURE, REVISION_TRIMMED, REVISION_LOST, VERSION_FORGOTTEN -> Status.Code.OUT_OF_RANGE;
+            case REVISION_FUTURE, REVISION_TRIMMED, REVISION_LOST, VERSION_FORGOTTEN, TIME_AMBIGUOUS ->
+                Status.Code.OUT_OF_RANGE;
             case LEASE_NOT_FOUND, ACCESS_NOT_FOUND -> Status.Code.NOT_FOUND;
             case LEASE_EXISTS -> Status.Code.ALREADY_EXISTS;
             case KEY_NOT_TEXT, VALUE_NOT_TEXT, COMPRESSION_MISSING, CLUSTER_REFUSED, SITE_REFUSED, WRITE_UNKNOWN ->

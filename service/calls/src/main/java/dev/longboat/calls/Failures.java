@@ -118,11 +118,13 @@ public final class Failures {
             case TRIMMED -> ErrorReason.REVISION_TRIMMED;
             case LOST -> ErrorReason.REVISION_LOST;
             case FORGOTTEN -> ErrorReason.VERSION_FORGOTTEN;
+            case AMBIGUOUS -> ErrorReason.TIME_AMBIGUOUS;
         };
         String limit = switch (revision.reason()) {
             case FUTURE -> "newest";
             case TRIMMED, FORGOTTEN -> "oldest";
             case LOST -> "resumed";
+            case AMBIGUOUS -> "revision_max";
         };
         return revision.prefix()
                 .map(prefix -> Failure.of(

@@ -40,12 +40,13 @@ public record Reach(long after, Optional<Notice> limit) {
         return new Reach(oldest, Optional.of(Reason.HISTORY_BEGINS.of(Instant.ofEpochSecond(second), oldest)));
     }
 
-    /// Returns the last revision before a time, or 0 if it is forgotten. The store's index has only
-    /// seconds, so the writes of that second are read.
+    /// Returns the last revision before a time, or 0 if it is forgotten. The store may know only
+    /// the second, so the rest of its writes are read.
     public static long revisionBefore(Storage storage, Instant time) {
-        long start = storage.revisionAt(time).orElse(0);
+        long start = storage.revisionAt(time.minusMillis(1)).orElse(0);
         TreeSet<Long> earlier = new TreeSet<>(Set.of(start));
-        long end = storage.revisionAt(time.plusSeconds(1)).orElse(0);
+        long end = storage.revisionAt(Instant.ofEpochSecond(time.getEpochSecond() + 1))
+                .orElse(0);
         if (start > 0 && end > start) {
             storage.forEachWrite("", "~", start, end, (_, version) -> {
                 if (version.stampMs() < time.toEpochMilli()) {

@@ -58,9 +58,11 @@ record Comparison(GuardedSnapshot then, GuardedSnapshot now) implements AutoClos
         return now.events(range, then.revision(), budget);
     }
 
-    /// Returns what a key was at the moment; empty also if the store has forgotten it.
+    /// Returns what a key was at the moment.
+    ///
+    /// @throws RevisionException when the store has forgotten it
     Optional<KeyValue> before(Key key) {
-        return ifRemembered(() -> then.get(key));
+        return then.get(key);
     }
 
     /// Returns an answer, or nothing if the store has forgotten what the answer depends on.

@@ -130,7 +130,8 @@ public record Timeline(GuardedStore store) {
     /// Returns a revision such that whatever happened from a time on is newer.
     private long revisionBefore(long millis) {
         try {
-            return Math.max(0, store.revisionAt(Instant.ofEpochMilli(millis)) - 1);
+            return Math.max(
+                    0, store.findRevision(Instant.ofEpochMilli(millis - 1)).revision() - 1);
         } catch (RevisionException e) {
             return e.limit() - 1; // The revision of that time has been trimmed, or lost by a restore.
         }
@@ -230,7 +231,7 @@ public record Timeline(GuardedStore store) {
     }
 
     private OptionalLong first(KeyRange range, long from, long to) {
-        try (StoreWatch watch = store.watch(WatchQuery.of(range).from(from), () -> {})) {
+        try (StoreWatch watch = store.watch(WatchQuery.of(range).from(from).skippingForgotten(), () -> {})) {
             while (true) {
                 Cancellation.check();
                 try (PinnedBatch batch = watch.pollPart(1)) {

@@ -145,7 +145,7 @@ final class SurveyTest {
 
     /// The store keeps the newest version of each key alone (O4).
     @Test
-    void keyWhosePastIsForgotten_hidesNoOther() {
+    void keyWhosePastIsForgotten_failsTheListsThatHaveIt_andNoOthers() {
         try (Store store = open(
                 StoreOptions.tiny().toBuilder().retention(Retention.newest()).build())) {
             for (String key : List.of("a", "b", "c", "d")) {
@@ -155,8 +155,9 @@ final class SurveyTest {
             store.put("b", "2");
             store.put("c", "2");
             try (Survey survey = Survey.of(everything(store), then)) {
-                assertThat(children(survey, "", false)).containsExactly("a=1", "d=1");
-                assertThat(keys(survey, "", KeyFilter.LIVING)).containsExactly("a=1", "d=1");
+                assertThatThrownBy(() -> children(survey, "", false)).isInstanceOf(RevisionException.class);
+                assertThatThrownBy(() -> keys(survey, "", KeyFilter.LIVING)).isInstanceOf(RevisionException.class);
+                assertThat(keys(survey, "d", KeyFilter.LIVING)).containsExactly("d=1");
                 assertThatThrownBy(() -> survey.key(Key.of("b"))).isInstanceOf(RevisionException.class);
             }
         }

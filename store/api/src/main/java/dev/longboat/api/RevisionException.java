@@ -27,7 +27,10 @@ public final class RevisionException extends StoreException {
         /// The store no longer keeps the version that the key had, or may have had, at this
         /// revision. The limit is the revision of the oldest change of the key that is left, or the
         /// version's own revision if the version was removed after it had been found.
-        FORGOTTEN
+        FORGOTTEN,
+        /// A time may mean any revision from the one that counts as asked for up to the limit; see
+        /// [PointInTime].
+        AMBIGUOUS
     }
 
     /// Creates an exception with the figures that [#asked()] and [#limit()] return.
@@ -100,6 +103,19 @@ public final class RevisionException extends StoreException {
                         + " kept is that of revision " + oldest);
     }
 
+    /// Returns the exception for a watch that cannot report some changes of a key.
+    ///
+    /// @param oldest the revision of the oldest change of the key that is left
+    public static RevisionException unreported(Key key, long next, long oldest) {
+        return new RevisionException(
+                Reason.FORGOTTEN,
+                next,
+                oldest,
+                "changes of the key " + key + " before revision " + oldest + " have been forgotten, so the watch"
+                        + " cannot report all from revision " + next
+                        + " on: read the keys again, and watch from there");
+    }
+
     /// Returns the exception for a version that has been removed since it was found.
     public static RevisionException removed(long revision) {
         return new RevisionException(
@@ -132,6 +148,6 @@ public final class RevisionException extends StoreException {
 
     @Override
     public Kind kind() {
-        return reason == Reason.FUTURE ? Kind.INVALID : Kind.FORGOTTEN;
+        return reason == Reason.FUTURE || reason == Reason.AMBIGUOUS ? Kind.INVALID : Kind.FORGOTTEN;
     }
 }

@@ -5,7 +5,9 @@ package dev.longboat.api;
 ///
 /// @param revision the revision to look back to; 0 for the newest one
 /// @param bound a further limit, on the ordinals or the stamps of each key
-public record View(long revision, Bound bound) {
+/// @param skipsForgotten whether a key counts as absent if a trim has removed its version. A list
+///     then also leaves out the keys whose version the retention has removed. Otherwise it fails
+public record View(long revision, Bound bound, boolean skipsForgotten) {
     /// The newest version of each key.
     public static final View NEWEST = new View(0, new Unbounded());
 
@@ -16,7 +18,17 @@ public record View(long revision, Bound bound) {
         }
     }
 
-    /// Whether it is [#NEWEST].
+    /// Creates a view whose lists are complete, or fail.
+    public View(long revision, Bound bound) {
+        this(revision, bound, false);
+    }
+
+    /// Returns this view, for lists that may lack the keys whose version is forgotten.
+    public View skippingForgotten() {
+        return new View(revision, bound, true);
+    }
+
+    /// Whether it sees what [#NEWEST] sees.
     public boolean isNewest() {
         return revision == 0 && bound instanceof Unbounded;
     }
@@ -37,9 +49,14 @@ public record View(long revision, Bound bound) {
         return within(new StampMax(stampMs));
     }
 
+    /// Returns this view at another revision.
+    public View withRevision(long other) {
+        return new View(other, bound, skipsForgotten);
+    }
+
     /// Returns this view with another bound.
     public View within(Bound limit) {
-        return new View(revision, limit);
+        return new View(revision, limit, skipsForgotten);
     }
 
     /// A limit on the ordinals or the stamps, which count separately for each key.

@@ -12,9 +12,10 @@ import java.util.Iterator;
 /// }
 /// ```
 ///
-/// If it has fallen behind the history that the store keeps, it fails with the kind
-/// [StoreException.Kind#FORGOTTEN]. Read the keys again then, and watch from that revision on. An
-/// interrupt ends a wait with an exception, and leaves the thread interrupted.
+/// If the store has forgotten a change that is still to be reported, or has been replaced, the
+/// watch fails with the kind [StoreException.Kind#FORGOTTEN]. Read the keys again then, and watch
+/// from that revision on. An interrupt ends a wait with an exception, and leaves the thread
+/// interrupted.
 public interface Watch extends Iterator<WatchBatch>, AutoCloseable {
     /// Waits for the next batch, which may have no events. Returns false once the watch is closed.
     @Override
@@ -27,6 +28,10 @@ public interface Watch extends Iterator<WatchBatch>, AutoCloseable {
 
     /// Returns the revision up to which every change has been returned.
     long revision();
+
+    /// Returns a text that names [#revision] and the store. Save it to go on later, with
+    /// [WatchQuery#after]. It is empty until a server of release 2.0 or later has answered.
+    String position();
 
     @Override
     void close();

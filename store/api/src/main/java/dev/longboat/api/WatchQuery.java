@@ -1,9 +1,11 @@
 package dev.longboat.api;
 
+import dev.longboat.api.internal.WatchPosition;
+
 /// Says which changes a watch reports, and from which revision. Immutable.
 ///
 /// ```java
-/// WatchQuery.prefix("user/").from(lastSeen + 1).withPrevious()
+/// WatchQuery.prefix("user/").after(savedPosition).withPrevious()
 /// ```
 ///
 /// @param keys the keys whose changes are reported
@@ -13,8 +15,18 @@ package dev.longboat.api;
 /// @param puts whether to report keys that got a value
 /// @param deletes whether to report keys that ended
 /// @param keysOnly whether no values are read ahead, because the caller needs none
+/// @param skipsForgotten whether the watch passes over changes that a trim of a key or the
+///     retention `newest-N` has removed. Otherwise it fails
+/// @param position a [Watch#position] that the store must have come through; empty for any store
 public record WatchQuery(
-        KeyRange keys, long fromRevision, boolean previous, boolean puts, boolean deletes, boolean keysOnly) {
+        KeyRange keys,
+        long fromRevision,
+        boolean previous,
+        boolean puts,
+        boolean deletes,
+        boolean keysOnly,
+        boolean skipsForgotten,
+        String position) {
     public WatchQuery {
         if (fromRevision < 0) {
             throw new InvalidRequestException(
@@ -26,6 +38,12 @@ public record WatchQuery(
     /// Creates a query whose values are read ahead.
     public WatchQuery(KeyRange keys, long fromRevision, boolean previous, boolean puts, boolean deletes) {
         this(keys, fromRevision, previous, puts, deletes, false);
+    }
+
+    /// Creates a query for every change, in any store.
+    public WatchQuery(
+            KeyRange keys, long fromRevision, boolean previous, boolean puts, boolean deletes, boolean keysOnly) {
+        this(keys, fromRevision, previous, puts, deletes, keysOnly, false, "");
     }
 
     /// Returns a query for everything that happens to these keys from now on.
@@ -46,26 +64,39 @@ public record WatchQuery(
 
     /// Returns this query, beginning with the changes of this revision.
     public WatchQuery from(long revision) {
-        return new WatchQuery(keys, revision, previous, puts, deletes, keysOnly);
+        return new WatchQuery(keys, revision, previous, puts, deletes, keysOnly, skipsForgotten, position);
     }
 
     /// Returns this query, with the previous version in each event.
     public WatchQuery withPrevious() {
-        return new WatchQuery(keys, fromRevision, true, puts, deletes, keysOnly);
+        return new WatchQuery(keys, fromRevision, true, puts, deletes, keysOnly, skipsForgotten, position);
     }
 
     /// Returns this query, without keys that got a value.
     public WatchQuery withoutPuts() {
-        return new WatchQuery(keys, fromRevision, previous, false, deletes, keysOnly);
+        return new WatchQuery(keys, fromRevision, previous, false, deletes, keysOnly, skipsForgotten, position);
     }
 
     /// Returns this query, without keys that ended.
     public WatchQuery withoutDeletes() {
-        return new WatchQuery(keys, fromRevision, previous, puts, false, keysOnly);
+        return new WatchQuery(keys, fromRevision, previous, puts, false, keysOnly, skipsForgotten, position);
     }
 
     /// Returns this query for a caller who needs no values.
     public WatchQuery withoutValues() {
-        return new WatchQuery(keys, fromRevision, previous, puts, deletes, true);
+        return new WatchQuery(keys, fromRevision, previous, puts, deletes, true, skipsForgotten, position);
+    }
+
+    /// Returns this query for a caller who needs only the newest version of each key. The watch
+    /// does not fail if a trim of a key or the retention `newest-N` has removed older ones.
+    public WatchQuery skippingForgotten() {
+        return new WatchQuery(keys, fromRevision, previous, puts, deletes, keysOnly, true, position);
+    }
+
+    /// Returns this query, going on after a [Watch#position]. Any other store refuses it, and so
+    /// does a copy that has gone its own way before that position.
+    public WatchQuery after(String reached) {
+        long next = Math.max(fromRevision, WatchPosition.parse(reached).revision() + 1);
+        return new WatchQuery(keys, next, previous, puts, deletes, keysOnly, skipsForgotten, reached);
     }
 }

@@ -51,6 +51,9 @@ final class Rewind {
             }
             return revision;
         } catch (RevisionException e) {
+            if (e.reason() == RevisionException.Reason.AMBIGUOUS) {
+                throw new BackupException("the backup cannot be restored as of " + time + ": " + e.getMessage());
+            }
             throw new BackupException(
                     "the backup does not reach back to " + time + ": " + e.getMessage(), new MomentLostException(0));
         }

@@ -198,8 +198,7 @@ public final class Snapshot implements AutoCloseable {
     /// memory ahead of the reader.
     ///
     /// If it is no longer known whether a key existed at the snapshot's revision, the cursor throws
-    /// a [RevisionException] when it comes to that key. A snapshot with a bound does not: it
-    /// chooses among the versions that are left, and skips keys that have none.
+    /// a [RevisionException] when it comes to that key, unless the view [View#skipsForgotten].
     public KeyCursor range(KeyRange range, Order order) {
         return new FetchingCursor(keys(range, order), values);
     }
@@ -286,8 +285,8 @@ public final class Snapshot implements AutoCloseable {
     }
 
     /// Returns how often keys were changed in each part of a period, in the whole store. This reads
-    /// a few rows for each part, however much has changed. Times are known to the second, as
-    /// [Store#revisionAt] says. Nothing is told from before the oldest readable revision. If this
+    /// a few rows for each part, however much has changed. The parts begin at whole
+    /// seconds. Nothing is told from before the oldest readable revision. If this
     /// snapshot shows an earlier revision, later changes are counted all the same. May block on
     /// disk.
     ///
@@ -336,13 +335,12 @@ public final class Snapshot implements AutoCloseable {
     }
 
     /// Returns a cursor like [#keys] in ascending order that may stop before its end. It tells each
-    /// key by the put that it has, and leaves out keys of which it is no longer known whether they
-    /// existed.
+    /// key by the put that it has.
     ///
     /// @hidden
     public EventCursor living(KeyRange range, SearchBudget budget) {
         checkServed(range);
-        return events(() -> new KnownKeys(ranges().known(range), budget));
+        return events(() -> new KnownKeys(ranges().living(range, Order.ASCENDING, RangeCost.FREE), budget));
     }
 
     private EventCursor events(Opening<EventCursor> opening) {

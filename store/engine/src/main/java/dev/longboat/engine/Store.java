@@ -17,6 +17,7 @@ import dev.longboat.api.LeaseStatus;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
+import dev.longboat.api.PointInTime;
 import dev.longboat.api.PrefixHorizons;
 import dev.longboat.api.RangeCursor;
 import dev.longboat.api.RangeQuery;
@@ -607,9 +608,10 @@ public final class Store extends AbstractStore {
     ///
     /// @throws RevisionException when that revision has been trimmed, or lost by a restore
     @Override
-    public long revisionAt(Instant time) {
+    public PointInTime findRevision(Instant time) {
         core.checkOpen();
-        return parts.reads().revisionAt(TimeUnit.MILLISECONDS.convert(Duration.between(Instant.EPOCH, time)));
+        return parts.reads()
+                .findRevision(Math.max(-1, TimeUnit.MILLISECONDS.convert(Duration.between(Instant.EPOCH, time))));
     }
 
     /// The id of this store, a random number from when its directory was made.

@@ -151,8 +151,8 @@ public final class StoreRestore {
                 .restored();
     }
 
-    /// Restores a backup, and then gives the store the keys that it had at the beginning of the
-    /// second in which `time` lies. That takes new revisions. Users, leases and the history stay as
+    /// Restores a backup, and then gives the store the keys that it had at a time, to the
+    /// millisecond. That takes new revisions. Users, leases and the history stay as
     /// the backup has them. A key whose lease has ended since is left out.
     ///
     /// @throws BackupException also when the time lies after the backup or below its horizon, or

@@ -33,8 +33,8 @@
 ///   it.
 /// - E11. A sweep reaches every key of a range, in batches of limited size. Neither memory nor an
 ///   entry grows with the range.
-/// - E12. A watch reports every change that can be seen once, in whole revisions and in order, and
-///   none that a crash could undo. Memory does not grow with unreported changes.
+/// - E12. A watch fails, or reports every change not purged or erased once, in whole revisions and
+///   in order, and none that a crash could undo. Memory does not grow with unreported changes.
 /// - E13. A lease holds the keys whose newest version names it, and they end with it. It never ends
 ///   before its full time has passed since it was granted or renewed, unless a put has granted it
 ///   and its last key leaves. A renewal that was answered counts, also after a restart. The lease

@@ -163,7 +163,7 @@ final class CommittedStoresTest {
         long step = 1 + store.revision() / 20;
         for (long revision = store.revision(); revision > 0; revision -= step) {
             told.append("at ").append(revision).append('\n');
-            try (Snapshot snapshot = store.snapshot(View.at(revision))) {
+            try (Snapshot snapshot = store.snapshot(View.at(revision).skippingForgotten())) {
                 Told.rest(snapshot.range(KeyRange.all(), Order.ASCENDING), Long.MAX_VALUE)
                         .forEach(line -> told.append("  ").append(line).append('\n'));
             }

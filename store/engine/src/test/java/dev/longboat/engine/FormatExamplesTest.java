@@ -10,6 +10,7 @@ import dev.longboat.engine.internal.commit.DraftWriter;
 import dev.longboat.engine.internal.lsm.ChangeTally;
 import dev.longboat.engine.internal.lsm.DraftSheets;
 import dev.longboat.engine.internal.lsm.Memtable;
+import dev.longboat.engine.internal.lsm.SecondSteps;
 import dev.longboat.engine.internal.lsm.SegmentPins;
 import dev.longboat.engine.internal.lsm.TimeIndex;
 import dev.longboat.engine.internal.lsm.ValueReader;
@@ -140,7 +141,7 @@ final class FormatExamplesTest {
         Memtable memtable = new Memtable(new SegmentPins().pin());
         EntryCodec.Head entry = new EntryCodec.Head(1, 7, 1_767_225_600_000L);
         Totals before = new Totals(1_767_225_599_999L, 5, 300, 20);
-        TimeIndex.add(memtable, entry, before);
+        var _ = TimeIndex.add(memtable, entry, before, SecondSteps.unknown(7, before.commitTime()));
         ChangeTally tally = new ChangeTally(memtable, before, entry);
         for (int i = 0; i < 5; i++) {
             Moment at = new Moment(8, i, 1, 1_767_225_600_000L, 7, 0).by(2);

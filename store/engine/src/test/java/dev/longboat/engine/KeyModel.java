@@ -33,18 +33,25 @@ record KeyModel(List<ModelEvent> events) {
         return seen;
     }
 
-    /// Whether the view's version existed and was not removed, since the key last began at
-    /// ordinal 1.
+    /// Returns its purges and erases, with or without its trims.
+    List<Removal> removals(boolean withTrims) {
+        return events.stream()
+                .filter(Removal.class::isInstance)
+                .map(Removal.class::cast)
+                .filter(removal -> withTrims || !removal.isTrim())
+                .toList();
+    }
+
+    /// Whether the view's version existed and was neither purged nor erased, since the key last
+    /// began at ordinal 1. An erase may leave a key without the versions that a trim has kept.
     boolean had(View view) {
         int born = IntStream.range(0, events.size())
                 .filter(i -> events.get(i) instanceof Put put && put.ordinal() == 1)
                 .max()
                 .orElse(0);
         List<ModelEvent> life = events.subList(born, events.size());
-        List<Removal> removals = life.stream()
-                .filter(Removal.class::isInstance)
-                .map(Removal.class::cast)
-                .toList();
+        KeyModel key = new KeyModel(life);
+        List<Removal> removals = key.removals(key.removals(false).stream().anyMatch(it -> it.from() == it.to()));
         return life.reversed().stream()
                 .filter(event -> !(event instanceof Removal) && !StoreModel.isRemoved(event, removals))
                 .filter(event -> event.isWithin(view))

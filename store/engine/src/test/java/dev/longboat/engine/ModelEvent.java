@@ -51,5 +51,9 @@ sealed interface ModelEvent {
     record Delete(long revision, long ordinal, long stamp, String author) implements ModelEvent {}
 
     /// The events of revisions `from` to `to` are gone for reads that begin now or later.
-    record Removal(long revision, long ordinal, long stamp, String author, long from, long to) implements ModelEvent {}
+    record Removal(long revision, long ordinal, long stamp, String author, long from, long to) implements ModelEvent {
+        boolean isTrim() {
+            return from == 0;
+        }
+    }
 }

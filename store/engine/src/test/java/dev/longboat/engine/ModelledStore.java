@@ -167,6 +167,9 @@ final class ModelledStore implements AutoCloseable {
         KeyRange range = history.range();
         long then = history.readable();
         String author = RandomHistory.authorOf(then);
+        if (new ForgottenModel(model).refusesRevert(store, range, then)) {
+            return;
+        }
         if (!RuleModel.refuses(range, then, model.reach(), () -> store.revert(range, then)) && samples.oneIn(3)) {
             RevertAttempt.Plan plan = RevertAttempt.Plan.of(Revert.to(range, then));
             try (RevertAttempt attempt = store.core().reverts().attempt(plan, author)) {
@@ -176,6 +179,9 @@ final class ModelledStore implements AutoCloseable {
                     assertThat(attempt.commit()).isEmpty();
                 }
             }
+        }
+        if (new ForgottenModel(model).refusesRevert(store, range, then)) {
+            return;
         }
         List<Key> leftOut = store.prefixHorizons().forgottenAt(range, then);
         Reverted foreseen = store.foreseeRevert(Revert.to(range, then).without(leftOut), _ -> {});
@@ -193,6 +199,8 @@ final class ModelledStore implements AutoCloseable {
         if (undone <= Math.max(1, model.horizon())) {
             assertThatThrownBy(() -> store.core().undo(undone, author, _ -> {}))
                     .isInstanceOf(undone < 2 ? InvalidRequestException.class : RevisionException.class);
+            return;
+        } else if (new ForgottenModel(model).refusesUndo(store, undone)) {
             return;
         }
         boolean needsForgottenKey = model.keys().stream()
@@ -437,19 +445,12 @@ final class ModelledStore implements AutoCloseable {
                             "%s at %s, begun at %d, is told to be absent", Told.key(key), read.view(), read.began())
                     .isFalse();
         } catch (RevisionException e) {
-            checkForgotten(e, read.view(), read.reach());
+            new ForgottenModel(model).check(e, read.view(), read.reach());
             assertThat(expected).isEmpty();
             assertThat(model.isDropped(key, read.began(), read.reach()))
                     .describedAs("%s, although it counts as never seen", e)
                     .isFalse();
         }
-    }
-
-    /// Checks a refusal because of forgotten versions. It is right only if a policy may have hidden
-    /// what the view asks for.
-    private void checkForgotten(RevisionException e, View view, Reach reach) {
-        assertThat(e.reason()).isEqualTo(RevisionException.Reason.FORGOTTEN);
-        assertThat(model.forgets(view, reach)).describedAs("%s at %s", e, view).isTrue();
     }
 
     private void checkTryGet(Key key) {
@@ -477,7 +478,7 @@ final class ModelledStore implements AutoCloseable {
                 before = page.size() == limit ? page.getLast().revision() : 0;
             }
         } catch (RevisionException e) {
-            checkForgotten(e, view, model.reach());
+            new ForgottenModel(model).check(e, view, model.reach());
         }
         assertThat(told)
                 .describedAs("the history of %s at %s", Told.key(key), view)
@@ -546,14 +547,13 @@ final class ModelledStore implements AutoCloseable {
                 told.add(Told.version(cursor.current()));
             }
         } catch (RevisionException e) {
-            checkForgotten(e, view, read.reach());
-            assertThat(view.bound()).isEqualTo(new View.Unbounded());
+            new ForgottenModel(model).check(e, view, read.reach());
             whole = false;
         }
         assertThat(told)
                 .describedAs("%s at %s, begun at %d, %s", range, view, read.began(), order)
                 .isEqualTo(expected.stream().limit(whole ? limit : told.size()).toList());
-        if (whole && limit == Long.MAX_VALUE && view.bound().equals(new View.Unbounded())) {
+        if (whole && limit == Long.MAX_VALUE) {
             assertThat(model.keys().stream()
                             .filter(range::contains)
                             .filter(key -> model.had(key, read.began(), view, read.reach())))

@@ -66,9 +66,10 @@ final class ModelledWatches {
         }
 
         void resume(Store store) {
+            String position = watch.position();
             watch.close();
             signalled.set(true);
-            watch = store.core().watch(request.from(next), () -> signalled.set(true));
+            watch = store.core().watch(request.from(next).after(position), () -> signalled.set(true));
             resumed++;
         }
 
@@ -81,7 +82,11 @@ final class ModelledWatches {
             RevisionException refusal = catchThrowableOfType(RevisionException.class, () -> told[0] = watch.poll());
             long horizon = RuleModel.within(request.keys(), model.reach()).horizon();
             boolean missed = model.isChanged(request.keys(), next, horizon - 1);
-            if (refusal != null) {
+            if (refusal != null && refusal.reason() == RevisionException.Reason.FORGOTTEN) {
+                new ForgottenModel(model).checkRefusal(request, next);
+                watch.close();
+                return false;
+            } else if (refusal != null) {
                 assertThat(next).isLessThan(horizon);
                 assertThat(refusal.asked()).isBetween(next, horizon - 1);
                 assertThat(refusal.limit()).isEqualTo(refusal.asked() < model.horizon() ? model.horizon() : horizon);
@@ -100,12 +105,19 @@ final class ModelledWatches {
 
         private void compare(PinnedBatch batch, boolean wasSignalled) {
             assertThat(batch.revision()).isBetween(Math.min(next - 1, model.revision()), model.revision());
-            assertThat(batch.events().stream().map(Told::event).toList())
+            List<String> visible = batch.revision() < next
+                    ? List.of()
+                    : new WatchModel(model).watched(request, next, batch.revision());
+            boolean maySeeHidden = !request.skipsForgotten() && model.reach().limitsVersions();
+            assertThat(batch.events().stream()
+                            .map(Told::event)
+                            .filter(it -> !maySeeHidden || visible.contains(it))
+                            .toList())
                     .describedAs("%s told of %d to %d", request, next, batch.revision())
-                    .isEqualTo(
-                            batch.revision() < next
-                                    ? List.of()
-                                    : new WatchModel(model).watched(request, next, batch.revision()));
+                    .isEqualTo(visible);
+            if (!request.skipsForgotten()) {
+                new ForgottenModel(model).checkComplete(request, next, batch.revision(), batch.events());
+            }
             if (!batch.events().isEmpty()) {
                 assertThat(wasSignalled).describedAs("signalled").isTrue();
             }
@@ -131,7 +143,8 @@ final class ModelledWatches {
     private void open(Store store) {
         long from = samples.oneIn(3) ? 0 : 1 + samples.below((int) model.revision() + 2);
         KeyRange keys = samples.oneIn(3) ? KeyRange.only(history.key()) : history.range();
-        WatchQuery request = new WatchQuery(keys, from, samples.oneIn(2), !samples.oneIn(8), !samples.oneIn(8));
+        WatchQuery strict = new WatchQuery(keys, from, samples.oneIn(2), !samples.oneIn(8), !samples.oneIn(8));
+        WatchQuery request = model.revision() % 2 == 0 ? strict : strict.skippingForgotten();
         int oneIn = List.of(1, 2, 10, 60).get(samples.below(4));
         RevisionException refusal =
                 catchThrowableOfType(RevisionException.class, () -> watches.add(new Watched(store, request, oneIn)));
@@ -142,7 +155,13 @@ final class ModelledWatches {
 
     /// Lets each watch go on in a store that was opened again.
     void resume(Store store) {
-        watches.removeIf(each -> catchThrowableOfType(RevisionException.class, () -> each.resume(store)) != null);
+        watches.removeIf(each -> {
+            RevisionException refusal = catchThrowableOfType(RevisionException.class, () -> each.resume(store));
+            assertThat(refusal == null || refusal.reason() == RevisionException.Reason.TRIMMED)
+                    .describedAs("%s", refusal)
+                    .isTrue();
+            return refusal != null;
+        });
     }
 
     /// Reads all watches until they have told everything.

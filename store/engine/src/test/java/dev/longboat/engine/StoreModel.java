@@ -186,11 +186,6 @@ final class StoreModel {
         return !isDropped(key, began, reach) && upTo(key, began).had(view);
     }
 
-    /// Whether a read may refuse to answer because versions are forgotten.
-    boolean forgets(View view, Reach reach) {
-        return reach.limitsVersions() || (!view.bound().equals(new View.Unbounded()) && reach.horizonMax() > 0);
-    }
-
     /// Returns all puts and deletes of a key that can be seen, newest first.
     List<ModelEvent> seen(Key key, long began, Reach reach) {
         return upTo(key, began).seen(RuleModel.along(key, reach));
@@ -337,10 +332,10 @@ final class StoreModel {
         return switch (operation) {
             case Operation.Put put -> put(put);
             case Operation.Delete delete -> delete(delete.keys());
-            case Operation.Purge purge -> forget(purge.keys(), this::keptByPurge);
+            case Operation.Purge purge -> forget(purge.keys(), 1, this::keptByPurge);
             case Operation.Erase erase -> erase(erase);
-            case Operation.Trim trim -> forget(trim.keys(), key -> keptByTrim(key, trim.keep()));
-            case Operation.TrimBefore trim -> forget(trim.keys(), key -> keptBefore(key, trim.revision()));
+            case Operation.Trim trim -> forget(trim.keys(), 0, key -> keptByTrim(key, trim.keep()));
+            case Operation.TrimBefore trim -> forget(trim.keys(), 0, key -> keptBefore(key, trim.revision()));
             case Operation.Grant grant -> Told.granted(grant(grant.lease(), grant.ttlMillis()));
             case Operation.Revoke revoke -> revoke(revoke);
             case Operation.Get read -> read(new Operation.Range(KeyRange.only(read.key()), 0));
@@ -468,7 +463,7 @@ final class StoreModel {
     /// Removes the oldest events of each key in a range.
     ///
     /// @param keeping returns from which revision on the events of a key stay; empty for all
-    private String forget(KeyRange range, Function<Key, Optional<Long>> keeping) {
+    private String forget(KeyRange range, long from, Function<Key, Optional<Long>> keeping) {
         claimed.stream().filter(range::contains).forEach(this::checkUnclaimed);
         List<String> previous = new ArrayList<>();
         int keys = 0;
@@ -476,7 +471,7 @@ final class StoreModel {
             Optional<Long> kept = keeping.apply(key);
             if (kept.isPresent()) {
                 live(key).map(Told::version).ifPresent(previous::add);
-                remove(key, 1, kept.get() - 1);
+                remove(key, from, kept.get() - 1);
                 keys++;
             }
         }

@@ -439,7 +439,7 @@ final class StorePastTest {
                                 .reason())
                         .isEqualTo(RevisionException.Reason.LOST);
                 assertThat(restored.revisionAt(before.plusSeconds(10))).isEqualTo(backedUp + BUMP);
-                assertThat(restored.revisionAt(before)).isLessThan(backedUp);
+                assertThat(restored.revisionAt(before)).isEqualTo(backedUp);
                 // A restore of the restored store still knows all of this.
                 try (Store again = restored(restored, Retention.all())) {
                     assertThat(at(again, lost)).isEqualTo("LOST");

@@ -46,7 +46,7 @@ final class StorePromises {
 
     /// Notes that a revision is about to become the oldest readable one.
     void trimming(long revision) {
-        pending = Optional.of(new Reach(revision, reach().versionsMax(), 0, model.rules.prefixes()));
+        pending = Optional.of(new Reach(revision, reach().versionsMax()).withPrefixes(model.rules.prefixes()));
     }
 
     /// Notes that the rules or their horizons are about to change.
@@ -58,7 +58,7 @@ final class StorePromises {
     void retaining(Retention retention) {
         int versionsMax = retention.versionsMax();
         long horizon = versionsMax > reach().versionsMax() ? model.revision() : reach().horizon();
-        pending = Optional.of(new Reach(horizon, versionsMax, 0, model.rules.prefixes()));
+        pending = Optional.of(new Reach(horizon, versionsMax).withPrefixes(model.rules.prefixes()));
     }
 
     /// Checks that the trim or the change of the settings has succeeded.
@@ -140,7 +140,8 @@ final class StorePromises {
 
     /// How far back the store reaches, as far as it is known.
     private Reach reach() {
-        return new Reach(Math.max(1, model.horizon()), model.reach().versionsMax(), 0, model.rules.prefixes());
+        return new Reach(Math.max(1, model.horizon()), model.reach().versionsMax())
+                .withPrefixes(model.rules.prefixes());
     }
 
     private void forgetWhatChanged() {

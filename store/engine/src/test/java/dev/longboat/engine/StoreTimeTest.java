@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.api.Key;
+import dev.longboat.api.PointInTime;
 import dev.longboat.api.Retention;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.View;
@@ -23,15 +24,15 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Tests reads of the past by time, and retention by age. The first entry of each second records
-/// the revision at which that second began, and this is still known after flushes, merges, restarts
+/// Tests reads of the past by time, and retention by age. The millisecond of each commit is
+/// still known after flushes, merges, restarts
 /// and trims.
 final class StoreTimeTest {
     private final SimDisk disk = new SimDisk();
     private final SimClock clock = new SimClock(ModelledStore.EPOCH_MILLIS);
 
     @Test
-    void revisionAt_isWhereTheStoreStoodWhenTheSecondBegan() {
+    void revisionAt_isTheLastCommitUpToThatMillisecond() {
         tellRevisions();
     }
 
@@ -40,19 +41,19 @@ final class StoreTimeTest {
             Samples samples = new Samples(seed);
             SimDisk own = new SimDisk();
             SimClock time = new SimClock(ModelledStore.EPOCH_MILLIS);
-            TreeMap<Long, Long> revisionBySecond = new TreeMap<>();
+            TreeMap<Long, Long> revisionByTime = new TreeMap<>();
             Store store = open(own, time, Retention.all());
             for (int step = 0; step < 300; step++) {
-                time.advance(Duration.ofMillis(samples.below(700)));
+                time.advance(Duration.ofMillis(samples.below(samples.oneIn(10) ? 1500 : 30)));
                 store.put(Key.of("key" + samples.below(20)), samples.bytes(samples.below(200)));
-                revisionBySecond.put(time.wallMillis() / 1000, store.revision());
+                revisionByTime.put(time.wallMillis(), store.revision());
                 if (samples.oneIn(60)) {
                     store.close();
                     store = open(own, time, Retention.all());
                 }
-                long asked = ModelledStore.EPOCH_MILLIS
-                        + samples.below((int) (time.wallMillis() - ModelledStore.EPOCH_MILLIS) + 3000);
-                var before = revisionBySecond.lowerEntry(asked / 1000);
+                int past = (int) (time.wallMillis() - ModelledStore.EPOCH_MILLIS);
+                long asked = time.wallMillis() + 20 - samples.below(samples.oneIn(2) ? past + 50 : 300);
+                var before = revisionByTime.floorEntry(asked);
                 assertThat(store.revisionAt(Instant.ofEpochMilli(asked)))
                         .isEqualTo(before == null ? 1 : before.getValue());
             }
@@ -189,9 +190,10 @@ final class StoreTimeTest {
                 long asked = clock.wallMillis() - samples.below(3_000_000) * (long) samples.below(3000);
                 long known = TimeIndex.known(asked, clock.wallMillis());
                 assertThat(known).isBetween(asked - 3_600_000, asked);
-                var before = revisionBySecond.lowerEntry(known / 1000);
-                assertThat(store.revisionAt(Instant.ofEpochMilli(asked)))
-                        .isEqualTo(before == null ? 1 : before.getValue());
+                var before = revisionBySecond.floorEntry(asked / 1000);
+                PointInTime found = store.findRevision(Instant.ofEpochMilli(asked));
+                assertThat(before == null ? 1 : before.getValue()).isBetween(found.revision(), found.revisionMax());
+                assertThat(found.time().toEpochMilli()).isBetween(known, Math.max(-1, asked));
             }
             assertThat(timesKept(store)).isBetween(500, 700);
         }
@@ -202,7 +204,9 @@ final class StoreTimeTest {
     void secondInWhichTheHorizonLies_isKnownBeforeAndAfterAMerge() {
         try (Store store = open(disk, clock, Retention.all())) {
             Instant second = Instant.ofEpochMilli(clock.wallMillis());
-            write(store, 10);
+            write(store, 1);
+            clock.advance(Duration.ofMillis(5));
+            write(store, 9);
             clock.advance(Duration.ofSeconds(5));
             write(store, 1);
             store.trimTo(5);
@@ -210,7 +214,7 @@ final class StoreTimeTest {
             write(store, 100);
             assertThat(store.statistics().compactions()).isPositive();
             assertThatThrownBy(() -> store.revisionAt(second)).isInstanceOf(RevisionException.class);
-            assertThat(store.revisionAt(second.plusSeconds(1))).isEqualTo(11);
+            assertThat(store.revisionAt(second.plusMillis(5))).isEqualTo(11);
         }
     }
 

@@ -219,13 +219,15 @@ final class StoreWatchTest {
     }
 
     @Test
-    void trimmedVersions_areNoNews() {
+    void trimmedVersion_endsAWatch_unlessThatSkipsIt() {
         try (Store store = open();
-                StoreWatch watch = store.core().watch(WatchQuery.of(ALL))) {
+                StoreWatch strict = store.core().watch(WatchQuery.of(ALL));
+                StoreWatch watch = store.core().watch(WatchQuery.of(ALL).skippingForgotten())) {
             store.put(A, value("1"));
             store.put(A, value("2"));
             store.commit(Transaction.of(new Operation.Trim(ALL, 1)));
             assertThat(told(watch)).containsExactly("3 a=2");
+            assertThatThrownBy(strict::poll).isInstanceOf(RevisionException.class);
         }
     }
 

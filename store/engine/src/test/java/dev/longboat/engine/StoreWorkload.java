@@ -198,6 +198,9 @@ final class StoreWorkload {
         long then = history.readable();
         String author = RandomHistory.authorOf(then);
         StoreModel model = promises.model();
+        if (new ForgottenModel(model).mayRefuse(range, then)) {
+            return;
+        }
         StoreModel.Outcome expected = model.revert(range, then, author, List.of(), clock.wallMillis());
         attempt(expected, () -> {
             Reverted done = store.revert(

@@ -79,9 +79,11 @@ final class ThreeNodesTest {
         long then = history.readable();
         String author = RandomHistory.authorOf(then);
         Store store = nodes.leading();
-        if (isCommitted(
-                nodes,
-                CompletableFuture.completedFuture(then).thenApply(at -> store.revert(Revert.to(range, at), author)))) {
+        if (!new ForgottenModel(model).mayRefuse(range, then)
+                && isCommitted(
+                        nodes,
+                        CompletableFuture.completedFuture(then)
+                                .thenApply(at -> store.revert(Revert.to(range, at), author)))) {
             model.revert(range, then, author, List.of(), clock.wallMillis());
         }
     }

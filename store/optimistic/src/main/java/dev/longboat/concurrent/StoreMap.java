@@ -70,8 +70,12 @@ public interface StoreMap<K, V> extends ConcurrentMap<K, V> {
     /// nothing alive: its reads fail once the store has forgotten what they need.
     StoreMap<K, V> asOf(long revision);
 
-    /// Like [#asOf(long)], at the beginning of the second in which `time` lies.
+    /// Like [#asOf(long)], with every commit up to and in the millisecond of a time. If the store
+    /// knows that time only coarsely, the view is of an earlier one, which [#time] names.
     StoreMap<K, V> asOf(Instant time);
+
+    /// Returns the time that a view from [#asOf(Instant)] shows; empty for any other map.
+    Optional<Instant> time();
 
     /// Like [#asOf(long)], for what is committed now.
     StoreMap<K, V> snapshot();

@@ -13,6 +13,7 @@ import dev.longboat.api.LeaseStatus;
 import dev.longboat.api.Lifetime;
 import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
+import dev.longboat.api.PointInTime;
 import dev.longboat.api.RangeCursor;
 import dev.longboat.api.RangeQuery;
 import dev.longboat.api.Revert;
@@ -318,12 +319,18 @@ public interface TypedStore extends AutoCloseable {
     /// the revision that the transaction reads.
     long revision();
 
-    /// Returns the revision that was the newest at the beginning of the second in which `time`
-    /// lies. A store that keeps only some versions knows times more than a day ago to the minute,
-    /// and times more than two months ago to the hour.
+    /// Returns the revision that was the newest at a time: that of the last commit up to and in its
+    /// millisecond, by the store's clock.
     ///
-    /// @throws StoreException of the kind `FORGOTTEN` if that revision can no longer be read
-    long revisionAt(Instant time);
+    /// @throws StoreException of the kind `FORGOTTEN` if that revision can no longer be read, and of
+    ///     the kind `INVALID` if the store knows the time too coarsely to tell one
+    default long revisionAt(Instant time) {
+        return findRevision(time).exactRevision();
+    }
+
+    /// Like [#revisionAt], but for a time that is known only coarsely it names the revisions that
+    /// may be meant.
+    PointInTime findRevision(Instant time);
 
     /// Returns one page of a key's history, newest event first. Inside a transaction, a query
     /// without a revision reads the key at the transaction's revision, and lacks its own writes.
@@ -350,12 +357,13 @@ public interface TypedStore extends AutoCloseable {
     }
 
     /// Brings keys back to what they were, all of them in one new revision, which can be undone. A
-    /// key is left alone if it had a lease then, as a lock has, or if it can no longer be told what
-    /// it was. If there are too many for the store's memory, nothing is changed. It is refused
+    /// key is left alone if it had a lease then, as a lock has, or if it has been purged or erased
+    /// since. If there are too many for the store's memory, nothing is changed. It is refused
     /// inside a transaction.
     ///
     /// @throws StoreException of the kind `CONFLICT` if a key has changed after
-    ///     [Revert#unchangedSince]
+    ///     [Revert#unchangedSince], and of the kind `FORGOTTEN` if a trim or the retention has
+    ///     removed what a key was
     Reverted revert(Revert revert);
 
     // Maps, queues and locks

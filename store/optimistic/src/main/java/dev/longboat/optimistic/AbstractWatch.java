@@ -28,6 +28,14 @@ public abstract class AbstractWatch implements Watch {
 
     protected abstract boolean isClosed();
 
+    /// Returns the [#position] behind a revision.
+    public abstract String positionOf(long revision);
+
+    @Override
+    public final String position() {
+        return positionOf(revision);
+    }
+
     @Override
     public final boolean hasNext() {
         try {

@@ -3,6 +3,7 @@ package dev.longboat.optimistic;
 import static java.util.Objects.requireNonNull;
 
 import dev.longboat.api.KeyValue;
+import dev.longboat.api.PointInTime;
 import dev.longboat.concurrent.StoreMap;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,8 +32,14 @@ final class PrefixMap<K, V> extends AbstractMap<K, V> implements StoreMap<K, V> 
     private final Waiters waiters;
     private final MapLayout<K, V> layout;
     private final Selection selection;
+    private final Optional<Instant> time;
 
     PrefixMap(Waiters waiters, MapLayout<K, V> layout, Selection selection) {
+        this(waiters, layout, selection, Optional.empty());
+    }
+
+    private PrefixMap(Waiters waiters, MapLayout<K, V> layout, Selection selection, Optional<Instant> time) {
+        this.time = time;
         this.waiters = waiters;
         this.layout = layout;
         this.selection = selection;
@@ -415,12 +422,18 @@ final class PrefixMap<K, V> extends AbstractMap<K, V> implements StoreMap<K, V> 
         if (revision < 1) {
             throw new IllegalArgumentException("revisions begin at 1, not at " + revision);
         }
-        return showing(selection.at(revision));
+        return new PrefixMap<>(waiters, layout, selection.at(revision));
     }
 
     @Override
     public StoreMap<K, V> asOf(Instant time) {
-        return asOf(selection.port().store().revisionAt(time));
+        PointInTime found = selection.port().store().findRevision(time);
+        return new PrefixMap<>(waiters, layout, selection.at(found.revision()), Optional.of(found.time()));
+    }
+
+    @Override
+    public Optional<Instant> time() {
+        return time;
     }
 
     @Override
@@ -429,7 +442,7 @@ final class PrefixMap<K, V> extends AbstractMap<K, V> implements StoreMap<K, V> 
     }
 
     private StoreMap<K, V> showing(Selection other) {
-        return new PrefixMap<>(waiters, layout, other);
+        return new PrefixMap<>(waiters, layout, other, time);
     }
 
     @Override

@@ -145,7 +145,8 @@ public interface StorePort {
 
     /// Watches a span until it has changed after a revision. Returns false after the timeout.
     default boolean awaitChange(Span span, long revision, Countdown timeout) throws InterruptedException {
-        WatchQuery query = WatchQuery.of(span.keys()).from(revision + 1).withoutValues();
+        WatchQuery query =
+                WatchQuery.of(span.keys()).from(revision + 1).withoutValues().skippingForgotten();
         try (Watch watch = watch(query, timeout.isEndless())) {
             while (!timeout.isOver()) {
                 if (!watch.next(Duration.ofNanos(timeout.leftNanos())).events().isEmpty()) {

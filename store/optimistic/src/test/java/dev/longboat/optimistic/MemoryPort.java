@@ -14,6 +14,7 @@ import dev.longboat.api.LeaseStatus;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Outcome;
+import dev.longboat.api.PointInTime;
 import dev.longboat.api.RangeCursor;
 import dev.longboat.api.RangeQuery;
 import dev.longboat.api.Revert;
@@ -290,6 +291,11 @@ final class MemoryPort implements StorePort {
                 }
 
                 @Override
+                public String positionOf(long revision) {
+                    throw new UnsupportedOperationException();
+                }
+
+                @Override
                 protected boolean isClosed() {
                     return false;
                 }
@@ -330,7 +336,7 @@ final class MemoryPort implements StorePort {
         }
 
         @Override
-        public long revisionAt(Instant time) {
+        public PointInTime findRevision(Instant time) {
             throw new UnsupportedOperationException();
         }
 

@@ -38,5 +38,16 @@ public sealed interface Change {
     /// The changes of the key with a revision in `[from, to]` were removed. No read that begins at
     /// or after this moment sees them, whatever its view. Purges, erasures and trims are all
     /// removals.
-    record Removal(Moment at, long from, long to) implements Change {}
+    ///
+    /// A purge or an erase rewrites the past: reads answer as if these changes had never been made.
+    /// A trim does not, so a read that needs them is refused.
+    record Removal(Moment at, long from, long to) implements Change {
+        /// Where a trim begins. Purges begin at 1, and so do the trims of releases before 2.0.
+        public static final long FROM_OF_TRIM = 0;
+
+        /// Whether it is a trim, or may be one of such a release.
+        public boolean mayBeTrim() {
+            return from == FROM_OF_TRIM || (from == 1 && to < at.revision() - 1);
+        }
+    }
 }

@@ -194,14 +194,16 @@ public final class HistoryFilter {
 
     /// Returns a row in the form that it has at the bottom. It refers to a removal only if that one
     /// is left among the older rows. A removal without older rows becomes a delete, which hides as
-    /// much.
+    /// much, unless it is a trim that reads must still find.
     private Change settled(Change last, boolean shadows) {
         Moment at = isTold(last.at().openRemoval()) ? last.at() : last.at().asSettled();
         return switch (last) {
             case Change.Put put -> new Change.Put(at, put.createRevision(), put.version(), put.lease(), put.value());
             case Change.Delete _ -> new Change.Delete(at);
             case Change.Removal removal ->
-                shadows ? removal : new Change.Delete(last.at().asSettled());
+                shadows || (removal.from() == Change.Removal.FROM_OF_TRIM && isTold(at.revision()))
+                        ? removal
+                        : new Change.Delete(last.at().asSettled());
         };
     }
 }

@@ -37,6 +37,9 @@ final class KeyWalk {
     /// The oldest change so far that merges do not leave out.
     private @Nullable Change oldest;
 
+    /// The newest removal that has taken all changes up to some revision.
+    private Change.@Nullable Removal cut;
+
     KeyWalk(RowCursor cursor, byte[] storedKey, Reach reach, Sight sight) {
         this.cursor = cursor;
         this.storedKey = storedKey;
@@ -62,6 +65,7 @@ final class KeyWalk {
             }
             if (change instanceof Change.Removal removal) {
                 removals.add(removal);
+                cut = cut == null && removal.from() <= 1 ? removal : cut;
             } else if (!removals.cover(change.at().revision())) {
                 ended = reach.endsAt(change);
                 if (begun && reach.isBeyond(change.at(), newest.ordinal())) {
@@ -146,13 +150,53 @@ final class KeyWalk {
         }
     }
 
-    /// Makes sure that no version has been forgotten. Call this when the walk has found
-    /// nothing.
-    void checkRemembered() {
-        if (oldest != null && !isDropped(oldest) && isForgotten(oldest)) {
+    /// Makes sure that no version has been forgotten. Call this when the walk has found nothing,
+    /// and has not leapt.
+    ///
+    /// @param byRetention whether the horizon or the retention may hide what the read looks for
+    void checkRemembered(boolean byRetention) {
+        boolean byTrim = !sight.skipsForgotten()
+                && trim().filter(it -> sight.isBounded() || it.at().revision() > sight.revisionMax())
+                        .isPresent();
+        if ((byRetention || byTrim) && oldest != null && !isDropped(oldest) && isForgotten(oldest)) {
             throw RevisionException.forgotten(
                     Key.ofStored(storedKey), sight.revisionMax(), oldest.at().revision());
         }
+    }
+
+    /// Returns the trim behind the oldest change of a finished walk. One of an earlier release looks
+    /// like a purge, except that it ends just before a version.
+    private Optional<Change.Removal> trim() {
+        return Optional.ofNullable(cut)
+                .filter(it -> StoredKeys.isData(storedKey))
+                .filter(it -> it.from() == Change.Removal.FROM_OF_TRIM
+                        || (it.mayBeTrim()
+                                && it.to() > reach.horizon()
+                                && oldest instanceof Change.Put put
+                                && put.at().revision() == it.to() + 1));
+    }
+
+    /// Walks to the end, and returns what a trim or the retention has removed from a revision on.
+    Optional<VersionReader.Gap> gapFrom(long from) throws IOException {
+        for (Optional<Change> next = next(); next.isPresent(); next = next()) {
+            if (next.get() instanceof Change.Put && next.get().at().revision() <= from) {
+                return Optional.empty();
+            }
+        }
+        if (oldest == null) {
+            return Optional.empty();
+        }
+        Moment at = oldest.at();
+        long last = at.previousRevision() - (at.previousRevision() == at.removalRevision() ? 1 : 0);
+        if (!reach.limitsVersions()) {
+            last = Math.min(last, trim().map(Change.Removal::to).orElse(0L));
+        } else if (at.isOfRemoval()) {
+            last = 0; // All its versions were purged or erased.
+        } else if (oldest instanceof Change.Delete && at.revision() < newest.revision()) {
+            last = at.revision(); // It has only stayed for reads at the horizon.
+        }
+        long first = oldest instanceof Change.Put put && put.version() == at.ordinal() ? put.createRevision() : 0;
+        return last >= from ? Optional.of(new VersionReader.Gap(first, last, at.revision())) : Optional.empty();
     }
 
     /// Whether the read may be looking for a version that was older than the oldest remaining

@@ -26,12 +26,14 @@ import java.util.List;
 /// @param versionsMax how many versions of a key are kept, from 1
 /// @param droppedBelow not above the horizon; 0 when no deleted key is dropped
 /// @param prefixes those with limits of their own; the highest ones that cover a key count
-public record Reach(long horizon, int versionsMax, long droppedBelow, List<PrefixTrim> prefixes) {
+/// @param lastTrim no key of programs was trimmed after this revision. This hides nothing: it only
+///     spares later reads the search for trims
+public record Reach(long horizon, int versionsMax, long droppedBelow, List<PrefixTrim> prefixes, long lastTrim) {
     public static final Reach UNLIMITED = new Reach(0, Integer.MAX_VALUE);
 
     /// Makes a reach that is the same for all keys.
     public Reach(long horizon, int versionsMax, long droppedBelow) {
-        this(horizon, versionsMax, droppedBelow, List.of());
+        this(horizon, versionsMax, droppedBelow, List.of(), 0);
     }
 
     /// Makes the reach of a store that drops no deleted key.
@@ -128,15 +130,19 @@ public record Reach(long horizon, int versionsMax, long droppedBelow, List<Prefi
 
     /// Returns this reach with `revision` as the horizon, unless the horizon is already higher.
     public Reach trimmedTo(long revision) {
-        return new Reach(Math.max(horizon, revision), versionsMax, droppedBelow, prefixes);
+        return new Reach(Math.max(horizon, revision), versionsMax, droppedBelow, prefixes, lastTrim);
     }
 
     public Reach withPrefixes(List<PrefixTrim> others) {
-        return new Reach(horizon, versionsMax, droppedBelow, others);
+        return new Reach(horizon, versionsMax, droppedBelow, others, lastTrim);
+    }
+
+    public Reach withLastTrim(long revision) {
+        return new Reach(horizon, versionsMax, droppedBelow, prefixes, revision);
     }
 
     /// Returns this reach with the prefixes of a trim state, and the deleted keys that it drops.
     public Reach dropping(TrimState trimState) {
-        return new Reach(horizon, versionsMax, trimState.droppedBelow(horizon), trimState.prefixes());
+        return new Reach(horizon, versionsMax, trimState.droppedBelow(horizon), trimState.prefixes(), lastTrim);
     }
 }

@@ -8,13 +8,15 @@ import dev.longboat.api.View;
 /// @param revisionMax the newest revision that the read sees
 /// @param ordinalMax the highest ordinal that it sees; [Long#MAX_VALUE] for no limit
 /// @param stampMax the highest stamp that it sees; [Long#MAX_VALUE] for no limit
-record Sight(long revisionMax, long ordinalMax, long stampMax) {
+/// @param skipsForgotten see [View#skipsForgotten]
+record Sight(long revisionMax, long ordinalMax, long stampMax, boolean skipsForgotten) {
     /// @param began the store's revision when the read began
     static Sight of(View view, long began) {
         return new Sight(
                 view.revision() == 0 ? began : Math.min(began, view.revision()),
                 view.bound() instanceof View.OrdinalMax(long ordinal) ? ordinal : Long.MAX_VALUE,
-                view.bound() instanceof View.StampMax(long stamp) ? stamp : Long.MAX_VALUE);
+                view.bound() instanceof View.StampMax(long stamp) ? stamp : Long.MAX_VALUE,
+                view.skipsForgotten());
     }
 
     /// Whether the ordinal or the stamp is limited too.

@@ -10,13 +10,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /// Decides which version of a key a read sees. This is the newest one up to the view's revision and
 /// within its bound, unless a delete is newer. Versions do not count if they were removed before
 /// the read began, or lie beyond the store's [Reach].
 ///
-/// If a read sees nothing, the key may still have existed, because a policy or the horizon may hide
-/// its version. [#checkRemembered] tells the two cases apart for callers.
+/// If a read sees nothing, the key may still have existed, because a trim, a policy or the horizon
+/// may hide its version. [#checkRemembered] tells the two cases apart for callers.
 ///
 /// A read that began at revision b looks at no row above b. Immutable. Safe for concurrent use as
 /// long as the tables of its [RowSource] are held.
@@ -61,7 +62,7 @@ public final class VersionReader {
     /// Whether [#decide] never throws a [RevisionException]. Then it sees nothing of a key that has
     /// newer rows alone.
     public boolean isSilent() {
-        return sight.isBounded() || !forgets();
+        return sight.skipsForgotten() || !forgets();
     }
 
     /// The rows that are needed to find every key that the read sees alive. Blocks in which all
@@ -69,10 +70,7 @@ public final class VersionReader {
     /// But where versions have been forgotten, all blocks are needed, because the end of a key may
     /// be the only sign that it existed.
     public Interest living() {
-        if (sight.isBounded()) {
-            return Interest.aliveAt(0);
-        }
-        return forgets() ? Interest.ALL : Interest.aliveAt(sight.revisionMax());
+        return isSilent() ? Interest.aliveAt(sight.isBounded() ? 0 : sight.revisionMax()) : Interest.ALL;
     }
 
     /// Returns the version of a key that the read sees.
@@ -108,14 +106,42 @@ public final class VersionReader {
     ///
     /// @throws RevisionException when the key had, or may have had, a version that is forgotten
     public void checkRemembered(byte[] storedKey) throws IOException {
-        if (forgets(reach.of(storedKey).horizon())) {
+        if (isRetainedInPart(storedKey) || mayMeetTrim()) {
             try (RowCursor cursor = set.cursor()) {
                 cursor.seek(storedKey, began);
-                KeyWalk walk = new KeyWalk(cursor, storedKey, reach, sight);
-                if (firstSeen(walk, walk.next()).isEmpty()) {
-                    walk.checkRemembered();
-                }
+                var _ = seenOrRefused(cursor, storedKey);
             }
+        }
+    }
+
+    /// Changes of a key that a trim or the retention has removed.
+    ///
+    /// @param first the revision of the first one; 0 if that is not known
+    /// @param last that of the last one, or a little more
+    /// @param oldestKept that of the oldest change that is left
+    public record Gap(long first, long last, long oldestKept) {}
+
+    /// Whether any key may have a [#gapFrom] this revision on.
+    public boolean mayHaveGapsFrom(long from) {
+        return reach.limitsVersions() || reach.lastTrim() > from;
+    }
+
+    /// Returns the gap in the changes of a key, if that reaches up to a revision or beyond.
+    ///
+    /// @param newest the newest change of the key if it is at hand, which mostly spares the search
+    /// @param from not below the horizon
+    public Optional<Gap> gapFrom(byte[] storedKey, @Nullable Change newest, long from) throws IOException {
+        boolean isWhole = newest != null
+                && (reach.limitsVersions()
+                                ? newest.at().previousRevision()
+                                : newest.at().removalRevision())
+                        < from;
+        if (isWhole || !mayHaveGapsFrom(from)) {
+            return Optional.empty();
+        }
+        try (RowCursor cursor = set.cursor()) {
+            cursor.seek(storedKey, began);
+            return new KeyWalk(cursor, storedKey, reach, sight).gapFrom(from);
         }
     }
 
@@ -125,7 +151,7 @@ public final class VersionReader {
     ///
     /// @param newest the newest change of the key, which the read does not see either
     public boolean mayHaveLost(byte[] storedKey, Change newest) throws IOException {
-        if (newest.at().removalRevision() <= sight.revisionMax() && !forgets()) {
+        if (newest.at().removalRevision() <= sight.revisionMax() && !forgets(reach.horizonMax())) {
             return false;
         }
         Change first = newest;
@@ -143,7 +169,15 @@ public final class VersionReader {
 
     /// Whether versions that this read looks for may have been forgotten.
     public boolean forgets() {
-        return forgets(reach.horizonMax());
+        return forgets(reach.horizonMax()) || mayMeetTrim();
+    }
+
+    private boolean mayMeetTrim() {
+        return reach.lastTrim() > (sight.isBounded() ? 0 : sight.revisionMax());
+    }
+
+    private boolean isRetainedInPart(byte[] storedKey) {
+        return forgets(reach.of(storedKey).horizon());
     }
 
     private boolean forgets(long horizon) {
@@ -172,17 +206,24 @@ public final class VersionReader {
     /// first row of the key that is not above `began`. Afterwards it is at another row of that key,
     /// or after them.
     ///
-    /// @throws RevisionException when a read of the past cannot know whether the key existed. A
-    ///     read with a bound does not throw this, because it chooses among the versions that are
-    ///     left
+    /// @throws RevisionException when a read of the past cannot know whether the key existed,
+    ///     unless its view skips such keys
     public Optional<Change.Put> decide(RowCursor cursor, byte[] storedKey) throws IOException {
-        if (isSilent()) {
-            return seen(cursor, storedKey);
+        return isSilent() ? seen(cursor, storedKey) : seenOrRefused(cursor, storedKey);
+    }
+
+    private Optional<Change.Put> seenOrRefused(RowCursor cursor, byte[] storedKey) throws IOException {
+        if (!cursor.valid() || !Arrays.equals(cursor.key(), storedKey)) {
+            return Optional.empty();
         }
-        KeyWalk walk = new KeyWalk(cursor, storedKey, reach, sight);
-        Optional<Change.Put> found = firstSeen(walk, walk.next());
-        if (found.isEmpty()) {
-            walk.checkRemembered();
+        boolean byRetention = isRetainedInPart(storedKey);
+        Moment newest = changeAt(cursor).at();
+        Optional<Change.Put> found = seen(cursor, storedKey);
+        if (found.isEmpty() && (byRetention || newest.removalRevision() > 0)) {
+            cursor.seek(storedKey, began);
+            KeyWalk walk = new KeyWalk(cursor, storedKey, reach, sight);
+            var _ = firstChange(walk, walk.next());
+            walk.checkRemembered(byRetention);
         }
         return found;
     }

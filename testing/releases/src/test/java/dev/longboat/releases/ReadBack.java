@@ -55,7 +55,16 @@ record ReadBack(Recording recording, Map<String, List<JsonNode>> answers) {
                     .forEach(document ->
                             document.put("revision", document.path("revision").longValue() + 1));
         }
-        return new ReadBack(recording, answers);
+        Map<String, List<JsonNode>> asked = new LinkedHashMap<>();
+        answers.forEach((command, lines) -> asked.put(askedNow(command, lines), lines));
+        return new ReadBack(recording, asked);
+    }
+
+    /// Releases before 2.0 left trimmed keys out of a list of the past, which now takes an option.
+    private static String askedNow(String command, List<JsonNode> answer) {
+        return answer.stream().anyMatch(line -> line.has("error"))
+                ? command
+                : command.replace("getprefix '' --keys-only --rev", "getprefix '' --keys-only --skip-forgotten --rev");
     }
 
     private static Stream<ObjectNode> withRevision(Map<String, List<JsonNode>> answers) {

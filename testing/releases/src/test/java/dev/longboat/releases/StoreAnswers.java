@@ -39,7 +39,10 @@ record StoreAnswers(Store store) {
                     List.of(document()
                             .put("oldest_revision", store.oldestRevision())
                             .put("revision", store.revision()));
-                case "getprefix" -> keys(words.contains("--rev") ? View.at(Long.parseLong(last)) : View.NEWEST);
+                case "getprefix" -> {
+                    View view = words.contains("--rev") ? View.at(Long.parseLong(last)) : View.NEWEST;
+                    yield keys(words.contains("--skip-forgotten") ? view.skippingForgotten() : view);
+                }
                 case "get" -> orNotFound(get(key(words.get(1)), Instant.parse(last)));
                 case "history" -> orNotFound(history(key(last)));
                 case "lease" -> last.equals("list") ? leases() : List.of(leaseWithKeys(Long.parseLong(last)));

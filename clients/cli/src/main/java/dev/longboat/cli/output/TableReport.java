@@ -244,7 +244,11 @@ public final class TableReport implements Report {
 
         private void detail(List<String> cells, long stampMs, String author) {
             if (detail == Detail.LONG) {
-                cells.add(stampMs == 0 ? "" : local(Instant.ofEpochMilli(stampMs)));
+                cells.add(
+                        stampMs == 0
+                                ? ""
+                                : local(Instant.ofEpochMilli(stampMs))
+                                        + String.format(Locale.ROOT, ".%03d", stampMs % 1000));
                 cells.add(author);
             }
         }

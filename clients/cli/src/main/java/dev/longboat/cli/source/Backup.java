@@ -27,7 +27,7 @@ public interface Backup extends KeySource, AutoCloseable {
     long oldestRevision();
 
     /// Returns when the backup was taken. This is empty if it records no times: all its stamps are
-    /// 0 then, and [#revisionAt] must not be called.
+    /// 0 then, and [#findRevision] must not be called.
     Optional<Instant> taken();
 
     /// Returns the newest event of each key, also a delete, in the order of the keys and without

@@ -6,6 +6,7 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
+import dev.longboat.api.PointInTime;
 import dev.longboat.api.PrefixHorizon;
 import dev.longboat.api.RangeQuery;
 import dev.longboat.api.View;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
 /// Keys and their past. Each method reads like the client's method of the same name, so a value
 /// is loaded unless the query leaves it out. Confined to the main thread.
 public interface KeySource {
-    long revisionAt(Instant time);
+    PointInTime findRevision(Instant time);
 
     /// Returns the pairs while they are read. The stream must be closed.
     Stream<KeyValue> range(RangeQuery query);

@@ -6,6 +6,7 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
+import dev.longboat.api.PointInTime;
 import dev.longboat.api.PrefixHorizon;
 import dev.longboat.api.RangeCursor;
 import dev.longboat.api.RangeQuery;
@@ -48,8 +49,8 @@ public record ServerSource(LongboatClient client) implements KeySource {
     }
 
     @Override
-    public long revisionAt(Instant time) {
-        return client.revisionAt(time);
+    public PointInTime findRevision(Instant time) {
+        return client.findRevision(time);
     }
 
     @Override

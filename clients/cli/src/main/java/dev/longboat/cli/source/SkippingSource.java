@@ -6,6 +6,7 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
+import dev.longboat.api.PointInTime;
 import dev.longboat.api.PrefixHorizon;
 import dev.longboat.api.RangeQuery;
 import dev.longboat.api.View;
@@ -64,8 +65,8 @@ record SkippingSource(KeySource whole, List<Key> skipped) implements KeySource {
     }
 
     @Override
-    public long revisionAt(Instant time) {
-        return whole.revisionAt(time);
+    public PointInTime findRevision(Instant time) {
+        return whole.findRevision(time);
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
+import dev.longboat.api.PointInTime;
 import dev.longboat.api.PrefixHorizon;
 import dev.longboat.api.RangeQuery;
 import dev.longboat.api.ResourceExhaustedException;
@@ -200,8 +201,8 @@ public final class StoreBackup implements Backup {
     }
 
     @Override
-    public long revisionAt(Instant time) {
-        return store.revisionAt(time);
+    public PointInTime findRevision(Instant time) {
+        return store.findRevision(time);
     }
 
     @Override

@@ -13,7 +13,10 @@ public final class Views {
     ///
     /// @throws RefusedException when one of its numbers is negative
     public static View of(ReadView view) {
-        View at = View.at(Numbers.notNegative("view.revision", view.getRevision()));
+        View at = new View(
+                Numbers.notNegative("view.revision", view.getRevision()),
+                new View.Unbounded(),
+                view.getSkipForgotten());
         return switch (view.getBoundCase()) {
             case ORDINAL_MAX ->
                 at.within(new View.OrdinalMax(Numbers.notNegative("view.ordinal_max", view.getOrdinalMax())));

@@ -10,6 +10,7 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.Operation;
+import dev.longboat.api.PointInTime;
 import dev.longboat.api.PrefixHorizon;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
@@ -117,11 +118,14 @@ final class HistoryOperations {
 
     void findRevision(FindRevisionRequest request, Responder responder) {
         Instant time = Instant.ofEpochMilli(Numbers.notNegative("time_ms", request.getTimeMs()));
-        read(
-                responder,
-                () -> FindRevisionResponse.newBuilder()
-                        .setRevision(responder.store().revisionAt(time))
-                        .build());
+        read(responder, () -> {
+            PointInTime found = responder.store().findRevision(time);
+            return FindRevisionResponse.newBuilder()
+                    .setRevision(found.revision())
+                    .setRevisionMax(found.revisionMax())
+                    .setTimeMs(found.time().toEpochMilli())
+                    .build();
+        });
     }
 
     void listHorizons(Responder responder) {

@@ -124,7 +124,9 @@ final class RevertOperations {
     private static long revision(RevertRequest request, GuardedStore store) {
         long revision = switch (request.getMomentCase()) {
             case REVISION -> request.getRevision();
-            case TIME_MS -> store.revisionAt(Instant.ofEpochMilli(Numbers.notNegative("time_ms", request.getTimeMs())));
+            case TIME_MS ->
+                store.findRevision(Instant.ofEpochMilli(Numbers.notNegative("time_ms", request.getTimeMs())))
+                        .exactRevision();
             case MOMENT_NOT_SET -> 0;
         };
         return fromOne("a revert goes back to a time, or to a revision from 1, not to ", revision);

@@ -5,6 +5,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
+import dev.longboat.api.WatchQuery;
 import dev.longboat.api.internal.PinnedBatch;
 import dev.longboat.calls.CallResources;
 import dev.longboat.calls.CallStatistics;
@@ -46,6 +47,7 @@ public final class WatchSource implements ReplySource {
     private final Runnable signal;
     private final StoreWatch watch;
     private final ProgressReports.Series progress;
+    private final boolean beginsNow;
 
     private @Nullable PinnedBatch batch;
     private long batchBytesMax = BATCH_BYTES;
@@ -81,15 +83,16 @@ public final class WatchSource implements ReplySource {
                     "value",
                     progressMs));
         }
-        this.watch = store.watch(
-                new dev.longboat.api.WatchQuery(
-                        keys(request),
-                        Numbers.notNegative("from_revision", request.getFromRevision()),
-                        request.getPrevious(),
-                        !request.getNoPuts(),
-                        !request.getNoDeletes()),
-                signal);
-        this.isCatchingUp = request.getFromRevision() != 0;
+        WatchQuery asked = new WatchQuery(
+                keys(request),
+                Numbers.notNegative("from_revision", request.getFromRevision()),
+                request.getPrevious(),
+                !request.getNoPuts(),
+                !request.getNoDeletes());
+        WatchQuery query = request.getPosition().isEmpty() ? asked : asked.after(request.getPosition());
+        this.watch = store.watch(request.getSkipForgotten() ? query.skippingForgotten() : query, signal);
+        this.beginsNow = query.fromRevision() == 0;
+        this.isCatchingUp = !beginsNow;
         watch.belongsTo(budget.caller());
         draining.add(signal);
         statistics.watches().increment();
@@ -130,12 +133,11 @@ public final class WatchSource implements ReplySource {
             progressDue = true;
         }
         if (!left.events().isEmpty()) {
-            return Optional.of(begun || request.getFromRevision() != 0 ? message(left) : beginning(left));
+            return Optional.of(begun || !beginsNow ? message(left) : beginning(left));
         }
         letGo();
         if (!begun || (progressDue && !partial)) {
-            return Optional.of(
-                    said(WatchResponse.newBuilder().setRevision(left.revision()).build()));
+            return Optional.of(said(WatchResponse.newBuilder().setRevision(left.revision())));
         }
         if (left.more()) {
             signal.run(); // Others have a turn before the next step.
@@ -164,17 +166,18 @@ public final class WatchSource implements ReplySource {
         batchBytesMax = Math.clamp(bytes / 2, Limits.WATCH_BYTES, BATCH_BYTES);
     }
 
-    private Reply said(WatchResponse response) {
+    private Reply said(WatchResponse.Builder response) {
         begun = true;
         progressDue = false;
-        return Reply.of(response);
+        return Reply.of(
+                response.setPosition(watch.positionOf(response.getRevision())).build());
     }
 
     /// Makes the first message of a watch from now on. It has no events, because callers wait for
     /// it only to know that the watch has begun.
     private Reply beginning(PinnedBatch first) {
         long before = first.events().getFirst().revision() - 1;
-        return said(WatchResponse.newBuilder().setRevision(before).build());
+        return said(WatchResponse.newBuilder().setRevision(before));
     }
 
     /// Makes a message of the next events, as many as fit, with the revision up to which everything
@@ -198,7 +201,7 @@ public final class WatchSource implements ReplySource {
             partial = events.get(next).revision() == last;
             message.setRevision(partial ? last - 1 : last);
         }
-        return said(message.setPartial(partial).build());
+        return said(message.setPartial(partial));
     }
 
     private WatchEvent event(dev.longboat.api.WatchEvent event) {

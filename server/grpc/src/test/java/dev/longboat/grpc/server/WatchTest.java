@@ -90,7 +90,7 @@ final class WatchTest {
     void watch_fromNow_tellsWhatComes() {
         service.set("k", "old");
         Iterator<WatchResponse> watch = watch(prefix("k").setPrevious(true));
-        assertThat(watch.next())
+        assertThat(watch.next().toBuilder().clearPosition().build())
                 .isEqualTo(WatchResponse.newBuilder().setRevision(2).build());
         service.set("k", "new");
         service.set("other", "x");
@@ -111,7 +111,7 @@ final class WatchTest {
             turn.complete(true);
         }
 
-        assertThat(watch.next())
+        assertThat(watch.next().toBuilder().clearPosition().build())
                 .isEqualTo(WatchResponse.newBuilder().setRevision(1).build());
         assertThat(told(watch, 1)).containsExactly("2 k=early");
     }

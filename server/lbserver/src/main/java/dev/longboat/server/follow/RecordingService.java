@@ -102,7 +102,8 @@ public final class RecordingService implements BindableService {
     private boolean hasForeignChange(CopiedKeys keys, long checked) {
         long newest = store.revision();
         for (KeyRange range : keys.within(KeyRange.all())) {
-            try (StoreWatch watch = store.core().watch(WatchQuery.of(range).from(checked + 1))) {
+            try (StoreWatch watch =
+                    store.core().watch(WatchQuery.of(range).from(checked + 1).skippingForgotten())) {
                 for (long reached = checked; reached < newest; ) {
                     try (PinnedBatch batch = watch.poll()) {
                         if (batch.events().stream().anyMatch(it -> !putsCheckpoint(keys, it.revision()))) {
@@ -117,7 +118,7 @@ public final class RecordingService implements BindableService {
     }
 
     private boolean putsCheckpoint(CopiedKeys keys, long revision) {
-        return store.get(copies.key(keys.checkpoint()), View.at(revision))
+        return store.get(copies.key(keys.checkpoint()), View.at(revision).skippingForgotten())
                 .filter(it -> it.version().revision() == revision)
                 .isPresent();
     }

@@ -1,6 +1,5 @@
 package dev.longboat.server.node;
 
-import dev.longboat.api.Retention;
 import dev.longboat.engine.Store;
 import java.util.Optional;
 
@@ -13,10 +12,6 @@ public final class WatchWarning {
 
     /// Returns the sentence for the log of a start; empty if they miss nothing.
     public static Optional<String> of(Store store, boolean servesEtcd) {
-        if (store.settings().retention() instanceof Retention.Versions(int count)) {
-            return Optional.of("with the retention newest-" + count
-                    + ", a watch that falls behind skips older versions; a retention by age avoids that");
-        }
         return servesEtcd && store.revision() >= ROUNDED_REVISION_MIN
                 ? Optional.of(
                         "revisions have more than 14 digits, as after a restore. etcd clients in Lua, such as APISIX, round them and miss changes; for those, recover or restore with --revision-bump 1000000000")

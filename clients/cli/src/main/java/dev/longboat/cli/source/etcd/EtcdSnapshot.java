@@ -8,6 +8,7 @@ import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
+import dev.longboat.api.PointInTime;
 import dev.longboat.api.RangeQuery;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.StoreException;
@@ -136,7 +137,7 @@ public final class EtcdSnapshot implements Backup {
     }
 
     @Override
-    public long revisionAt(Instant time) {
+    public PointInTime findRevision(Instant time) {
         throw new BackupException("a snapshot of etcd has no times; name a revision");
     }
 

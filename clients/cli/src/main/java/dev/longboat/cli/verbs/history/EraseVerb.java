@@ -10,7 +10,6 @@ import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
-import dev.longboat.cli.verbs.options.SweepKeys;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -57,7 +56,7 @@ public final class EraseVerb implements Verb {
                     ShownText.of(asked), revision);
             return ExitCode.NOT_FOUND;
         }
-        SweepKeys.warnOfThePast(call);
+        call.say("reads and exports of the past answer as if the removed versions had never been written");
         if (isNewest) {
             call.say("this is the newest version: without it, the key has the one before, or ends if none is kept");
         }

@@ -146,6 +146,7 @@ public final class RevertVerb implements Verb {
     }
 
     private long moment(Call call) {
+        past.requireExact();
         long revision = (inEtcd ? past.uncheckedView(call) : past.quietView(call)).revision();
         new GapNotice(call).across(keys.keys(call), revision, 0);
         return revision;

@@ -44,7 +44,7 @@ record TimeCheck(Call call, ByteString prefix, List<KeyRange> keys, Instant time
             return;
         }
         try {
-            long revision = call.client().revisionAt(time);
+            long revision = call.client().findRevision(time).revision();
             TimeDoubt.of(new SourceRecords(new ServerSource(call.client())), prefix, time, revision)
                     .filter(it -> it.outage().isPresent() && it.until() > backup.revision())
                     .ifPresent(it -> {

@@ -109,7 +109,7 @@ public final class TimelineVerb implements Verb {
     /// Returns the revision of a time, or the next one that the store still has.
     private static long firstRevision(Call call, Instant time) {
         try {
-            return call.client().revisionAt(time);
+            return call.client().findRevision(time).revision();
         } catch (LongboatException.InvalidRequest e) {
             return Long.parseLong(e.details().getOrDefault("oldest", e.details().getOrDefault("resumed", "1")));
         }

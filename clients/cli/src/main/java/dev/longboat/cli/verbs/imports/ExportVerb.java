@@ -80,6 +80,7 @@ public final class ExportVerb implements Verb {
         }
         View view = past.view(call);
         byte[] start = call.bytes(prefix);
-        return skip.read(call, KeyRange.prefix(start), view.revision(), kept -> file.run(kept, start, view));
+        return skip.read(
+                call, KeyRange.prefix(start), view.revision(), kept -> file.run(kept, start, skip.applyTo(view)));
     }
 }

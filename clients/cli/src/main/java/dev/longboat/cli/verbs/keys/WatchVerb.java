@@ -85,6 +85,11 @@ public final class WatchVerb implements Verb {
     @Option(names = "--forever", description = "Wait for the server through any outage, instead of giving up.")
     private boolean forever;
 
+    @Option(
+            names = "--skip-forgotten",
+            description = "Pass over changes that a trim or the retention newest-N has removed, instead of failing.")
+    private boolean skipsForgotten;
+
     @Override
     public ExitStatus run(Call call) throws IOException {
         if (fromRevision < 0) {
@@ -102,6 +107,7 @@ public final class WatchVerb implements Verb {
         WatchQuery query = WatchQuery.of(keys.keys(call)).from(fromRevision);
         query = previous ? query.withPrevious() : query;
         query = keysOnly ? query.withoutValues() : query;
+        query = skipsForgotten ? query.skippingForgotten() : query;
         long left = count == 0 ? Long.MAX_VALUE : count;
         try (Watch watch = open(call, query)) {
             while (left > 0 && watch.hasNext()) {

@@ -61,7 +61,9 @@ final class BackupStorage extends SourceStorage {
     @Override
     public OptionalLong revisionAt(Instant time) {
         try {
-            return backup.taken().isEmpty() ? OptionalLong.empty() : OptionalLong.of(backup.revisionAt(time));
+            return backup.taken().isEmpty()
+                    ? OptionalLong.empty()
+                    : OptionalLong.of(backup.findRevision(time).revision());
         } catch (RevisionException e) {
             // A time between a backup and its restore names the revision after the jump.
             boolean isInJump = e.reason() != RevisionException.Reason.TRIMMED && e.asked() == e.limit();

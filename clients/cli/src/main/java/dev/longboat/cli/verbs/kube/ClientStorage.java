@@ -70,7 +70,7 @@ final class ClientStorage extends SourceStorage implements Target {
     @Override
     public OptionalLong revisionAt(Instant time) {
         try {
-            return OptionalLong.of(client.revisionAt(time.isBefore(Instant.EPOCH) ? Instant.EPOCH : time));
+            return OptionalLong.of(client.findRevision(time).revision());
         } catch (LongboatException e) {
             if (e.reason().equals(TRIMMED)) {
                 return OptionalLong.empty();

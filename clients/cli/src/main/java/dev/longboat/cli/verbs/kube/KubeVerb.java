@@ -320,6 +320,7 @@ public final class KubeVerb implements Verb {
 
     private long moment(Call call, ObjectKey root) {
         try {
+            past.requireExact();
             var _ = past.uncheckedView(call); // The plan checks the time itself.
             return past.view(call).revision();
         } catch (LongboatException e) {

@@ -124,10 +124,9 @@ final class SpanOptions {
                 .ifPresent(notice -> call.say("warning: %s", ObjectPages.phrase(notice)));
     }
 
-    /// A time counts to the millisecond if it is written so, and otherwise to the second.
     private long revision(Call call, Storage storage, String option, String text) {
         Instant time = time(call, option, text);
-        return text.contains(".")
+        return time.getNano() != 0 || text.contains(".")
                 ? Reach.revisionBefore(storage, time)
                 : storage.revisionAt(time).orElse(0);
     }

@@ -144,7 +144,7 @@ public final class BackupOptions {
 
         private static long revisionAt(Backup backup, Instant time) {
             try {
-                return backup.revisionAt(time);
+                return backup.findRevision(time).revision();
             } catch (RevisionException e) {
                 throw new BackupException(
                         "the backup does not reach back to " + time + ": " + e.getMessage(),

@@ -64,7 +64,7 @@ public final class ListOptions {
     }
 
     private ExitCode read(Call whole, KeyRange selector, boolean withoutValues) throws IOException {
-        View view = past.view(whole);
+        View view = skip.applyTo(past.view(whole));
         return skip.read(whole, selector, view.revision(), kept -> read(kept, selector, view, withoutValues));
     }
 

@@ -18,15 +18,17 @@ import org.jspecify.annotations.Nullable;
 ///     90s  5m  2h  3d  4w                so long ago
 ///     yesterday                          a day ago
 ///     14:03  yesterday 14:03             a time of the day, in the user's time zone
-///     2026-01-31  2026-01-31 12:00:00
+///     2026-01-31  2026-01-31 12:00:00.250
 ///     2026-01-31T12:00:00Z               an instant, as programs write it
+///     1769860800250                      a stamp, in milliseconds since 1970
 ///
 /// Immutable; holds nothing.
 public final class PastTime {
     private static final Pattern NO_TIME_AGO = Pattern.compile("0+[smhd]");
+    private static final Pattern STAMP = Pattern.compile("\\d{13}");
     private static final String YESTERDAY = "yesterday";
     private static final Pattern LOCAL = Pattern.compile(
-            "(" + YESTERDAY + "|\\d{4}-\\d{2}-\\d{2})?(?:(?:^|[ T])(\\d{1,2}:\\d{2}(?::\\d{2})?))?",
+            "(" + YESTERDAY + "|\\d{4}-\\d{2}-\\d{2})?(?:(?:^|[ T])(\\d{1,2}:\\d{2}(?::\\d{2}(?:\\.\\d{1,9})?)?))?",
             Pattern.CASE_INSENSITIVE);
 
     private PastTime() {}
@@ -36,6 +38,9 @@ public final class PastTime {
     /// @param place the option with the text
     /// @param now   in the user's time zone
     public static Instant parse(String place, String text, ZonedDateTime now) {
+        if (STAMP.matcher(text).matches()) {
+            return Instant.ofEpochMilli(Long.parseLong(text));
+        }
         Optional<Duration> ago = TimeoutConverter.withUnit(place, text);
         Matcher local = LOCAL.matcher(text);
         try {

@@ -3,6 +3,7 @@ package dev.longboat.cli.verbs.options;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.PrefixHorizon;
 import dev.longboat.api.RevisionException;
+import dev.longboat.api.View;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
@@ -24,6 +25,12 @@ public final class SkipOption {
 
     public boolean isGiven() {
         return isGiven;
+    }
+
+    /// Returns the view for a list or an export. No plan may use it, because a key that it leaves
+    /// out would count as absent.
+    public View applyTo(View view) {
+        return isGiven ? view.skippingForgotten() : view;
     }
 
     /// Whether the option gets past a failure.

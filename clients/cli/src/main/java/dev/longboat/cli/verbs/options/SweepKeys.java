@@ -49,18 +49,10 @@ public final class SweepKeys {
             facts.text("revisions", revisions.toString());
         }
         call.report().facts(facts);
-        if (changed > 0 && (sweep.sweep() instanceof Sweep.Keep || sweep.sweep() instanceof Sweep.Before)) {
-            warnOfThePast(call);
-        }
         if (changed == 0 && isLikeAFolder(sweep.keys())) {
             call.say("this was taken for one key; --prefix names all keys that begin with it");
         }
         return ExitCode.OK;
-    }
-
-    /// Says what the removal of some versions of a key does, which no later read will tell.
-    public static void warnOfThePast(Call call) {
-        call.say("reads and exports of the past answer as if the removed versions had never been written");
     }
 
     private static boolean isLikeAFolder(KeyRange keys) {

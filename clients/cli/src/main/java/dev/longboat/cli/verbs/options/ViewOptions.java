@@ -1,5 +1,6 @@
 package dev.longboat.cli.verbs.options;
 
+import dev.longboat.api.PointInTime;
 import dev.longboat.api.View;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
@@ -29,6 +30,8 @@ public final class ViewOptions {
 
     private boolean isChecked;
     private boolean isTimeChecked;
+    private boolean isCoarseNoted;
+    private boolean mustBeExact;
 
     /// Returns whether one of the options was given.
     public boolean isGiven() {
@@ -63,7 +66,26 @@ public final class ViewOptions {
         if (asOf != null) {
             call.requireTimes("--as-of");
         }
-        return View.at(time(call).map(call.source()::revisionAt).orElse(named));
+        Optional<PointInTime> found = time(call).map(call.source()::findRevision);
+        found.filter(it -> !it.isExact()).ifPresent(it -> noteCoarse(call, it));
+        return View.at(found.map(PointInTime::revision).orElse(named));
+    }
+
+    /// Has a time refused from now on if it may mean several revisions, because keys will be
+    /// written by it.
+    public void requireExact() {
+        mustBeExact = true;
+    }
+
+    private void noteCoarse(Call call, PointInTime found) {
+        if (mustBeExact) {
+            var _ = found.exactRevision();
+        } else if (!isCoarseNoted) {
+            isCoarseNoted = true;
+            call.say(
+                    "the store has only coarse times of that moment, so this reads revision %d, as of %s",
+                    found.revision(), found.time().toString());
+        }
     }
 
     /// Returns the revision that was given, or 0.

@@ -82,4 +82,5 @@ export function since(time) {
   return relative.format(Math.round(seconds), 'second');
 }
 
-export const utc = (time) => dateOf(time).toISOString().replace(/\.\d+Z/, 'Z');
+export const exactUtc = (time) => dateOf(time).toISOString();
+export const utc = (time) => exactUtc(time).replace(/\.\d+Z/, 'Z');

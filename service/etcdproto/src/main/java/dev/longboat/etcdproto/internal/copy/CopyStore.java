@@ -84,11 +84,13 @@ public interface CopyStore {
     Writer writer();
 
     /// Watches a prefix after a revision. The events have their previous versions, and no values.
+    /// A trim of the checkpoint's old versions must not end a copy.
     default Watch watch(ByteString prefix, long after) {
         return store().watch(WatchQuery.of(KeyRange.prefix(prefix.toByteArray()))
                 .from(after + 1)
                 .withPrevious()
-                .withoutValues());
+                .withoutValues()
+                .skippingForgotten());
     }
 
     /// Returns a recent revision.

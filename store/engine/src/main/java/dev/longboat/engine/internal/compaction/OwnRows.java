@@ -77,8 +77,10 @@ final class OwnRows {
             }
         } else if (change.at().revision() > reach.horizon()) {
             end(sink);
-            if (!reach.limitsVersions() || isKnownApart(key)) {
+            if (!reach.limitsVersions()) {
                 sink.row(key, change, false);
+            } else if (isKnownApart(key)) {
+                sink.row(key, TimeIndex.thinned(change, lastCommitTime), false);
             }
         } else {
             held = change;

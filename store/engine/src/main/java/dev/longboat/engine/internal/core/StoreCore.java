@@ -36,6 +36,7 @@ import dev.longboat.engine.internal.commit.Undoer;
 import dev.longboat.engine.internal.lsm.ReadState;
 import dev.longboat.engine.internal.lsm.SyncTimer;
 import dev.longboat.engine.internal.read.SiteKeyHistory;
+import dev.longboat.engine.internal.read.WatchPositions;
 import dev.longboat.engine.internal.shared.Caller;
 import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.optimistic.Transactor;
@@ -318,7 +319,9 @@ public final class StoreCore {
     /// @throws RevisionException as for `Store.watch`
     public StoreWatch watch(WatchQuery request, Runnable signal) {
         beginAlone("a watch");
-        return StoreWatch.begin(parts.reads(), parts.health(), parts.writer(), request, signal);
+        WatchPositions positions =
+                new WatchPositions(parts.reads(), parts.directory().identity().store());
+        return StoreWatch.begin(positions, parts.health(), parts.writer(), request, signal);
     }
 
     /// Describes, in a sentence for a log, what was left out at the end of the journal when the

@@ -10,6 +10,7 @@ import dev.longboat.api.WatchBatch;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
 import dev.longboat.api.internal.PinnedBatch;
+import dev.longboat.api.internal.WatchPosition;
 import dev.longboat.engine.internal.base.Failures;
 import dev.longboat.engine.internal.base.StoreHealth;
 import dev.longboat.engine.internal.commit.Writer;
@@ -22,6 +23,7 @@ import dev.longboat.engine.internal.lsm.Watcher;
 import dev.longboat.engine.internal.read.Backlog;
 import dev.longboat.engine.internal.read.CatchUp;
 import dev.longboat.engine.internal.read.ReadPath;
+import dev.longboat.engine.internal.read.WatchPositions;
 import dev.longboat.engine.internal.read.WatchReader;
 import dev.longboat.engine.internal.shared.Caller;
 import dev.longboat.optimistic.AbstractWatch;
@@ -39,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 /// Reports what happens to keys. It reports every change that can be seen once, in the order of
 /// revisions, and all changes of a revision together. It only works when it is asked. Unread
 /// changes stay in the store and take no memory, so a watch that is rarely asked costs nothing and
-/// misses nothing. If the horizon passes changes that have not been reported yet, the watch throws
+/// misses nothing. If the store forgets changes that have not been reported yet, the watch throws
 /// an exception and cannot be used any more.
 ///
 /// Servers [#poll] it, and get batches that keep their values readable until they are closed. The
@@ -65,6 +67,7 @@ public final class StoreWatch extends AbstractWatch {
     private static final byte[] NO_KEY = {};
 
     private final ReadPath reads;
+    private final WatchPositions positions;
     private final StoreHealth health;
     private final Writer writer;
     private final ChangeFeed feed;
@@ -72,6 +75,9 @@ public final class StoreWatch extends AbstractWatch {
     private final Watcher watcher;
     private final Backlog backlog;
     private final Semaphore woken = new Semaphore(0);
+
+    /// The first revision that was committed after the watch had begun.
+    private final long liveFrom;
 
     /// The first revision that has not been reported.
     private long next;
@@ -108,7 +114,12 @@ public final class StoreWatch extends AbstractWatch {
     private volatile boolean closed;
 
     /// Does what `Store.watch` says.
-    static StoreWatch begin(ReadPath reads, StoreHealth health, Writer writer, WatchQuery request, Runnable signal) {
+    static StoreWatch begin(
+            WatchPositions positions, StoreHealth health, Writer writer, WatchQuery request, Runnable signal) {
+        ReadPath reads = positions.reads();
+        if (!request.position().isEmpty()) {
+            positions.check(WatchPosition.parse(request.position()));
+        }
         if (request.fromRevision() == 0) {
             reads.barrier().awaitCurrent();
         } else {
@@ -120,7 +131,7 @@ public final class StoreWatch extends AbstractWatch {
         long from = request.fromRevision() == 0 ? state.revision() + 1 : request.fromRevision();
         reach.checkKept(request.keys(), from);
         state.past().checkFollowed(from);
-        return new StoreWatch(reads, health, writer, request, from, signal);
+        return new StoreWatch(positions, health, writer, request, from, signal);
     }
 
     private static void checkServed(ReadPath reads, WatchQuery request) {
@@ -130,9 +141,16 @@ public final class StoreWatch extends AbstractWatch {
     }
 
     private StoreWatch(
-            ReadPath reads, StoreHealth health, Writer writer, WatchQuery request, long from, Runnable signal) {
-        super(Math.min(from - 1, reads.state().revision()));
-        this.reads = reads;
+            WatchPositions positions,
+            StoreHealth health,
+            Writer writer,
+            WatchQuery request,
+            long from,
+            Runnable signal) {
+        super(Math.min(from - 1, positions.reads().state().revision()));
+        this.positions = positions;
+        this.reads = positions.reads();
+        this.liveFrom = request.fromRevision() == 0 ? from : reads.state().revision() + 1;
         this.health = health;
         this.writer = writer;
         this.feed = reads.state().feed();
@@ -152,11 +170,16 @@ public final class StoreWatch extends AbstractWatch {
         owner = caller;
     }
 
+    @Override
+    public String positionOf(long revision) {
+        return positions.of(revision).toString();
+    }
+
     /// Returns the events that can be reported now; the batch is empty when there are none. May
     /// block on disk, but never waits for writers.
     ///
-    /// @throws RevisionException when the next revision to report is below the horizon; it names
-    ///     both
+    /// @throws RevisionException when the next revision to report is below the horizon, or a
+    ///     change that is still to be reported is forgotten
     /// @throws dev.longboat.api.StoreFailedException when the store has failed
     /// @throws StoreClosedException when the store or the watch is closed
     /// @throws dev.longboat.api.CorruptionException when rows on disk are damaged
@@ -362,6 +385,7 @@ public final class StoreWatch extends AbstractWatch {
         }
         read.reach().checkKept(request.keys(), next);
         WatchReader reader = new WatchReader(read.set(), read.reach(), read.revision(), reads.values(), request);
+        reader.liveFrom(liveFrom);
         CatchUp pass = catchUp.get();
         long first = feed.first();
         if (pass == null && next < first) {
@@ -394,6 +418,7 @@ public final class StoreWatch extends AbstractWatch {
     }
 
     private List<WatchEvent> past(WatchReader reader, CatchUp pass, TableSet set) throws IOException {
+        pass.checkBy(reader.checkFrom(next));
         if (!pass.isDone() && !step(pass, set)) {
             return List.of();
         }

@@ -85,6 +85,9 @@ public final class AppliedState {
     /// They are set before [#totals].
     private volatile ClockCorrections corrections;
 
+    /// Those of the second of the last commit. They have an entry before [#revision] has.
+    private volatile SecondSteps steps;
+
     /// The last applied note. Only the thread that applies entries uses it.
     private volatile String note;
 
@@ -109,11 +112,19 @@ public final class AppliedState {
         this.pins = pins;
         this.settings = applied.settings();
         this.trimState = applied.trimState();
-        this.reach = applied.reach();
+        // Tables do not tell trims from other removals.
+        this.reach = applied.reach()
+                .withLastTrim(tables.stream()
+                        .filter(table -> table.entry().history().removals() > 0)
+                        .mapToLong(table -> table.entry().revisionMax())
+                        .max()
+                        .orElse(0));
         this.current = new TableSet(new Memtable(pins.pin()), List.of(), SortedRun.of(tables));
         this.authors = Authors.of(current.runs(), applied.revision());
         this.leases = Leases.of(current, authors, new Features(live.features()));
         this.corrections = ClockCorrections.of(current, new Features(live.features()));
+        this.steps =
+                SecondSteps.read(current, applied.revision(), applied.totals().commitTime());
         this.revision = applied.revision();
         this.index = applied.index();
         this.totals = applied.totals();
@@ -138,6 +149,11 @@ public final class AppliedState {
     /// Returns the commit time of the last applied entry that had a transaction, in milliseconds.
     public long commitTime() {
         return totals.commitTime();
+    }
+
+    /// Returns the milliseconds of the commits in the second of the last one.
+    public SecondSteps steps() {
+        return steps;
     }
 
     /// Returns the entries at which the commit time went back.
@@ -253,13 +269,10 @@ public final class AppliedState {
             Application application = new Application(memtable, entry, new ChangeTally(memtable, totals, head));
             EntryCodec.decode(entry.payload(), application, application);
             if (head.transactions() > 0) {
-                boolean goesBack = head.commitTime() < totals.commitTime();
-                if (goesBack) {
+                if (head.commitTime() < totals.commitTime()) {
                     corrections = corrections.with(memtable, head, totals.commitTime());
                 }
-                if (goesBack || TimeIndex.isDue(totals.commitTime(), head.commitTime())) {
-                    TimeIndex.add(memtable, head, totals);
-                }
+                steps = TimeIndex.add(memtable, head, totals, steps);
                 totals = application.tally.end();
             }
             reach = reach.trimmedTo(application.horizon).dropping(trimState);
@@ -282,7 +295,7 @@ public final class AppliedState {
     private void configure(StoreSettings configured) {
         int versionsMax = configured.retention().versionsMax();
         long horizon = versionsMax > reach.versionsMax() ? revision : reach.horizon();
-        reach = new Reach(horizon, versionsMax).dropping(trimState);
+        reach = new Reach(horizon, versionsMax).withLastTrim(reach.lastTrim()).dropping(trimState);
         settings = configured;
     }
 
@@ -339,8 +352,9 @@ public final class AppliedState {
             Change change = effect.change();
             memtable.add(storedKey, change);
             liveIndex.apply(effect);
-            if (change instanceof Change.Removal && StoredKeys.isData(storedKey)) {
+            if (change instanceof Change.Removal removal && StoredKeys.isData(storedKey)) {
                 lastRemoval = change.at().revision();
+                reach = removal.mayBeTrim() ? reach.withLastTrim(lastRemoval) : reach;
             }
             if (LeaseRows.isLease(storedKey)) {
                 leases.apply(storedKey, change);
@@ -388,6 +402,7 @@ public final class AppliedState {
         if (set.active().isEmpty()) {
             return;
         }
+        steps.storeIn(set.active());
         List<Memtable.Sealed> sealed = new ArrayList<>();
         sealed.add(new Memtable.Sealed(set.active(), applied(position)));
         sealed.addAll(set.sealed());

@@ -12,11 +12,16 @@ import dev.longboat.rows.Reach;
 /// @param totals the totals of all changes; at least as recent as the revision
 public record ReadState(AppliedState owner, long revision, TableSet set, Reach reach, Totals totals)
         implements AutoCloseable {
-    /// Returns the beginning of the second, minute or hour to which the store knows a time.
-    public long known(long millis) {
+    /// Returns to how many milliseconds the store knows a time, at best.
+    long unitOf(long millis) {
         return reach.limitsVersions()
-                ? TimeIndex.known(millis, owner.corrections().highestSince(millis, totals.commitTime()))
-                : millis;
+                ? TimeIndex.unitOf(millis, owner.corrections().highestSince(millis, totals.commitTime()))
+                : 1;
+    }
+
+    /// Returns the beginning of the millisecond, second, minute or hour to which it knows a time.
+    public long known(long millis) {
+        return TimeIndex.floor(millis, unitOf(millis));
     }
 
     @Override

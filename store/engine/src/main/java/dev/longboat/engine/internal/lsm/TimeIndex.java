@@ -1,5 +1,6 @@
 package dev.longboat.engine.internal.lsm;
 
+import dev.longboat.api.PointInTime;
 import dev.longboat.engine.internal.base.UnreadableException;
 import dev.longboat.manifest.Totals;
 import dev.longboat.rows.Change;
@@ -15,25 +16,27 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// Tells how far the store had come at a time, to the second. The first entry of each second adds a
-/// row to the store's own keyspace:
+/// Tells how far the store had come at a time. The first entry of each second adds a row to the
+/// store's own keyspace:
 ///
 /// ```
 /// key       keyspace 0 · 't' · second since the epoch u64, big-endian
 /// revision  of the entry's first transaction: the one before it was the newest
 ///           when the second began
-/// payload   a put's without a value:
+/// stamp     the commit time of the entry
+/// payload   a put's:
 ///             version  how often keys of programs had got a value by then
 ///             lease    how often they had been deleted
+///             value    the SecondSteps of the row before it, if they are known
 /// ```
 ///
 /// The difference of two rows tells how much happened between them, whatever rows are left there.
 /// Only the entries decide which of them add a row, and what it says (E2).
 ///
 /// A store that keeps only a limited number of versions of each key should not grow with the number
-/// of writes, so this index must not do so either. In such a store, times are known to the second
-/// for a day, to the minute for two months, and to the hour before that. Merges leave out the finer
-/// rows, and reads ignore them (E8).
+/// of writes, so this index must not do so either. In such a store, times are known to the
+/// millisecond for an hour, to the second for a day, to the minute for two months, and to the hour
+/// before that. Merges leave out what is finer, and reads ignore it (E8).
 ///
 /// Immutable; holds no state.
 public final class TimeIndex {
@@ -119,19 +122,69 @@ public final class TimeIndex {
         }
     }
 
-    /// Whether an entry was committed in another second than the one before it.
-    public static boolean isDue(long lastCommitTime, long commitTime) {
-        return Math.floorDiv(lastCommitTime, MILLIS) != Math.floorDiv(commitTime, MILLIS);
-    }
-
-    /// Adds the row of an entry that is the first of its second.
+    /// Notes the time of an entry that has transactions. It gets a row if it is the first of its
+    /// second, or if the clock has been corrected.
     ///
     /// @param before the totals before the entry
-    public static void add(Memtable memtable, EntryCodec.Head entry, Totals before) {
-        Moment at = new Moment(entry.baseRevision() + 1, 0, 0, entry.commitTime(), 0, 0);
-        memtable.add(
-                key(Math.floorDiv(entry.commitTime(), MILLIS)),
-                new Change.Put(at, 0, before.puts(), before.deletes(), NOTHING));
+    /// @param steps those of the second before the entry
+    /// @return those of its own second
+    public static SecondSteps add(Memtable memtable, EntryCodec.Head entry, Totals before, SecondSteps steps) {
+        long millis = entry.commitTime();
+        if (millis == before.commitTime()) {
+            return steps;
+        }
+        SecondSteps.Step step = new SecondSteps.Step(entry.baseRevision() + 1, millis);
+        if (millis > before.commitTime()
+                && Math.floorDiv(millis, MILLIS) == Math.floorDiv(before.commitTime(), MILLIS)) {
+            steps.add(step);
+            return steps;
+        }
+        Moment at = new Moment(step.revision(), 0, 0, millis, 0, 0);
+        memtable.add(keyOf(millis), new Change.Put(at, 0, before.puts(), before.deletes(), steps.value(at.revision())));
+        return SecondSteps.from(step);
+    }
+
+    /// Returns the revision that was the newest at a time, whether or not it can still be read.
+    ///
+    /// @param open the steps of the second in which the read's revision was committed
+    public static PointInTime at(ReadState read, SecondSteps open, long millis) throws IOException {
+        long unit = read.unitOf(millis);
+        long start = floor(millis, Math.max(unit, MILLIS));
+        try (RowCursor rows = read.set().cursor()) {
+            if (find(rows, read.owner(), start, read.revision()).isEmpty()) {
+                return exactly(read.revision(), millis);
+            }
+            SecondSteps.Step first = new SecondSteps.Step(rows.revision(), rows.stamp());
+            if (first.millis() > millis) {
+                return exactly(first.revision() - 1, millis);
+            }
+            Optional<Mark> next = find(rows, read.owner(), start + Math.max(unit, MILLIS), read.revision());
+            long last = next.map(mark -> mark.next() - 1).orElse(read.revision());
+            Optional<SecondSteps> steps = (next.isPresent()
+                            ? SecondSteps.of(VersionReader.changeAt(rows))
+                            : Optional.of(open))
+                    .filter(it -> unit == 1 && it.first() == first.revision());
+            SecondSteps.Found found;
+            if (steps.isPresent()) {
+                found = steps.get().find(first.millis(), millis, last);
+            } else if (next.isEmpty() && millis >= open.last().millis()) {
+                found = new SecondSteps.Found(open.last(), last);
+            } else if (read.owner().past().committed(last) == first.revision()) {
+                found = new SecondSteps.Found(first, last);
+            } else {
+                long committed = read.owner().past().committed(last);
+                return new PointInTime(first.revision(), committed, Instant.ofEpochMilli(first.millis()));
+            }
+            // In the millisecond of a backup's last commit, no later change was lost yet.
+            boolean isAtStep = found.step().millis() == millis
+                    && read.owner().past().restorations().stream()
+                            .anyMatch(it -> it.resumed() == found.through() && millis < it.atMillis());
+            return exactly(isAtStep ? read.owner().past().committed(found.through()) : found.through(), millis);
+        }
+    }
+
+    private static PointInTime exactly(long revision, long millis) {
+        return new PointInTime(revision, revision, Instant.ofEpochMilli(millis));
     }
 
     /// Returns the newest revision before the second in which a time lies.
@@ -167,16 +220,34 @@ public final class TimeIndex {
                 : Optional.empty();
     }
 
-    /// Returns the beginning of the second, minute or hour to which a time is known, in
-    /// milliseconds since 1970.
+    /// Returns to how many milliseconds a store that keeps only some versions knows a time.
     ///
     /// @param millis the time in milliseconds since 1970
     /// @param lastCommitTime the newest commit time in milliseconds
+    public static long unitOf(long millis, long lastCommitTime) {
+        long age = Math.floorDiv(lastCommitTime, MILLIS) - Math.floorDiv(millis, MILLIS);
+        return age < HOUR ? 1 : MILLIS * (age < DAY ? 1 : age < 60 * DAY ? MINUTE : HOUR);
+    }
+
+    /// Returns the beginning of the second, minute or hour for which such a store keeps one row.
     public static long known(long millis, long lastCommitTime) {
-        long second = Math.floorDiv(millis, MILLIS);
-        long age = Math.floorDiv(lastCommitTime, MILLIS) - second;
-        long unit = age < DAY ? 1 : age < 60 * DAY ? MINUTE : HOUR;
-        return (second - Math.floorMod(second, unit)) * MILLIS;
+        return floor(millis, Math.max(MILLIS, unitOf(millis, lastCommitTime)));
+    }
+
+    static long floor(long millis, long unit) {
+        return millis - Math.floorMod(millis, unit);
+    }
+
+    /// Returns a row without the steps that such a store no longer knows.
+    public static Change thinned(Change row, long lastCommitTime) {
+        return row instanceof Change.Put put && unitOf(row.at().stamp(), lastCommitTime) > 1
+                ? new Change.Put(put.at(), 0, put.version(), put.lease(), NOTHING)
+                : row;
+    }
+
+    /// Returns the key of the row for the second in which a time lies.
+    static byte[] keyOf(long millis) {
+        return key(Math.floorDiv(millis, MILLIS));
     }
 
     /// Returns the time of a row of this index, in milliseconds since 1970.

@@ -50,6 +50,7 @@ public final class CatchUp {
     private boolean overflowed;
     private boolean done;
     private boolean keepsRows;
+    private ChangeScan.Check check = ChangeScan.Check.NONE;
 
     private final ChangeScan.Sink sink = new ChangeScan.Sink() {
         @Override
@@ -95,6 +96,15 @@ public final class CatchUp {
         return Math.min(bytes, PART_BYTES_MIN) + scan.bytes();
     }
 
+    /// Sets what the next steps show their keys to.
+    public void checkBy(ChangeScan.Check next) {
+        check = next;
+    }
+
+    ChangeScan.Check check() {
+        return check;
+    }
+
     long from() {
         return from;
     }
@@ -127,7 +137,7 @@ public final class CatchUp {
     /// @return whether the pass is done
     public boolean step(RowSource set, int rowsMax) throws IOException {
         begun = true;
-        done = scan.step(set, rowsMax, sink);
+        done = scan.step(set, rowsMax, sink, check);
         return done;
     }
 

@@ -9,13 +9,14 @@ import dev.longboat.table.Interest;
 import dev.longboat.table.RowCursor;
 import java.io.IOException;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /// Finds the changes of some revisions among the rows of a range, in the order of their keys.
 ///
 /// The rows of visible revisions never change. So the scan may pause between two rows, and continue
 /// with the table set that is current by then. Tables without a row that is new enough are not
 /// opened. Confined to one thread at a time.
-final class ChangeScan {
+public final class ChangeScan {
     /// Takes changes, in any order.
     interface Sink {
         /// Returns the last revision whose changes are wanted. It may fall, but never rises.
@@ -26,6 +27,15 @@ final class ChangeScan {
         /// @param storedKey in an array that must not be changed
         /// @param row a [RowCopy]
         void add(long revision, int subRevision, byte[] storedKey, byte[] row);
+    }
+
+    /// Is shown each key that the scan comes to, or goes on with after a pause.
+    @FunctionalInterface
+    public interface Check {
+        Check NONE = (_, _) -> {};
+
+        /// @param newest the newest change of the key; null after a pause
+        void key(byte[] storedKey, @Nullable Change newest) throws IOException;
     }
 
     private final byte[] to;
@@ -60,7 +70,10 @@ final class ChangeScan {
     /// Looks at up to `rowsMax` more rows.
     ///
     /// @return whether the scan is done
-    boolean step(RowSource set, int rowsMax, Sink sink) throws IOException {
+    boolean step(RowSource set, int rowsMax, Sink sink, Check check) throws IOException {
+        if (!isAtNewest) {
+            check.key(key, null);
+        }
         try (RowCursor rows = set.cursor(Interest.changedFrom(from))) {
             rows.seek(key, revision);
             for (int looked = 0; rows.valid() && Arrays.compareUnsigned(rows.key(), to) < 0; looked++) {
@@ -71,6 +84,9 @@ final class ChangeScan {
                 if (looked == rowsMax) {
                     revision = rows.revision();
                     return false;
+                }
+                if (isAtNewest && check != Check.NONE) {
+                    check.key(key, VersionReader.changeAt(rows));
                 }
                 look(rows, sink);
             }

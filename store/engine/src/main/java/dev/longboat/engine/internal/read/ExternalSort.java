@@ -58,7 +58,7 @@ final class ExternalSort implements AutoCloseable {
     /// @throws java.io.UncheckedIOException when the temporary file has failed
     boolean step(CatchUp pass, RowSource set, int rowsMax) throws IOException {
         if (distribution != null) {
-            distribute(distribution, set, rowsMax);
+            distribute(distribution, set, rowsMax, pass.check());
             return false;
         }
         while (!buckets.isEmpty() && buckets.getFirst().last() < pass.from()) {
@@ -84,8 +84,8 @@ final class ExternalSort implements AutoCloseable {
         return true;
     }
 
-    private void distribute(Distribution into, RowSource set, int rowsMax) throws IOException {
-        if (scan != null ? scan.step(set, rowsMax, into) : divideFirst(into, rowsMax)) {
+    private void distribute(Distribution into, RowSource set, int rowsMax, ChangeScan.Check check) throws IOException {
+        if (scan != null ? scan.step(set, rowsMax, into, check) : divideFirst(into, rowsMax)) {
             into.parts.forEach(Bucket::flush);
             into.parts.reversed().stream().filter(part -> !part.isEmpty()).forEach(buckets::addFirst);
             scan = null;

@@ -4,6 +4,7 @@ import dev.longboat.api.Freshness;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.Lease;
+import dev.longboat.api.PointInTime;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.Value;
 import dev.longboat.api.View;
@@ -13,6 +14,7 @@ import dev.longboat.api.internal.Lookup;
 import dev.longboat.engine.internal.base.Failures;
 import dev.longboat.engine.internal.lsm.AppliedState;
 import dev.longboat.engine.internal.lsm.ReadState;
+import dev.longboat.engine.internal.lsm.SecondSteps;
 import dev.longboat.engine.internal.lsm.StoredValue;
 import dev.longboat.engine.internal.lsm.TableSet;
 import dev.longboat.engine.internal.lsm.TimeIndex;
@@ -134,22 +136,42 @@ public record ReadPath(
         past.checkKnown(view.revision());
     }
 
-    public long revisionAt(long millis) {
-        try (ReadState read = begin(View.NEWEST)) {
-            long oldest = Math.max(1, read.reach().horizon());
-            Optional<TimeIndex.Second> next = TimeIndex.from(read, read.known(millis));
+    /// Does what `Store.findRevision` says.
+    public PointInTime findRevision(long millis) {
+        barrier.awaitCurrent();
+        return readTimes((read, steps) -> {
             if (read.known(millis) != millis) { // A wrong clock also makes recent times seem old, and coarse.
                 clockCheck.checkMapped(millis, TimeIndex.from(read, millis), read.set());
             }
-            clockCheck.checkMapped(millis, next, read.set());
-            long found = next.map(second -> second.mark().next() - 1).orElse(read.revision());
-            if (found < oldest) {
+            clockCheck.checkMapped(millis, TimeIndex.from(read, read.known(millis)), read.set());
+            PointInTime found = TimeIndex.at(read, steps, millis);
+            long oldest = Math.max(1, read.reach().horizon());
+            if (found.revision() < oldest) {
                 throw RevisionException.trimmedTime(oldest);
             }
-            state.past().checkKnown(found, millis);
+            state.past().checkKnown(found.revision(), millis);
             return found;
-        } catch (IOException e) {
-            throw Failures.ofRead(e);
+        });
+    }
+
+    /// Reads the time index.
+    @FunctionalInterface
+    interface TimeReading<T> {
+        T read(ReadState read, SecondSteps steps) throws IOException;
+    }
+
+    /// Gives a reading what this node has applied, and the steps of the last second of that.
+    <T> T readTimes(TimeReading<T> reading) {
+        while (true) {
+            try (ReadState read = beginHere(View.NEWEST)) {
+                SecondSteps steps = state.steps();
+                if (steps.first() <= read.revision()) {
+                    return reading.read(read, steps);
+                }
+            } catch (IOException e) {
+                throw Failures.ofRead(e);
+            }
+            Thread.yield(); // The first entry of a second is being applied.
         }
     }
 

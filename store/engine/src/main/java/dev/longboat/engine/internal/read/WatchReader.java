@@ -2,6 +2,7 @@ package dev.longboat.engine.internal.read;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyValue;
+import dev.longboat.api.RevisionException;
 import dev.longboat.api.View;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
@@ -29,8 +30,9 @@ import java.util.Optional;
 ///   a site has, the first is enough.
 /// - A removal that no later one covers is reported if it may have changed which version is the
 ///   newest. It appears as a put of that version, or as the end of the key.
-/// - In a store that keeps only some versions, the kept versions and the newest change of each key
-///   are reported.
+/// - If a trim or the retention has removed a change, the watch fails, unless it skips such changes.
+///   What the retention hides is still reported to a watch that had begun before the change, as
+///   long as its row is there. Otherwise two quick writes of a key would end every watch.
 ///
 /// Confined to one thread. Lifetime: borrows the set.
 public final class WatchReader {
@@ -41,6 +43,7 @@ public final class WatchReader {
     private final WatchQuery request;
     private long rowsRead;
     private boolean trustsCopies;
+    private long liveFrom = Long.MAX_VALUE;
 
     /// @param began the store's revision when the read began
     public WatchReader(TableSet set, Reach reach, long began, ValueReader values, WatchQuery request) {
@@ -66,6 +69,25 @@ public final class WatchReader {
         trustsCopies = !reach.limitsVersions();
     }
 
+    /// Says which revision was the first to be committed after the watch had begun.
+    public void liveFrom(long revision) {
+        liveFrom = revision;
+    }
+
+    /// Returns what refuses a key of which changes from a revision on are forgotten.
+    public ChangeScan.Check checkFrom(long revision) {
+        VersionReader now = at(began);
+        return request.skipsForgotten() || !now.mayHaveGapsFrom(revision)
+                ? ChangeScan.Check.NONE
+                : (storedKey, newest) -> {
+                    Optional<VersionReader.Gap> gap = now.gapFrom(storedKey, newest, revision);
+                    if (gap.isPresent()) {
+                        throw RevisionException.unreported(
+                                Key.ofStored(storedKey), revision, gap.get().oldestKept());
+                    }
+                };
+    }
+
     /// Returns the event of one key of a revision, which must not be below the horizon.
     ///
     /// @param index the place of the key among the changed ones
@@ -75,10 +97,34 @@ public final class WatchReader {
         Optional<Change> change = row.length == 0
                 ? visible(storedKey, changed.revision())
                 : Optional.of(RowCopy.decode(changed.revision(), row));
-        return change.isEmpty()
-                ? Optional.empty()
-                : event(storedKey, change.get())
-                        .map(event -> new Told(change.get().at().subRevision(), event));
+        if (change.isEmpty() && !request.skipsForgotten()) {
+            change = hidden(storedKey, changed.revision());
+        }
+        if (change.isEmpty()) {
+            return Optional.empty();
+        }
+        int subRevision = change.get().at().subRevision();
+        return event(storedKey, change.get()).map(event -> new Told(subRevision, event));
+    }
+
+    /// Returns a change that is not [#visible], if it is to be reported all the same.
+    ///
+    /// @throws RevisionException when it is forgotten
+    private Optional<Change> hidden(byte[] storedKey, long revision) throws IOException {
+        Change newest = set.find(storedKey, began).orElse(null);
+        if (reach.limitsVersions()
+                && revision >= liveFrom
+                && newest != null
+                && newest.at().removalRevision() <= revision) {
+            Optional<Change> row =
+                    set.find(storedKey, revision).filter(it -> it.at().revision() == revision);
+            if (row.isPresent()) { // Of removals, only a purge tells without older rows what it has left.
+                return row.filter(
+                        it -> !(it instanceof Change.Removal removal) || (removal.from() == 1 && !removal.mayBeTrim()));
+            }
+        }
+        checkFrom(revision).key(storedKey, newest);
+        return Optional.empty();
     }
 
     /// Returns the change of a key at a revision, unless newer ones hide it.

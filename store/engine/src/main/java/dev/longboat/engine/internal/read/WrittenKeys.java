@@ -3,6 +3,7 @@ package dev.longboat.engine.internal.read;
 import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.RevisionException;
 import dev.longboat.api.Revisions;
 import dev.longboat.api.Undo;
 import dev.longboat.api.View;
@@ -10,6 +11,7 @@ import dev.longboat.engine.internal.lsm.ReadState;
 import dev.longboat.engine.internal.lsm.Watcher;
 import dev.longboat.engine.internal.shared.Cancellation;
 import dev.longboat.rows.Change;
+import dev.longboat.rows.StoredKeys;
 import dev.longboat.rows.VersionReader;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -18,6 +20,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// Finds the keys that some revisions have written, in the order of the keys and in bounded memory.
 /// A key counts if one of these writes is its newest change, or its history still tells of one.
@@ -35,6 +38,11 @@ public final class WrittenKeys {
     private final Deque<ChangeScan> scans = new ArrayDeque<>();
     private final Deque<Written> found = new ArrayDeque<>();
     private long rowsLeft;
+    private ChangeScan.Check check = ChangeScan.Check.NONE;
+    private boolean hasFoundAny;
+
+    /// Why it cannot be said that the revisions have written nothing.
+    private Optional<RevisionException> doubt = Optional.empty();
 
     private final ChangeScan.Sink sink = new ChangeScan.Sink() {
         @Override
@@ -54,7 +62,7 @@ public final class WrittenKeys {
     };
 
     /// @param rowsMax the most rows to read
-    /// @throws dev.longboat.api.RevisionException when another prefix has forgotten the past of a
+    /// @throws RevisionException when another prefix has forgotten the past of a
     ///     key that an undo would bring back, or may have forgotten such a key
     public WrittenKeys(ReadState read, Undo undo, long rowsMax) throws IOException {
         this.read = read;
@@ -74,11 +82,32 @@ public final class WrittenKeys {
                         .allMatch(prefix -> read.reach().of(prefix.stored()).droppedBelow() <= revisions.first())
                 && next().isEmpty();
         parts.forEach(keys -> keys.without(forgotten).forEach(this::search));
+        check = now.mayHaveGapsFrom(revisions.first()) ? this::checkGap : check;
         Optional<Written> first = isHarmless && !forgotten.isEmpty() ? next() : Optional.empty();
         if (first.isPresent()) {
             found.addFirst(first.get());
         } else { // Without any key, the revisions have probably written forgotten ones.
             parts.forEach(keys -> read.reach().checkKept(keys, before));
+        }
+    }
+
+    /// A key may have lost the very rows by which it would be found. Mostly it cannot be told which
+    /// revisions these had, and one such key must not prevent every undo.
+    private void checkGap(byte[] storedKey, @Nullable Change newest) throws IOException {
+        if (!StoredKeys.isData(storedKey) || read.reach().of(storedKey).horizon() >= revisions.first()) {
+            return;
+        }
+        Optional<VersionReader.Gap> gap = now.gapFrom(storedKey, newest, revisions.first());
+        if (gap.isPresent() && gap.get().first() <= revisions.last()) {
+            RevisionException refusal = RevisionException.forgotten(
+                    Key.ofStored(storedKey), revisions.first(), gap.get().oldestKept());
+            if (revisions
+                    .spanOf(gap.get().first())
+                    .or(() -> revisions.spanOf(gap.get().last()))
+                    .isPresent()) {
+                throw refusal;
+            }
+            doubt = Optional.of(refusal);
         }
     }
 
@@ -89,6 +118,7 @@ public final class WrittenKeys {
     /// Returns the next key; empty after the last.
     ///
     /// @throws InvalidRequestException when that takes more rows than may be read
+    /// @throws RevisionException when a trim or the retention has removed what they wrote
     public Optional<Written> next() throws IOException {
         while (!scans.isEmpty() || !found.isEmpty()) {
             if (!scans.isEmpty() && found.size() < 2) { // The last key may have further rows.
@@ -96,9 +126,13 @@ public final class WrittenKeys {
             } else {
                 Written key = found.removeFirst();
                 if (isTold(key.storedKey(), key.last())) {
+                    hasFoundAny = true;
                     return Optional.of(key);
                 }
             }
+        }
+        if (!hasFoundAny && doubt.isPresent()) {
+            throw doubt.get();
         }
         return Optional.empty();
     }
@@ -112,7 +146,7 @@ public final class WrittenKeys {
                             + " that it takes long to find out what that did: revert its keys instead, or"
                             + " ask somebody who may write all keys");
         }
-        if (scans.getFirst().step(read.set(), (int) Math.min(rowsLeft, ROWS_AT_ONCE), sink)) {
+        if (scans.getFirst().step(read.set(), (int) Math.min(rowsLeft, ROWS_AT_ONCE), sink, check)) {
             scans.removeFirst();
         }
         rowsLeft -= ROWS_AT_ONCE;

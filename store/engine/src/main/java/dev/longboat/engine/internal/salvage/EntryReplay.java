@@ -9,6 +9,7 @@ import dev.longboat.engine.internal.lsm.ChangeTally;
 import dev.longboat.engine.internal.lsm.ClockCorrections;
 import dev.longboat.engine.internal.lsm.Memtable;
 import dev.longboat.engine.internal.lsm.PlacedEntry;
+import dev.longboat.engine.internal.lsm.SecondSteps;
 import dev.longboat.engine.internal.lsm.TimeIndex;
 import dev.longboat.journal.JournalFiles;
 import dev.longboat.journal.Pointer;
@@ -56,6 +57,7 @@ final class EntryReplay {
     private long index;
     private long revision = 1;
     private Totals totals = ManifestState.EMPTY.applied().totals();
+    private SecondSteps steps = SecondSteps.unknown(0, 0);
     private long horizon;
     private StoreSettings settings;
     private TrimState trimState;
@@ -178,13 +180,10 @@ final class EntryReplay {
             }
         });
         if (head.transactions() > 0) {
-            boolean goesBack = head.commitTime() < totals.commitTime();
-            if (goesBack) {
+            if (head.commitTime() < totals.commitTime()) {
                 var _ = new ClockCorrections(List.of()).with(memtable, head, totals.commitTime());
             }
-            if (goesBack || TimeIndex.isDue(totals.commitTime(), head.commitTime())) {
-                TimeIndex.add(memtable, head, totals);
-            }
+            steps = TimeIndex.add(memtable, head, totals, isAfterGap ? SecondSteps.unknown(0, 0) : steps);
             totals = tally.end();
         }
     }

@@ -174,10 +174,13 @@ final class Evaluation {
             case Operation.Put put -> put(put);
             case Operation.Merge merge -> merge(merge);
             case Operation.Delete delete -> new OperationResult.Delete(deleteAll(delete.keys()));
-            case Operation.Purge purge -> notePurged(purge.keys(), forget(purge.keys(), this::oldestKept));
+            case Operation.Purge purge -> notePurged(purge.keys(), forget(purge.keys(), false, this::oldestKept));
             case Operation.Erase erase -> notePurged(KeyRange.only(erase.key()), erase(erase));
             case Operation.Trim trim ->
-                forget(trim.keys(), key -> new TrimReach(view.history()).oldestKept(view.applied(), key, trim.keep()));
+                forget(
+                        trim.keys(),
+                        true,
+                        key -> new TrimReach(view.history()).oldestKept(view.applied(), key, trim.keep()));
             case Operation.TrimBefore trim -> trimBefore(trim);
             case Operation.Grant grant -> new OperationResult.Grant(leases.grant(grant.lease(), grant.ttlMillis()));
             case Operation.Revoke revoke -> revoke(revoke);
@@ -321,7 +324,7 @@ final class Evaluation {
     }
 
     /// Removes the oldest versions of each key in a range, whether it exists or was deleted.
-    private OperationResult.Removed forget(KeyRange range, Keeping keeping) throws IOException {
+    private OperationResult.Removed forget(KeyRange range, boolean isTrim, Keeping keeping) throws IOException {
         List<KeyValue> previous = new ArrayList<>();
         long keys = 0;
         for (Key key : remembered(range)) {
@@ -329,7 +332,7 @@ final class Evaluation {
             if (kept.isPresent()) {
                 KeyState before = view.state(key);
                 Moment at = momentOfRemoval(before.last());
-                site().trim(key, kept.getAsLong(), at);
+                site().trim(key, kept.getAsLong(), at, isTrim);
                 before.live().ifPresent(previous::add);
                 keys++;
             }
@@ -338,15 +341,17 @@ final class Evaluation {
     }
 
     /// Removes what has happened to a key up to a revision.
-    void removeUpTo(Key key, long last, Moment at) throws IOException {
+    ///
+    /// @param isTrim whether reads that need it are to be refused, as they are not after a purge
+    void removeUpTo(Key key, long last, Moment at, boolean isTrim) throws IOException {
         KeyState before = view.state(key);
         Optional<KeyValue> left = before.live().filter(live -> live.version().revision() > last);
-        remove(key, before, new Change.Removal(at, 1, last), left);
+        remove(key, before, new Change.Removal(at, isTrim ? Change.Removal.FROM_OF_TRIM : 1, last), left);
     }
 
     /// Removes all versions of a key, even those in flight.
     void purge(Key key) throws IOException {
-        removeUpTo(key, revision - 1, momentOfRemoval(claim(key).last()));
+        removeUpTo(key, revision - 1, momentOfRemoval(claim(key).last()), false);
     }
 
     /// Returns the oldest revision of a key that a purge keeps. A key that exists loses everything.
@@ -362,7 +367,9 @@ final class Evaluation {
             throw RevisionException.future(trim.revision(), revision - 1);
         }
         return forget(
-                trim.keys(), key -> new TrimReach(view.history()).trimmable(view.applied(), key, trim.revision()));
+                trim.keys(),
+                true,
+                key -> new TrimReach(view.history()).trimmable(view.applied(), key, trim.revision()));
     }
 
     /// Returns the keys of a range of which a version can be seen, whether they exist or were

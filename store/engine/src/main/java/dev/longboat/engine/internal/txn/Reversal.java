@@ -234,10 +234,21 @@ public final class Reversal {
                     if (revisions.first() < revisions.last() && isAt(rows, storedKey) && isBack(revisions, key, rows)) {
                         unchanged++;
                     } else {
+                        checkNotTrimmed(revisions, key);
                         leave(storedKey);
                     }
                 }
             }
+        }
+    }
+
+    /// Refuses an undo if only a trim has come after it, which has taken the version to bring back.
+    private void checkNotTrimmed(Revisions revisions, WrittenKeys.Written key) throws IOException {
+        if (now.newestSeen(key.storedKey())
+                .filter(it -> it.at().revision() == key.last())
+                .isPresent()) {
+            goBackTo(revisions.spanOf(key.first()).orElseThrow().first() - 1);
+            then.checkRemembered(key.storedKey());
         }
     }
 
@@ -293,6 +304,7 @@ public final class Reversal {
         } else if (old.isPresent()) {
             bringBack(storedKey, newest.at(), live, old.get());
         } else if (newest.at().revision() > revision && then.mayHaveLost(storedKey, newest)) {
+            then.checkRemembered(storedKey);
             leave(storedKey);
         } else if (live.isPresent() && keepsNewer) {
             unchanged++;

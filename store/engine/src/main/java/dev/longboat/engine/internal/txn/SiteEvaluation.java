@@ -363,7 +363,8 @@ final class SiteEvaluation {
     private boolean mergeTrim(Key key, Rank floor, long sparedFrom, Moment last) throws IOException {
         Optional<Held> below = rowBelow(key, floor);
         if (below.isPresent()) {
-            evaluation.removeUpTo(key, below.get().revision(), evaluation.momentOfRemoval(floor, last));
+            boolean isTrim = floor.epoch() != RewrittenVersion.PURGE_EPOCH;
+            evaluation.removeUpTo(key, below.get().revision(), evaluation.momentOfRemoval(floor, last), isTrim);
         } else {
             catchUpWith(key, floor, last);
         }
@@ -375,7 +376,7 @@ final class SiteEvaluation {
     /// that they are never used again.
     private void catchUpWith(Key key, Rank rank, Moment last) throws IOException {
         if (isAbove(rank, last)) {
-            evaluation.removeUpTo(key, 1, evaluation.momentOfRemoval(rank, last));
+            evaluation.removeUpTo(key, 1, evaluation.momentOfRemoval(rank, last), false);
             keepDelete(key, history.topRow(key, View.NEWEST));
         }
     }
@@ -408,17 +409,17 @@ final class SiteEvaluation {
     /// Removes what a key had before a revision. A site also raises the floor of the key.
     ///
     /// @param at the moment of the removal
-    void trim(Key key, long keptRevision, Moment at) throws IOException {
+    void trim(Key key, long keptRevision, Moment at, boolean isTrim) throws IOException {
         if (!concerns(key)) {
-            evaluation.removeUpTo(key, keptRevision - 1, at);
+            evaluation.removeUpTo(key, keptRevision - 1, at, isTrim);
         } else if (unshared().contains(key)) {
-            trimLocally(key, keptRevision, at);
+            trimLocally(key, keptRevision, at, isTrim);
         } else if (keptRevision == at.revision() && new RefusedWrites(evaluation, view).existOf(key)) {
             new RefusedWrites(evaluation, view).undo(key);
         } else if (keptRevision == TrimReach.ONLY_KEPT_WRITES) {
             track(() -> lastWrites.settleKept(key, _ -> true));
         } else if (keptRevision == at.revision() || keepsOnlyARepriseOfADelete(key, keptRevision)) {
-            evaluation.removeUpTo(key, at.revision() - 1, at);
+            evaluation.removeUpTo(key, at.revision() - 1, at, isTrim);
             raiseFloor(key, floorOfPurge(at), 1);
             settle(key, _ -> true);
         } else {
@@ -429,7 +430,7 @@ final class SiteEvaluation {
             long last = original.isEmpty()
                     ? keptRevision - 1
                     : rowBelow(key, original.get()).map(Held::revision).orElse(1L);
-            evaluation.removeUpTo(key, last, at);
+            evaluation.removeUpTo(key, last, at, isTrim);
             raiseFloor(key, original.orElse(kept), 1);
             settle(key, original.orElse(kept)::beats);
         }
@@ -446,11 +447,11 @@ final class SiteEvaluation {
 
     /// Removes versions of a key that is not shared. It gets no floor, so other sites keep them,
     /// and can send them again.
-    private void trimLocally(Key key, long keptRevision, Moment at) throws IOException {
+    private void trimLocally(Key key, long keptRevision, Moment at, boolean isTrim) throws IOException {
         boolean takesAll = keptRevision == at.revision() || keptRevision == TrimReach.ONLY_KEPT_WRITES;
         Predicate<Rank> isTaken = takesAll ? _ -> true : rankAt(key, keptRevision)::beats;
         SiteKeys keys = new SiteKeys(key);
-        evaluation.removeUpTo(key, Math.max(1, keptRevision - 1), at);
+        evaluation.removeUpTo(key, Math.max(1, keptRevision - 1), at, isTrim);
         var _ = history.findBeside(key, Long.MAX_VALUE, held -> {
             if (held.isPut() && isTaken.test(held.rank())) {
                 evaluation.purge(keys.beside(Update.Kind.PUT, held.rank()));

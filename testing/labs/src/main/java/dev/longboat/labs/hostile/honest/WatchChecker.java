@@ -42,16 +42,15 @@ public final class WatchChecker implements HonestActor {
 
     @Override
     public void act() {
-        boolean isBeginning = watch.isEmpty();
         try {
             follow(watch.orElseGet(this::begin));
         } catch (LongboatException e) {
             watch.ifPresent(Watch::close);
             watch = Optional.empty();
             // A watch that reads too slowly has to begin anew, because the past may be trimmed.
-            // So has one whose first list is overtaken, in a store that keeps few versions.
+            // In a store that keeps few versions, so has one that is overtaken.
             boolean mayEnd = e.reason().equals("REVISION_TRIMMED")
-                    || (isBeginning && e.reason().equals("VERSION_FORGOTTEN"))
+                    || e.reason().equals("VERSION_FORGOTTEN")
                     || ended.getAsBoolean();
             complaints.expectAnswer(mayEnd, "a watch that is read goes on", e);
         }

@@ -51,7 +51,7 @@ export const Legend = ({ tone, name, amount }) => html`
 
 /** A time, relative or as the children have it, with the exact one in UTC behind it. */
 export const When = ({ time, children }) => html`
-  <time datetime=${format.utc(time)} title=${format.utc(time)}>${children ?? format.since(time)}</time>`;
+  <time datetime=${format.exactUtc(time)} title=${format.exactUtc(time)}>${children ?? format.since(time)}</time>`;
 
 /** When something was done, and by whom if that is known. */
 export const Done = ({ what: { stamp_ms: time, by } }) => html`<${When} time=${time} />${by && ` · ${by}`}`;

@@ -50,7 +50,7 @@ export function TimeBar({ address, moment, isAway, isPartial, scope, follows, fo
 }
 
 /** The time of the moment that is shown. For a revision, the server tells it. */
-const timeOf = (at, moment) => (at[0] === 'r' ? moment?.stamp_ms ?? Date.now() : Date.parse(at));
+const timeOf = (at, moment) => (at[0] === 'r' ? moment?.stamp_ms ?? Date.now() : moment?.as_of_ms ?? Date.parse(at));
 
 /** The shortest span that reaches back so far, or else the longest. */
 function zoomReaching(age) {

@@ -106,7 +106,7 @@ function follow(prefix, from, tell) {
   let newest = from;
   let told = new Set(); // keys of that revision
   const question = (oldest) =>
-    newest === 0 ? { prefix, recent } : { prefix, from_revision: Math.max(newest, oldest + 1), skip_forgotten: true };
+    newest === 0 ? { prefix, recent, skip_forgotten: true } : { prefix, from_revision: Math.max(newest, oldest + 1), skip_forgotten: true };
   return stream('/watch', question, (event) => {
     if (event.revision > newest) {
       newest = event.revision;
