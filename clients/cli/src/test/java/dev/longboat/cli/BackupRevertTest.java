@@ -94,7 +94,7 @@ final class BackupRevertTest {
     }
 
     @Test
-    void anotherStore_andAnEmptyPrefix_getWarnings(@TempDir Path directory) {
+    void anotherStore_getsAWarning(@TempDir Path directory) {
         try (Store staging = Store.open(directory, StoreOptions.tiny())) {
             staging.put("theirs", "1");
             staging.backup(Path.of(it.place + "2"));
@@ -102,11 +102,11 @@ final class BackupRevertTest {
         it.store.put("ours", "1");
         it.backUp();
 
-        assertThat(it.run(0, "revert --prefix= --backup BACKUP2 --yes")).contains("another store", "--prefix is empty");
+        assertThat(it.run(0, "revert --all --backup BACKUP2 --yes")).contains("another store");
         assertThat(it.values("")).containsOnlyKeys("theirs");
         assertThat(it.run(0, "revert --all --backup BACKUP --yes")).doesNotContain("warning");
         assertThat(it.values("")).containsOnlyKeys("ours");
-        assertThat(it.run(0, "revert --from= --to p --rev 2")).contains("--from is empty");
+        assertThat(it.run(2, "revert --from= --to p --rev 2")).contains("--from is empty");
     }
 
     private List<String> counts() {

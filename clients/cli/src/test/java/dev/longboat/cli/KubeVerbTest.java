@@ -192,7 +192,7 @@ final class KubeVerbTest {
         served.access().putRole(root, new Role("kube", List.of(new Grant(Right.WRITE, KeyRange.prefix("/registry/")))));
         served.access().putUser(root, "guest", Optional.empty(), Optional.of(List.of("kube")));
 
-        assertThat(served.lbclient("history", MAP)).isZero();
+        assertThat(served.lbclient("history", MAP, "--keys-only")).isZero();
         assertThat(served.err()).contains("has a gap from 1970");
         for (String line : List.of(
                 "changes",

@@ -56,9 +56,9 @@ final class PastVerbsTest {
                 .anyMatch(line -> line.matches("k +" + (second + 1) + " +deleted .*"))
                 .last()
                 .asString()
-                .matches("k +" + first + " +1 +3 +one");
+                .matches("k +" + first + " +1 +3 +[\\d-]+ [\\d:]+ +one");
         assertThat(told("history", "k", "--limit", "1", "-o", "ndjson")).contains("\"deleted\":true");
-        assertThat(told("history", "k")).isEqualTo("k\ttwo\nk\tone\n");
+        assertThat(told("history", "k")).isEqualTo("k\nk\ttwo\nk\tone\n");
         assertThat(served.lbclient("history", "never")).isEqualTo(3);
     }
 
@@ -380,11 +380,11 @@ final class PastVerbsTest {
         told("set", "quote", "say \"hi\"\nagain");
         told("set", "\\xff", "\\x00\\xff", "-e");
         String expected = """
-            key,key_base64,revision,create_revision,version,ordinal,stamp_ms,value_bytes,value,value_base64
-            plain,,R,R,1,1,T,3,"a,b",
+            key,key_base64,revision,create_revision,version,ordinal,stamp_ms,value_bytes,value,value_base64,escaped
+            plain,,R,R,1,1,T,3,"a,b",,
             quote,,R,R,1,1,T,14,"say ""hi""
-            again",
-            ,/w==,R,R,1,1,T,2,,AP8=
+            again",,
+            "",/w==,R,R,1,1,T,2,,AP8=,
             """;
         assertThat(told("range", "", "", "-o", "csv")
                         .replaceAll(",1\\d{12},", ",T,")

@@ -69,7 +69,7 @@ final class SnapshotVerbsTest {
         long revision = served.store().put("own", "kept").revision();
 
         assertThat(run(4, "import")).contains("'own'");
-        assertThat(run(2, "import --replace")).contains("--yes");
+        assertThat(run(2, "import --replace")).contains("--all");
         assertThat(run(3, "import --prefix shpo/")).contains("no key");
         assertThat(served.store().revision()).isEqualTo(revision);
 

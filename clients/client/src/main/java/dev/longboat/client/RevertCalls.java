@@ -22,6 +22,7 @@ final class RevertCalls {
     private RevertCalls() {}
 
     static UnaryCall<?, ?, Reverted> revert(Revert revert) {
+        revert.keys().requireNamed();
         return new UnaryCall<>(
                 LongboatGrpc.getRevertMethod(), Effect.WRITE, request(revert).build(), RevertCalls::reverted);
     }

@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 /// @param leftOut prefixes whose keys are neither changed nor counted
 public record Revert(KeyRange keys, long revision, boolean keepsNewer, long unchangedSince, List<Key> leftOut) {
     public Revert {
-        keys.requireNamed();
         leftOut = List.copyOf(leftOut);
     }
 

@@ -25,7 +25,6 @@ public record Undo(Revisions revisions, KeyRange keys, List<Key> leftOut) {
 
     /// Returns this request for the keys of a range only.
     public Undo within(KeyRange range) {
-        range.requireNamed();
         return new Undo(revisions, range, leftOut);
     }
 

@@ -341,6 +341,7 @@ public final class Store extends AbstractStore {
     ///     was done, or when there is no room on the disk
     /// @throws RevisionException when one of the revisions cannot be read
     public Reverted revert(Revert revert, String author) {
+        revert.keys().requireNamed();
         if (revert.revision() < 1) {
             throw new InvalidRequestException(
                     InvalidRequestException.Reason.NUMBER_OUT_OF_RANGE,

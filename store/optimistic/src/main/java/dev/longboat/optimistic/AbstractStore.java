@@ -72,6 +72,7 @@ public abstract class AbstractStore implements TypedStore {
 
     /// Carries out an undo batch by batch, and returns the sum.
     protected static Undone inBatches(Undo undo, Function<Undo, UndoBatch> undoing) {
+        undo.keys().requireNamed();
         UndoBatch batch = undoing.apply(undo);
         Undone sum = batch.undone();
         while (batch.next().isPresent()) {

@@ -19,7 +19,7 @@ public record CopiedKeys(ByteString prefix) {
     }
 
     private KeyRange underPrefix(KeyRange asked) {
-        KeyRange copied = KeyRange.prefix(prefix.toByteArray()).confirmed();
+        KeyRange copied = KeyRange.prefix(prefix.toByteArray());
         KeyRange rest = asked.startingAt(copied.first());
         return Arrays.compareUnsigned(rest.storedTo(), copied.storedTo()) <= 0
                 ? rest
