@@ -42,7 +42,7 @@ final class ShownCommandsTest {
 
     private static List<String> withoutTimes(List<String> lines) {
         return lines.stream()
-                .map(line -> line.replaceAll("\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d", "TIME"))
+                .map(line -> line.replaceAll("\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d(\\.\\d{3})?", "TIME"))
                 .toList();
     }
 

@@ -46,6 +46,18 @@ final class EraseVerbTest {
     }
 
     @Test
+    void timeThatHistoryShows_readsThatVersion() {
+        assertThat(served.lbclient("set", "price", "10")).isZero();
+        assertThat(served.lbclient("history", "price", "-o", "table")).isZero();
+        String written = served.out().replaceFirst("(?s).*(\\d{4}-\\d\\d-\\d\\d [\\d:.]+).*", "$1");
+        long stamp = served.store().get("price").orElseThrow().version().stampMs();
+
+        assertThat(served.lbclient("get", "price", "--as-of", written)).isZero();
+        assertThat(served.lbclient("get", "price", "--as-of", "" + stamp)).isZero();
+        assertThat(served.lbclient("get", "price", "--as-of", "" + (stamp - 1))).isEqualTo(3);
+    }
+
+    @Test
     void erase_saysThatThePastChanges_andTrimHasItRefused() {
         assertThat(served.lbclient("erase", "config", "--rev", "2", "--dry-run"))
                 .isZero();

@@ -127,7 +127,9 @@ final class ExactOutputTest {
         store.delete("k");
 
         assertThat(run(0, "history|k")).isEqualTo("k\nk\t1\n");
-        assertThat(run(0, "history|k|-o|table")).contains("WRITTEN").containsPattern("\\d\\d:\\d\\d:\\d\\d +1\n");
+        assertThat(run(0, "history|k|-o|table"))
+                .contains("WRITTEN")
+                .containsPattern("\\d\\d:\\d\\d:\\d\\d\\.\\d{3} +1\n");
     }
 
     @ParameterizedTest

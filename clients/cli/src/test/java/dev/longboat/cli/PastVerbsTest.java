@@ -56,7 +56,7 @@ final class PastVerbsTest {
                 .anyMatch(line -> line.matches("k +" + (second + 1) + " +deleted .*"))
                 .last()
                 .asString()
-                .matches("k +" + first + " +1 +3 +[\\d-]+ [\\d:]+ +one");
+                .matches("k +" + first + " +1 +3 +[\\d-]{10} [\\d:.]{12} +one");
         assertThat(told("history", "k", "--limit", "1", "-o", "ndjson")).contains("\"deleted\":true");
         assertThat(told("history", "k")).isEqualTo("k\nk\ttwo\nk\tone\n");
         assertThat(served.lbclient("history", "never")).isEqualTo(3);
@@ -68,12 +68,12 @@ final class PastVerbsTest {
         Operation put = Operation.put("k", "two");
         served.store().commit(Transaction.of(put).by("ada"));
         served.store().commit(Transaction.of(Operation.delete("k")).by("eva"));
-        assertThat(told("history", "k", "-o", "table").replaceAll("[\\d-]{10} [\\d:]{8}", "yyyy-mm-dd hh:mm:ss"))
+        assertThat(told("history", "k", "-o", "table").replaceAll("[\\d-]{10} [\\d:.]{12}", "yyyy-mm-dd hh:mm:ss.mmm"))
                 .isEqualTo("""
-                        KEY  REVISION  VERSION  BYTES  WRITTEN              BY   VALUE
-                        k    %d         deleted  -      yyyy-mm-dd hh:mm:ss  eva
-                        k    %d         2        3      yyyy-mm-dd hh:mm:ss  ada  two
-                        k    %d         1        3      yyyy-mm-dd hh:mm:ss       one
+                        KEY  REVISION  VERSION  BYTES  WRITTEN                  BY   VALUE
+                        k    %d         deleted  -      yyyy-mm-dd hh:mm:ss.mmm  eva
+                        k    %d         2        3      yyyy-mm-dd hh:mm:ss.mmm  ada  two
+                        k    %d         1        3      yyyy-mm-dd hh:mm:ss.mmm       one
                         """.formatted(first + 2, first + 1, first));
         assertThat(told("history", "k", "--by", "ada", "--limit", "1")).isEqualTo("k\ttwo\n");
         assertThat(served.lbclient("history", "k", "--by", "bob")).isEqualTo(3);
@@ -235,14 +235,13 @@ final class PastVerbsTest {
     /// The key keeps its value, whether the old version was removed by a user or by the retention
     /// policy.
     @Test
-    void revertToAVersionThatIsNotKept_leavesTheKeyAlone_andNamesIt(@TempDir Path data)
+    void revertToAVersionThatIsNotKept_isRefused_andNamesTheKey(@TempDir Path data)
             throws IOException, InterruptedException {
         long first = set("k", "one");
         set("k", "two");
         told("trim", "k");
         assertThat(served.lbclient("revert", "k", "--at-rev", "" + first)).isEqualTo(4);
-        assertThat(served.err())
-                .contains("keys left alone, because they had a lease then, or what they were is no longer kept: 1 (k)");
+        assertThat(served.err()).contains("the key k had then has been forgotten");
         assertThat(served.lbclient("diff", "k")).isEqualTo(4);
         assertThat(told("get", "k")).isEqualTo("two");
 
@@ -252,12 +251,12 @@ final class PastVerbsTest {
         try {
             newest.lbclient("set", "k", "one");
             newest.lbclient("set", "k", "two");
-            assertThat(newest.lbclient("revert", "k", "--at-rev", "2")).isEqualTo(4);
-            assertThat(newest.err()).contains("no longer kept: 1 (k)");
             for (String[] past : new String[][] {
                 {"get", "k", "--rev", "2"},
                 {"history", "k", "--rev", "2"},
                 {"range", "", "", "--rev", "2"},
+                {"revert", "k", "--at-rev", "2"},
+                {"undo", "3"},
                 {"diff", "k"}
             }) {
                 assertThat(newest.lbclient(past))

@@ -53,7 +53,7 @@ final class StoreContents {
         List<String> lines = new ArrayList<>();
         for (long revision = newest; revision >= Math.max(1, store.oldestRevision()); revision -= 1 + newest / 20) {
             lines.add("at " + revision);
-            try (Snapshot snapshot = store.snapshot(View.at(revision));
+            try (Snapshot snapshot = store.snapshot(View.at(revision).skippingForgotten());
                     KeyCursor cursor = snapshot.range(KeyRange.all(), Order.ASCENDING)) {
                 while (cursor.next()) {
                     lines.add(line(cursor.current()));
