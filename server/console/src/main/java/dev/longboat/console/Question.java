@@ -406,7 +406,7 @@ record Question(Request request, Map<String, String> parameters) {
         return text("at").map(this::revision).orElse(0L);
     }
 
-    /// Like [#at], for a change of keys, which a time that may mean several revisions must not make.
+    /// Like [#at], but it refuses a time that may mean several revisions.
     long exactAt() {
         return point().map(PointInTime::exactRevision).orElseGet(this::at);
     }

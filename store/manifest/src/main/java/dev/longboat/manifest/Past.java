@@ -49,8 +49,8 @@ public record Past(List<Restoration> restorations) {
         refuse(found, restoration -> restoration.resumed() == found && millis < restoration.atMillis());
     }
 
-    /// Returns the revision whose commit has left the keys as they are at this one: for the revision
-    /// at which a restored store began, that of its backup.
+    /// Returns the revision whose commit has left the keys as they are at this one: for the
+    /// revision at which a restored store began, that of its backup.
     public long committed(long revision) {
         long found = revision;
         for (Restoration restoration : restorations.reversed()) {

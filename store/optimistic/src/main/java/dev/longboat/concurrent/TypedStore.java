@@ -322,8 +322,8 @@ public interface TypedStore extends AutoCloseable {
     /// Returns the revision that was the newest at a time: that of the last commit up to and in its
     /// millisecond, by the store's clock.
     ///
-    /// @throws StoreException of the kind `FORGOTTEN` if that revision can no longer be read, and of
-    ///     the kind `INVALID` if the store knows the time too coarsely to tell one
+    /// @throws StoreException of the kind `FORGOTTEN` if that revision can no longer be read, and
+    ///     of the kind `INVALID` if the store knows the time too coarsely to tell one
     default long revisionAt(Instant time) {
         return findRevision(time).exactRevision();
     }

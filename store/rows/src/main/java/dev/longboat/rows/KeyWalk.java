@@ -164,8 +164,8 @@ final class KeyWalk {
         }
     }
 
-    /// Returns the trim behind the oldest change of a finished walk. One of an earlier release looks
-    /// like a purge, except that it ends just before a version.
+    /// Returns the trim behind the oldest change of a finished walk. One of an earlier release
+    /// looks like a purge, except that it ends just before a version.
     private Optional<Change.Removal> trim() {
         return Optional.ofNullable(cut)
                 .filter(it -> StoredKeys.isData(storedKey))
