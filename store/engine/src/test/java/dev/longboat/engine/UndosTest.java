@@ -17,6 +17,7 @@ import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +35,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Several revisions are taken back together, and so are edits of keys with leases (E23).
 final class UndosTest {
-    private final StorePorts ports = new StorePorts(new SimDisk(), new SimClock(1000), new SimRandomness(7), false);
+    private final SimClock clock = new SimClock(1000);
+    private final StorePorts ports = new StorePorts(new SimDisk(), clock, new SimRandomness(7), false);
 
     @AutoClose
     private Store store = Store.open(ports, StoreOptions.tiny());
@@ -143,6 +145,16 @@ final class UndosTest {
         assertThat(value("k")).contains("good");
         store.revoke(8);
         assertThat(value("k")).isEmpty();
+    }
+
+    @Test
+    void valueWhoseDeadlineHasPassed_doesNotComeBack_underTheTimeOfItsSuccessor() {
+        put("old code", 7, 2000);
+        long edit = put("new code", 8, 3_600_000);
+        clock.advance(Duration.ofSeconds(3));
+
+        assertThat(undo(edit).left()).isOne();
+        assertThat(value("k")).contains("new code");
     }
 
     @Test

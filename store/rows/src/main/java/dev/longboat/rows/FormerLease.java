@@ -1,6 +1,5 @@
 package dev.longboat.rows;
 
-import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Lease;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -26,15 +25,14 @@ public record FormerLease(Lease lease, long deadlineMillis) {
     /// How long a row stays in a store that keeps a number of versions, and so has no horizon.
     private static final long KEPT_MILLIS = TimeUnit.DAYS.toMillis(1);
 
-    /// Returns the former lease of a version; empty if that was revoked, has expired or is
+    /// Returns the former lease of the version of a revision; empty if that was revoked, has expired or is
     /// forgotten.
-    public static Optional<FormerLease> of(KeyVersion version, RowSource set) throws IOException {
-        return set.find(key(version.lease()), Long.MAX_VALUE).orElse(null) instanceof Change.Put row
-                        && row.createRevision() <= version.revision()
-                        && version.revision() <= row.at().revision()
+    public static Optional<FormerLease> of(long lease, long revision, RowSource set) throws IOException {
+        return set.find(key(lease), Long.MAX_VALUE).orElse(null) instanceof Change.Put row
+                        && row.createRevision() <= revision
+                        && revision <= row.at().revision()
                 ? Optional.of(new FormerLease(
-                        new Lease(version.lease(), Duration.ofMillis(row.lease()), row.createRevision()),
-                        row.version()))
+                        new Lease(lease, Duration.ofMillis(row.lease()), row.createRevision()), row.version()))
                 : Optional.empty();
     }
 

@@ -31,11 +31,15 @@ record NodeOrigin(Store store, Member member, NodeConfig config, Path data) impl
 
     @Override
     public Others others() {
-        List<NodeState> nodes = nodes();
+        return others(nodes());
+    }
+
+    static Others others(List<NodeState> nodes) {
         if (doesMajorityStay(nodes)) {
             return Others.MAJORITY;
         }
-        return nodes.stream().filter(NodeOrigin::answers).count() == 1 ? Others.NONE : Others.MINORITY;
+        // Members that do not answer may be running behind a partition, and still own the destination.
+        return nodes.size() == 1 ? Others.NONE : Others.MINORITY;
     }
 
     @Override

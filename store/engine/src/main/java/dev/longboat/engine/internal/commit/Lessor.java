@@ -412,6 +412,11 @@ public final class Lessor implements Leases.Listener {
         var _ = Proposal.Upkeep.propose(new LeaseUpkeep.Task.SaveUptime(), writer);
     }
 
+    /// The time by which the deadlines of puts are judged.
+    long realMillis() {
+        return uptime.real().millis();
+    }
+
     /// Stores the uptime for the last time. To be called before the writer is closed. Further
     /// calls do nothing.
     public void close() {

@@ -120,7 +120,8 @@ public final class Undoer {
                             changed.accept(Key.ofStored(storedKey), old == 0 ? 0 : Math.max(old, before)));
             WrittenKeys written = new WrittenKeys(read, undo, Long.MAX_VALUE);
             for (List<Written> keys = take(written, PAGE_BYTES); !keys.isEmpty(); keys = take(written, PAGE_BYTES)) {
-                reversal.undo(undo.revisions(), keys, ofPrograms(keys));
+                reversal.undo(
+                        undo.revisions(), keys, ofPrograms(keys), parts.lessor().realMillis());
             }
             return reversal.undone(0);
         } catch (IOException e) {
@@ -148,7 +149,8 @@ public final class Undoer {
                 around(List.copyOf(untouched)),
                 untouched::contains,
                 revisions.first() - 1,
-                reversal -> reversal.undo(revisions, keys, untouched));
+                reversal ->
+                        reversal.undo(revisions, keys, untouched, parts.lessor().realMillis()));
         return reverts.carryOut(plan, author, Reversal::undone);
     }
 

@@ -229,9 +229,12 @@ public final class Reclaimer {
         for (Copy copy : List.copyOf(copies)) {
             if (copy.revision() <= upTo && copies.remove(copy)) {
                 copy.mayBegin()
-                        .completeExceptionally(new BackupException("no backup is made, because it would have purged or"
-                                + " erased values: " + why + ". Try again when that has changed, or let a scheduled"
-                                + " backup take the files as they are"));
+                        .completeExceptionally(
+                                new BackupException(
+                                        "no backup is made, because it would have purged or"
+                                                + " erased values: " + why
+                                                + ". Try again when that has changed, or let a scheduled"
+                                                + " backup take the files as they are. After damage, `lbserver recover` saves what is left"));
             }
         }
     }

@@ -256,7 +256,7 @@ public final class ProposalView {
     /// flight may touch that lease.
     Optional<FormerLease> formerLease(KeyVersion version) throws IOException {
         try {
-            return UnreadableException.unlessDamaged(() -> FormerLease.of(version, set))
+            return UnreadableException.unlessDamaged(() -> FormerLease.of(version.lease(), version.revision(), set))
                     .filter(former -> former.deadlineMillis() > inFlight.realMillis());
         } catch (UnreadableException _) {
             return Optional.empty();

@@ -22,6 +22,7 @@ import dev.longboat.engine.internal.read.WrittenKeys;
 import dev.longboat.engine.internal.shared.Cancellation;
 import dev.longboat.rows.Author;
 import dev.longboat.rows.Change;
+import dev.longboat.rows.FormerLease;
 import dev.longboat.rows.LeaseRows;
 import dev.longboat.rows.Moment;
 import dev.longboat.rows.Stored;
@@ -71,6 +72,7 @@ public final class Reversal {
 
     private VersionReader then;
     private boolean isUndo;
+    private long realMillis;
     private long created;
     private long changed;
     private long deleted;
@@ -211,7 +213,10 @@ public final class Reversal {
     /// @param keys in order
     /// @param untouched the keys of programs among them that may still come back. Those that turn
     ///     out to have changed are taken out, so that their next changes disturb no attempt
-    public void undo(Revisions revisions, List<WrittenKeys.Written> keys, Set<byte[]> untouched) throws IOException {
+    /// @param realMillis the time by which deadlines are judged
+    public void undo(Revisions revisions, List<WrittenKeys.Written> keys, Set<byte[]> untouched, long realMillis)
+            throws IOException {
+        this.realMillis = realMillis;
         isUndo = true;
         try (RowCursor rows = read.set().cursor()) {
             for (WrittenKeys.Written key : keys) {
@@ -346,7 +351,7 @@ public final class Reversal {
 
     /// Returns the lease under which an edit can be taken back; 0 for none. That is the old lease
     /// while it lives. A put with a time to live ends the lease of the time before it, so then the
-    /// key keeps the new one.
+    /// key keeps the new one, unless the deadline of the old value has passed.
     private long leaseAfterUndo(Change.Put live, Change.Put old) throws IOException {
         if (old.lease() == 0 || live.createRevision() != old.createRevision()) {
             return 0;
@@ -354,10 +359,18 @@ public final class Reversal {
         if (LeaseRows.holding(read.set(), old, read.revision()).isPresent()) {
             return old.lease();
         }
-        boolean hasOwnTime = LeaseRows.find(read.set(), live.lease(), read.revision())
-                .filter(row -> LeaseRows.isImplicit(row)
-                        && row.createRevision() <= live.at().revision())
-                .isPresent();
+        LeaseRows.Kind kind = LeaseRows.find(read.set(), live.lease(), read.revision())
+                .filter(row -> row.createRevision() <= live.at().revision())
+                .map(LeaseRows.Kind::of)
+                .orElse(LeaseRows.Kind.GRANTED);
+        boolean hasOwnTime = switch (kind) {
+            case GRANTED -> false;
+            case IMPLICIT -> true;
+            case EXPIRING ->
+                FormerLease.of(old.lease(), old.at().revision(), read.set())
+                        .filter(former -> former.deadlineMillis() > realMillis)
+                        .isPresent();
+        };
         return hasOwnTime ? live.lease() : 0;
     }
 
