@@ -34,6 +34,8 @@ public final class ChangeScan {
     public interface Check {
         Check NONE = (_, _) -> {};
 
+        /// Throws if the key ends the scan.
+        ///
         /// @param newest the newest change of the key; null after a pause
         void key(byte[] storedKey, @Nullable Change newest) throws IOException;
     }
@@ -85,7 +87,7 @@ public final class ChangeScan {
                     revision = rows.revision();
                     return false;
                 }
-                if (isAtNewest && check != Check.NONE) {
+                if (isAtNewest && !check.equals(Check.NONE)) {
                     check.key(key, VersionReader.changeAt(rows));
                 }
                 look(rows, sink);

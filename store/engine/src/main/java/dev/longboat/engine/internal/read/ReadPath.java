@@ -171,7 +171,7 @@ public record ReadPath(
             } catch (IOException e) {
                 throw Failures.ofRead(e);
             }
-            Thread.yield(); // The first entry of a second is being applied.
+            Thread.onSpinWait(); // The first entry of a second is being applied.
         }
     }
 
