@@ -88,7 +88,7 @@ final class ExactPastTest {
             store.put(PRICE, new byte[1]); // 6
             store.sweep(KeyRange.only(PRICE), new Sweep.Keep(1));
             if (isMerged) {
-                store.space().vacuum();
+                assertThat(store.space().vacuum()).isCompleted();
             }
         }
         try (Store store = open(disk, Retention.all())) {
@@ -165,7 +165,7 @@ final class ExactPastTest {
             assertThat(revisions(store, WatchQuery.of(SHOP).from(6))).containsExactly(6L);
         }
         try (Store store = open(disk, Retention.newest())) {
-            store.space().vacuum();
+            assertThat(store.space().vacuum()).isCompleted();
             assertForgotten(() -> revisions(store, WatchQuery.of(SHOP).from(2)));
         }
     }
