@@ -10,7 +10,6 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Sweep;
 import dev.longboat.calls.ConnectionBudget;
-import dev.longboat.engine.internal.lsm.TableSet;
 import dev.longboat.engine.internal.shared.PurgeMark;
 import dev.longboat.proto.kvs.ChaveVersao;
 import java.io.IOException;
@@ -78,7 +77,7 @@ final class RemovalsTest {
     }
 
     private static boolean hasPurgeMark(ClassicServer server) throws IOException {
-        TableSet rows = server.store.core().parts().state().hold();
+        var rows = server.store.core().parts().state().hold();
         try {
             return rows.find(PurgeMark.KEY.stored(), Long.MAX_VALUE).isPresent();
         } finally {

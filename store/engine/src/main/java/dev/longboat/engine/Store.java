@@ -640,7 +640,7 @@ public final class Store extends AbstractStore {
     /// meanwhile. For buckets, encryption and generations, see `ScheduledBackups` in `longboat-s3`.
     ///
     /// The backup has nothing that was purged or erased before this call. So it may first wait for
-    /// a [vacuum][StoreSpace#vacuum()], and is refused if that fails or stands still for 30 seconds.
+    /// a [vacuum][StoreSpace#vacuum()], and is refused if that fails or stalls for 30 seconds.
     ///
     /// @param directory one that has a backup of this store, or a new or empty one
     /// @throws dev.longboat.api.BackupException when the directory holds something else, or a

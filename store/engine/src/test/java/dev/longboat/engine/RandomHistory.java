@@ -183,7 +183,8 @@ final class RandomHistory {
             case 1 -> KeyRange.from(key().bytes());
             case 2, 3 -> {
                 byte[] key = key().bytes();
-                yield KeyRange.prefix(Arrays.copyOf(key, samples.below(Math.min(key.length, 8) + 1)));
+                int length = samples.below(Math.min(key.length, 8) + 1);
+                yield length == 0 ? KeyRange.all() : KeyRange.prefix(Arrays.copyOf(key, length));
             }
             default -> KeyRange.between(key().bytes(), key().bytes());
         };

@@ -290,8 +290,8 @@ public final class StoreCore {
         return parts.reads().canAnswer(view, wanted);
     }
 
-    /// Whether the store has no stored settings that the options of its start could overrule: it has
-    /// never been written or configured, or has just been converted from a format without them.
+    /// Whether the store has no stored settings that the options of its start could overrule: it
+    /// was never written or configured, or has just been converted from a format without them.
     public boolean isNew() {
         return isConverted || (openedWithoutEntries && parts.state().revision() == 1);
     }

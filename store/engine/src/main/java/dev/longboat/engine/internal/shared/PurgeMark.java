@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 
 /// The row by which every node knows that its files may hold purged or erased values. A transaction
 /// that removes such a value also purges [#KEY], which never has a value. So the newest row of that
-/// key has the revision of the last such transaction, and compactions leave no other. Holds no
-/// state.
+/// key has the revision of the last such transaction, and compactions leave no other.
+/// Immutable; holds no state.
 public final class PurgeMark {
     public static final Key KEY = Key.of(Keyspace.SITES, "V");
 
