@@ -96,8 +96,7 @@
     <errorprone.version>2.54.0</errorprone.version>
     <palantir.version>2.101.0</palantir.version>
     <!-- 1.86 needs classes that the Netty of Spring Boot lacks, and frameworks choose the Netty: see SpringBootTest. -->
-    <!-- 1.85 keeps a unary request unparsed until the client half-closes, so the call budget misses it: see SilentCallersTest. -->
-    <grpc.version>1.84.3</grpc.version>
+    <grpc.version>1.85.1</grpc.version>
     <protobuf.version>4.37.1</protobuf.version>
     <!-- Stubs refuse a runtime that is older than their generator, and frameworks choose the runtime. -->
     <protoc.version>4.28.2</protoc.version>

@@ -6,9 +6,11 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.Lifetime;
+import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
 import dev.longboat.api.RangeCursor;
+import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.Transaction;
 import dev.longboat.backup.internal.BackupDirectory;
 import dev.longboat.backup.internal.BackupSource;
@@ -227,7 +229,6 @@ final class LeaseSimulation implements AutoCloseable {
         long begun = now();
         if (trio != null) {
             trio.restartAll(Duration.ofMillis(millis));
-            trio.announceFeatures();
         } else {
             SimDisk killed = disk.crash(CrashChoice.dropAll());
             store().close();
@@ -237,6 +238,9 @@ final class LeaseSimulation implements AutoCloseable {
             single.core().parts().lessor().endOverdue(); // A store with threads does this itself.
         }
         started(now() - begun);
+        if (trio != null) {
+            settle(trio);
+        }
     }
 
     /// Reads the keys as soon as a store answers, and lets granted leases begin anew.
@@ -279,6 +283,14 @@ final class LeaseSimulation implements AutoCloseable {
         }
         cluster.runUntil(() -> cluster.followers().size() == 2);
         started(0);
+        settle(cluster);
+    }
+
+    /// Lets all nodes catch up, so that they know each other as members and need no snapshot.
+    private static void settle(Trio cluster) {
+        NodeId leader = cluster.leader();
+        cluster.all().forEach(node -> cluster.catchUp(node, leader));
+        cluster.announceFeatures();
     }
 
     private void backUp() throws IOException {
@@ -319,8 +331,17 @@ final class LeaseSimulation implements AutoCloseable {
         pass(TRAVEL_MILLIS);
     }
 
-    /// Reads all keys, by a read or in a transaction.
+    /// A node refuses the calls that wait while a snapshot replaces its store.
     private void check() {
+        try {
+            compareKeys();
+        } catch (StoreClosedException | NotLeadingException _) {
+            compareKeys();
+        }
+    }
+
+    /// Reads all keys, by a read or in a transaction.
+    private void compareKeys() {
         long begun = now();
         Set<String> found = new HashSet<>();
         if (samples.oneIn(2)) {
