@@ -62,7 +62,7 @@ final class ExactOutputTest {
     @Test
     void csvOfTheAuditTrail_hasNoFormula() throws IOException {
         Files.writeString(file, "a long enough password");
-        Map<String, String> env = Map.of("HOME", file.getParent().toString());
+        Map<String, String> env = Map.of("HOME", file.resolveSibling("home").toString());
         run(0, "user|add|root|--roles|root|--password-file|FILE");
         assertThat(served.lbclient(env, "login", "=1+1", "--password-file", file.toString()))
                 .isPositive();

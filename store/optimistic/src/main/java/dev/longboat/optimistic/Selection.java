@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// the calling thread, if that has one. Immutable.
 ///
 /// @param revision the moment; 0 for the present
-/// @param isBlank whether the span begins at a key without bytes, as from a variable that is not set
+/// @param isBlank whether a key without bytes has chosen the beginning of the span
 record Selection(StorePort port, Span span, boolean reverse, long revision, boolean isBlank) {
     private static final Span NO_KEYS = new Span(new byte[1], new byte[1]);
 

@@ -29,6 +29,11 @@ public final class RealTime {
     @GuardedBy("this")
     private boolean isSet;
 
+    /// Whether the last reading agreed with this time. If the next one seems old, it was applied
+    /// late, as after an election, and a slow wall clock must not set the time back to it.
+    @GuardedBy("this")
+    private boolean hasAgreed;
+
     /// When this follower last had all that was committed, by the monotonic clock.
     @GuardedBy("this")
     private OptionalLong currentNanos = OptionalLong.empty();
@@ -57,7 +62,8 @@ public final class RealTime {
         }
         long now = clock.monotonicNanos();
         long byWall = ahead(stored.realMillis() + Math.max(0, clock.wallMillis() - stored.wallMillis()), now);
-        if (!isSet || index <= startIndex || byWall < aheadNanos - SLACK_NANOS) {
+        boolean isAhead = !hasAgreed && byWall < aheadNanos - SLACK_NANOS;
+        if (!isSet || index <= startIndex || isAhead) {
             isSet = true;
             aheadNanos = byWall;
         }
@@ -66,6 +72,7 @@ public final class RealTime {
             aheadNanos = Math.min(aheadNanos, ahead(stored.realMillis() + 1, currentNanos.getAsLong()));
         }
         aheadNanos = Math.max(aheadNanos, ahead(stored.realMillis(), now));
+        hasAgreed = index > startIndex && aheadNanos - ahead(stored.realMillis(), now) <= SLACK_NANOS;
     }
 
     /// Notes that a follower has applied all that was committed by a time of the monotonic clock.
