@@ -34,8 +34,7 @@
 /// - RA5. A node is its id. An empty directory is a new node, which has no vote until it gets one.
 /// - RA6. A snapshot replaces a store atomically, and loses no committed entry.
 /// - RA7. A watch that resumes at another node misses nothing and repeats nothing.
-/// - RA8. A lease does not expire before its time, whichever nodes have led. A new leader shows no
-///   key whose deadline has passed.
+/// - RA8. Whichever nodes have led, no lease ends early, and a new leader shows no overdue key.
 /// - RA9. While a majority of the voters reach each other and have disk space, the store works.
 ///   Every call is answered, and a change within 15 seconds of its last progress.
 /// - RA10. A change is made at most once, and after the earlier ones of its caller that were

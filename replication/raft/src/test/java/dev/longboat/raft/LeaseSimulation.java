@@ -16,7 +16,6 @@ import dev.longboat.backup.internal.BackupDirectory;
 import dev.longboat.backup.internal.BackupSource;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.engine.internal.commit.Lessor;
 import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.CrashChoice;
 import dev.longboat.testkit.Samples;
@@ -190,7 +189,7 @@ final class LeaseSimulation implements AutoCloseable {
             trio.pass(Duration.ofMillis(millis));
             return;
         }
-        Lessor lessor = store().core().parts().lessor();
+        var lessor = store().core().parts().lessor();
         for (long left = TimeUnit.MILLISECONDS.toNanos(millis);
                 left > 0 || lessor.untilNextNanos().orElse(1) == 0; ) {
             long nanos = Math.min(left, lessor.untilNextNanos().orElse(left));

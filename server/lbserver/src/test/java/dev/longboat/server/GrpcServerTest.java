@@ -334,9 +334,8 @@ final class GrpcServerTest {
         String wholeLength = " " + tooLong.getSerializedSize() + " bytes";
         assertThatThrownBy(() -> health.check(tooLong)).hasMessageContainingAll("INVALID_ARGUMENT", wholeLength);
         budget.open().take(budget.bytesMax());
-        assertThatThrownBy(() -> health.check(tooLong))
-                .hasMessageContainingAll("INVALID_ARGUMENT", "at most 1024")
-                .hasMessageNotContaining(wholeLength);
+        String early = catchThrowable(() -> health.check(tooLong)).getMessage();
+        assertThat(early).contains("INVALID_ARGUMENT", "at most 1024").doesNotContain(wholeLength);
         assertThat(health.check(usual).getStatus()).isEqualTo(ServingStatus.SERVING);
     }
 

@@ -359,14 +359,12 @@ final class ReplicaServicesTest {
                         .setKey(ByteString.copyFromUtf8("eva/a"))
                         .setLease(lease))
                 .build();
-        SetStreamRequest ownersUpload = upload.toBuilder() // A key that eva may write would share the lease.
-                .setHead(upload.getHead().toBuilder().setKey(ByteString.copyFromUtf8("root/a")))
-                .build();
-
+        SetStreamRequest.Builder ownersUpload = upload.toBuilder(); // A key of eva's would share the lease.
+        ownersUpload.getHeadBuilder().setKey(ByteString.copyFromUtf8("root/a"));
         List<CompletableFuture<String>> allowed = List.of(
                 visit.ask(LongboatGrpc.getRenewLeaseMethod(), renewal),
                 visit.ask(LongboatGrpc.getGetLeaseMethod(), question),
-                visit.ask(LongboatGrpc.getSetStreamMethod(), ownersUpload));
+                visit.ask(LongboatGrpc.getSetStreamMethod(), ownersUpload.build()));
         CompletableFuture<String> list =
                 visit.ask(LongboatGrpc.getListLeasesMethod(), ListLeasesRequest.getDefaultInstance());
         List<CompletableFuture<String>> foreign = List.of(

@@ -14,6 +14,7 @@ import dev.longboat.engine.StoreRestore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -57,7 +58,11 @@ final class SalvagedUsersTest {
         try (ServerChild server = ServerChild.start(data, passwordFile)) {
             await().untilAsserted(() -> assertThat(server.log()).contains(VERB, "--root-password-file is ignored"));
             password = Files.readString(data.resolve("root-password")).strip();
-            assertThat(server.screen() + server.log()).doesNotContain(password);
+            assertThat(server.screen() + server.log())
+                    .contains("/root-password")
+                    .doesNotContain(password);
+            assertThat(Files.getPosixFilePermissions(data.resolve("root-password")))
+                    .isEqualTo(PosixFilePermissions.fromString("rw-------"));
         }
         try (ServerChild server = ServerChild.start(data);
                 LongboatClient stranger = TestClients.connect(server.endpoint());

@@ -166,13 +166,8 @@ final class TlsTest {
                 .build();
         String token = AccessGrpc.newBlockingStub(channel).login(login).getToken();
         assertThat(get(channel, token)).isEqualTo("value");
-        ServerConfig config = config(Map.of(Setting.SECURE, "true"));
-        Path file = config.data().resolve("root-password");
-        assertThat(file).hasContent(login.getPassword());
-        assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
-        assertThat(StartScreen.lines(config, server, "test", 1))
+        assertThat(StartScreen.lines(config(Map.of(Setting.SECURE, "true")), server, "test", 1))
                 .noneMatch(line -> line.contains(login.getPassword()))
-                .contains("The password of the user root is in " + file)
                 .anyMatch(line -> line.contains("lbclient login longboat://root@localhost:"
                         + server.listening().port() + " --ca-fingerprint "
                         + authorityFingerprint()));

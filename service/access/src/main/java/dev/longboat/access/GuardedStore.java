@@ -232,7 +232,8 @@ public final class GuardedStore {
         }
     }
 
-    /// Makes sure that the principal owns or administers a lease, if this node has one with this id.
+    /// Makes sure that the principal owns or administers a lease, if this node has one with this
+    /// id.
     void requireLease(long id) {
         if (principal.rights() == Rights.ALL) {
             return;

@@ -7,8 +7,8 @@ import dev.longboat.api.internal.HeldKeys;
 import dev.longboat.engine.Store;
 import java.util.Optional;
 
-/// Refuses a transaction that needs a right which its principal lacks. The store itself decides about
-/// the leases of others, at the commit. Immutable.
+/// Refuses a transaction that needs a right which its principal lacks. The store itself decides
+/// about the leases of others, at the commit. Immutable.
 record RightsCheck(Store store, GuardedStore guarded) implements Needs.Sink {
     @Override
     public void right(Right right, KeyRange keys) {

@@ -350,6 +350,10 @@ final class Matrix {
             store.requireAnyRight();
             return "";
         }));
+        uses.add(new Use("requireOnAll/2", "", onAll(Right.ADMIN), store -> {
+            store.requireOnAll(Right.ADMIN, "administer");
+            return "";
+        }));
         uses.add(new Use("requireReadingAll/0", "", onAll(Right.READ), store -> {
             store.requireReadingAll();
             return "";

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.api.View;
-import dev.longboat.disk.Randomness;
 import dev.longboat.engine.Snapshot;
+import dev.longboat.testkit.SimRandomness;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -43,7 +43,7 @@ final class NewPasswordTest extends AccessGround {
         Principal root = root();
         access.putUser(root, "ada", Optional.of(OLD), Optional.empty());
         try (Register register = new Register(store, new AuditTrail(store, clock), clock, People::read)) {
-            Tokens tokens = new Tokens(store, register, clock, new Secrets(Randomness.system()));
+            Tokens tokens = new Tokens(store, register, clock, new Secrets(new SimRandomness(1)));
             StoredUser checked = tokens.owner("ada");
 
             access.putUser(root, "ada", NEW, Optional.empty());

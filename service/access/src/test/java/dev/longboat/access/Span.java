@@ -81,7 +81,7 @@ record Span(Kind kind, String from, String to) {
     KeyRange keys() {
         return switch (kind) {
             case KEY -> KeyRange.only(Key.of(bytes(from)));
-            case PREFIX -> KeyRange.prefix(bytes(from));
+            case PREFIX -> from.isEmpty() ? KeyRange.all() : KeyRange.prefix(bytes(from));
             case RANGE -> KeyRange.between(bytes(from), bytes(to));
             case FROM -> KeyRange.from(bytes(from));
             case USERS -> KeyRange.prefix(Keyspace.ACCESS, "");

@@ -95,7 +95,7 @@ record ForgottenModel(StoreModel model) {
             assertThat(model.events(key))
                     .filteredOn(event -> from <= event.revision() && event.revision() <= to)
                     .filteredOn(event -> event instanceof Put ? request.puts() : request.deletes())
-                    .filteredOn(event -> !(event instanceof Removal) && !StoreModel.isRemoved(event, rewriting))
+                    .filteredOn(event -> !(event instanceof Removal) && !KeyModel.isRemoved(event, rewriting))
                     .describedAs("%s of %d to %d", request, from, to)
                     .allMatch(event ->
                             told.stream().anyMatch(it -> it.key().equals(key) && it.revision() == event.revision()));

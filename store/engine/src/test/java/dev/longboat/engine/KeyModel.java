@@ -7,6 +7,7 @@ import dev.longboat.engine.ModelEvent.Removal;
 import dev.longboat.rows.Reach;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /// One key of a [StoreModel], as a read finds it. Immutable.
@@ -20,7 +21,7 @@ record KeyModel(List<ModelEvent> events) {
         for (ModelEvent event : events.reversed()) {
             if (event instanceof Removal removal) {
                 removals.add(removal);
-            } else if (!StoreModel.isRemoved(event, removals)) {
+            } else if (!isRemoved(event, removals)) {
                 if (!seen.isEmpty() && event.ordinal() <= events.getLast().ordinal() - reach.versionsMax()) {
                     return seen;
                 }
@@ -31,6 +32,36 @@ record KeyModel(List<ModelEvent> events) {
             }
         }
         return seen;
+    }
+
+    static boolean isRemoved(ModelEvent event, List<Removal> removals) {
+        return removals.stream().anyMatch(each -> each.from() <= event.revision() && event.revision() <= each.to());
+    }
+
+    /// Returns the history that a read with a view gets, newest first.
+    List<ModelEvent> history(View view, Reach reach) {
+        List<ModelEvent> seen = seen(reach);
+        return IntStream.range(0, seen.size())
+                .filter(i -> seen.get(i) instanceof Put || (i + 1 < seen.size() && seen.get(i + 1) instanceof Put))
+                .mapToObj(seen::get)
+                .filter(event -> event.isWithin(view))
+                .toList();
+    }
+
+    /// Returns the revision of the oldest version that a trim keeps, if it removes any.
+    Optional<Long> keptByTrim(int keep, Reach reach) {
+        List<ModelEvent> standing =
+                seen(reach).stream().filter(Put.class::isInstance).toList();
+        return standing.size() > keep ? Optional.of(standing.get(keep - 1).revision()) : Optional.empty();
+    }
+
+    /// Returns the revision of the newest event up to `then`, if a version behind it can be seen.
+    Optional<Long> keptBefore(long then, Reach reach) {
+        List<ModelEvent> old =
+                seen(reach).stream().filter(event -> event.revision() <= then).toList();
+        return old.stream().skip(1).anyMatch(Put.class::isInstance)
+                ? Optional.of(old.getFirst().revision())
+                : Optional.empty();
     }
 
     /// Returns its purges and erases, with or without its trims.
@@ -53,7 +84,7 @@ record KeyModel(List<ModelEvent> events) {
         KeyModel key = new KeyModel(life);
         List<Removal> removals = key.removals(key.removals(false).stream().anyMatch(it -> it.from() == it.to()));
         return life.reversed().stream()
-                .filter(event -> !(event instanceof Removal) && !StoreModel.isRemoved(event, removals))
+                .filter(event -> !(event instanceof Removal) && !isRemoved(event, removals))
                 .filter(event -> event.isWithin(view))
                 .findFirst()
                 .filter(Put.class::isInstance)

@@ -30,7 +30,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Tests that the time of a long granted lease counts across restarts, and that none ends early (E13).
+/// Tests that the time of a long granted lease counts across restarts, and that none ends early
+/// (E13).
 final class LeaseDeadlineTest {
     private static final Key A = Key.of("a");
     private static final long LEASE = 7;

@@ -77,8 +77,9 @@ final class ModelledStore implements AutoCloseable {
     }
 
     private Store open() {
-        model.configure(options.settings(model.settings()));
-        return Store.open(new StorePorts(disk, clock, new SimRandomness(7), threads), options);
+        Store opened = Store.open(new StorePorts(disk, clock, new SimRandomness(7), threads), options);
+        model.configure(opened.settings()); // WishedSettingsTest shows which options a start takes.
+        return opened;
     }
 
     /// Does a random thing to the store and to its model, then compares some of their answers.
@@ -167,10 +168,9 @@ final class ModelledStore implements AutoCloseable {
         KeyRange range = history.range();
         long then = history.readable();
         String author = RandomHistory.authorOf(then);
-        if (new ForgottenModel(model).refusesRevert(store, range, then)) {
-            return;
-        }
-        if (!RuleModel.refuses(range, then, model.reach(), () -> store.revert(range, then)) && samples.oneIn(3)) {
+        boolean isRefused = new ForgottenModel(model).refusesRevert(store, range, then)
+                || RuleModel.refuses(range, then, model.reach(), () -> store.revert(range, then));
+        if (!isRefused && samples.oneIn(3)) {
             RevertAttempt.Plan plan = RevertAttempt.Plan.of(Revert.to(range, then));
             try (RevertAttempt attempt = store.core().reverts().attempt(plan, author)) {
                 long before = model.revision();

@@ -7,7 +7,6 @@ import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Lease;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
-import dev.longboat.api.Order;
 import dev.longboat.api.Reverted;
 import dev.longboat.api.StoreSettings;
 import dev.longboat.api.Transaction;
@@ -27,7 +26,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 
 /// Computes what a store must answer in the most obvious way: it keeps every change of every key in
 /// a list, and searches it from the newest change on for every question. It has no journal,
@@ -214,10 +212,6 @@ final class StoreModel {
         return range(KeyRange.all(), at, View.NEWEST).size();
     }
 
-    static boolean isRemoved(ModelEvent event, List<Removal> removals) {
-        return removals.stream().anyMatch(each -> each.from() <= event.revision() && event.revision() <= each.to());
-    }
-
     List<ModelEvent> events(Key key) {
         return histories.getOrDefault(key, List.of());
     }
@@ -334,12 +328,20 @@ final class StoreModel {
             case Operation.Delete delete -> delete(delete.keys());
             case Operation.Purge purge -> forget(purge.keys(), 1, this::keptByPurge);
             case Operation.Erase erase -> erase(erase);
-            case Operation.Trim trim -> forget(trim.keys(), 0, key -> keptByTrim(key, trim.keep()));
-            case Operation.TrimBefore trim -> forget(trim.keys(), 0, key -> keptBefore(key, trim.revision()));
+            case Operation.Trim trim ->
+                forget(
+                        trim.keys(),
+                        0,
+                        key -> upTo(key, revision).keptByTrim(trim.keep(), RuleModel.along(key, reach())));
+            case Operation.TrimBefore trim ->
+                forget(
+                        trim.keys(),
+                        0,
+                        key -> upTo(key, revision).keptBefore(trim.revision(), RuleModel.along(key, reach())));
             case Operation.Grant grant -> Told.granted(grant(grant.lease(), grant.ttlMillis()));
             case Operation.Revoke revoke -> revoke(revoke);
-            case Operation.Get read -> read(new Operation.Range(KeyRange.only(read.key()), 0));
-            case Operation.Range read -> read(read);
+            case Operation.Get read -> Told.read(new Operation.Range(KeyRange.only(read.key()), 0), this::live);
+            case Operation.Range read -> Told.read(read, this::live);
             case Operation.Count count -> Told.counted(live(count.keys()).size());
             case Operation.Merge _ -> throw new IllegalStateException("the model is no site");
             case Operation.Nested _ -> throw new IllegalStateException("a nested transaction is a step of its own");
@@ -479,22 +481,9 @@ final class StoreModel {
     }
 
     private Optional<Long> keptByPurge(Key key) {
-        return live(key).isPresent() ? Optional.of(revision) : keptBefore(key, revision);
-    }
-
-    private Optional<Long> keptByTrim(Key key, int keep) {
-        List<Put> standing = standing(key);
-        return standing.size() > keep ? Optional.of(standing.get(keep - 1).revision()) : Optional.empty();
-    }
-
-    /// Returns the revision of the newest event up to `then`, if a version behind it can be seen.
-    private Optional<Long> keptBefore(Key key, long then) {
-        List<ModelEvent> old = seen(key, revision, reach()).stream()
-                .filter(event -> event.revision() <= then)
-                .toList();
-        return old.stream().skip(1).anyMatch(Put.class::isInstance)
-                ? Optional.of(old.getFirst().revision())
-                : Optional.empty();
+        return live(key).isPresent()
+                ? Optional.of(revision)
+                : upTo(key, revision).keptBefore(revision, RuleModel.along(key, reach()));
     }
 
     private String erase(Operation.Erase erase) {
@@ -540,12 +529,7 @@ final class StoreModel {
 
     /// Returns the history of a key that a read with a view gets, newest first.
     List<ModelEvent> history(Key key, long began, View view, Reach reach) {
-        List<ModelEvent> seen = seen(key, began, reach);
-        return IntStream.range(0, seen.size())
-                .filter(i -> seen.get(i) instanceof Put || (i + 1 < seen.size() && seen.get(i + 1) instanceof Put))
-                .mapToObj(seen::get)
-                .filter(event -> event.isWithin(view))
-                .toList();
+        return upTo(key, began).history(view, RuleModel.along(key, reach));
     }
 
     /// Returns the keys that each of the revisions `from` to `to` changed, in the order of the
@@ -559,19 +543,6 @@ final class StoreModel {
         return from <= to
                 && changed.subMap(from, true, to, true).values().stream()
                         .anyMatch(each -> each.stream().anyMatch(keys::contains));
-    }
-
-    private String read(Operation.Range read) {
-        List<Put> found = read.order() == Order.ASCENDING
-                ? live(read.keys())
-                : live(read.keys()).reversed();
-        boolean more = read.limit() > 0 && found.size() > read.limit();
-        return Told.read(
-                found.stream()
-                        .limit(more ? read.limit() : Long.MAX_VALUE)
-                        .map(Told::version)
-                        .toList(),
-                more);
     }
 
     /// Returns the puts of a key that can be seen, newest first.

@@ -4,10 +4,13 @@ import dev.longboat.api.Commit;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyEvent;
+import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Lease;
+import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
+import dev.longboat.api.Order;
 import dev.longboat.api.Reverted;
 import dev.longboat.api.Undone;
 import dev.longboat.api.WatchEvent;
@@ -15,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.zip.CRC32C;
 
 /// Turns answers of the store and of the model into text, so that equal answers have equal texts.
@@ -217,5 +221,18 @@ final class Told {
         CRC32C crc = new CRC32C();
         crc.update(bytes);
         return HexFormat.of().toHexDigits((int) crc.getValue());
+    }
+
+    /// Returns what a transaction's read tells of the versions that live in its range.
+    static String read(Operation.Range read, Function<KeyRange, List<ModelEvent.Put>> live) {
+        List<ModelEvent.Put> all = live.apply(read.keys());
+        List<ModelEvent.Put> found = read.order() == Order.ASCENDING ? all : all.reversed();
+        boolean more = read.limit() > 0 && found.size() > read.limit();
+        return read(
+                found.stream()
+                        .limit(more ? read.limit() : Long.MAX_VALUE)
+                        .map(Told::version)
+                        .toList(),
+                more);
     }
 }

@@ -103,6 +103,9 @@ final class TransactionDraft {
     /// Returns the range of a word: `a` is one key, and `a*` stands for all keys that begin with
     /// `a`.
     static KeyRange keys(String word) {
+        if (word.equals("*")) {
+            return KeyRange.all();
+        }
         return word.endsWith("*")
                 ? KeyRange.prefix(word.substring(0, word.length() - 1).getBytes(UTF_8))
                 : KeyRange.only(Key.of(word));

@@ -37,7 +37,7 @@ record WatchModel(StoreModel model) {
                 || event.revision() == events.getLast().revision()
                 || (event instanceof Put
                         && model.seen(key, model.revision(), model.reach()).contains(event));
-        if (StoreModel.isRemoved(event, removals) || !isKept) {
+        if (KeyModel.isRemoved(event, removals) || !isKept) {
             return Optional.empty();
         }
         Optional<Put> now = event instanceof Delete ? Optional.empty() : model.find(key, model.revision(), View.at(at));

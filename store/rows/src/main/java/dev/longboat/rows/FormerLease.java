@@ -25,8 +25,8 @@ public record FormerLease(Lease lease, long deadlineMillis) {
     /// How long a row stays in a store that keeps a number of versions, and so has no horizon.
     private static final long KEPT_MILLIS = TimeUnit.DAYS.toMillis(1);
 
-    /// Returns the former lease of the version of a revision; empty if that was revoked, has expired or is
-    /// forgotten.
+    /// Returns the former lease of the version of a revision; empty if that was revoked, has
+    /// expired or is forgotten.
     public static Optional<FormerLease> of(long lease, long revision, RowSource set) throws IOException {
         return set.find(key(lease), Long.MAX_VALUE).orElse(null) instanceof Change.Put row
                         && row.createRevision() <= revision

@@ -39,7 +39,8 @@ public final class LeaseRows {
 
     /// How a lease ends.
     public enum Kind {
-        /// It was asked for. It outlives its keys, and counts only the time for which the store runs.
+        /// It was asked for. It outlives its keys, and counts only the time for which the store
+        /// runs.
         GRANTED,
         /// A put has granted it without the feature of real deadlines. It ends with its last key.
         IMPLICIT,

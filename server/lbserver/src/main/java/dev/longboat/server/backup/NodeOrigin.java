@@ -38,7 +38,8 @@ record NodeOrigin(Store store, Member member, NodeConfig config, Path data) impl
         if (doesMajorityStay(nodes)) {
             return Others.MAJORITY;
         }
-        // Members that do not answer may be running behind a partition, and still own the destination.
+        // Members that do not answer may be running behind a partition, and still own the
+        // destination.
         return nodes.size() == 1 ? Others.NONE : Others.MINORITY;
     }
 

@@ -25,8 +25,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// Creates the user `root` in a store without users, at most once in a run. The password is that of
-/// `--root-password-file`, or else a random one, which is shown once at a terminal, and is otherwise
-/// left in a private file, because any other output may be a log. A salvaged store gets
+/// `--root-password-file`, or else a random one, which is shown once at a terminal, and is
+/// otherwise left in a private file, because any other output may be a log. A salvaged store gets
 /// its new password in the same way, whatever the configuration. Safe for concurrent use, except
 /// that one thread at a time creates the user.
 public final class RootUser {
@@ -62,7 +62,8 @@ public final class RootUser {
                         || (isWanted && hasSecret && config.node().get().isFounder()));
     }
 
-    /// Whether other machines reach a server, maybe through a proxy, that must not be open to everybody.
+    /// Whether other machines reach a server, maybe through a proxy, that must not be open to
+    /// everybody.
     static boolean isExposed(ServerConfig config, Listening listening) {
         return !config.insecure()
                 && !config.admitsByCertificate()

@@ -4,10 +4,10 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.longboat.disk.Clock;
 import java.util.concurrent.TimeUnit;
 
-/// The clock of granted leases: for how long the store has been running, over all its starts and leaders.
-/// Each of them goes on from the last stored reading, and adds what its monotonic clock tells. So
-/// the uptime never advances faster than real time, whatever the wall clock does, and a deadline in
-/// it is never reached early. Safe for concurrent use.
+/// The clock of granted leases: for how long the store has been running, over all its starts and
+/// leaders. Each of them goes on from the last stored reading, and adds what its monotonic clock
+/// tells. So the uptime never advances faster than real time, whatever the wall clock does, and a
+/// deadline in it is never reached early. Safe for concurrent use.
 public final class Uptime {
     private static final long RESOLUTION_MILLIS_MIN = 1000;
     private static final long RESOLUTION_MILLIS_MAX = 60_000;

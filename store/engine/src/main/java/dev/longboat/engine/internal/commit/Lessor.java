@@ -487,7 +487,8 @@ public final class Lessor implements Leases.Listener {
                 retry(lease, _ -> 0);
             }
         } catch (CompletionException e) {
-            // After damage the pause doubles, because it seldom passes and attempts cost the writers.
+            // After damage the pause doubles, because it seldom passes and attempts cost the
+            // writers.
             boolean isDamage = e.getCause() instanceof CorruptionException;
             retry(lease, dueNanos -> isDamage ? Math.clamp(dueNanos, RETRY_NANOS, RETRY_NANOS_MAX) : RETRY_NANOS);
         }

@@ -33,7 +33,8 @@ import java.util.Set;
 ///
 /// A lease is *implicit* if a put has granted it for the time to live of its key. It ends in the
 /// transaction that takes its last key away, so a key can be written again and again without
-/// leaving leases behind. Its deadline is in real time, unless a node of an earlier release is there.
+/// leaving leases behind. Its deadline is in real time, unless a node of an earlier release is
+/// there.
 final class LeaseEvaluation {
     /// The most keys that a transaction looks at to find out which leases it has emptied. The rest
     /// is left to `EmptyLeases`, so that no transaction is refused for this.
