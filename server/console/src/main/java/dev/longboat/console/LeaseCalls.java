@@ -60,7 +60,7 @@ final class LeaseCalls {
             OperationResult.Revoke revoked =
                     (OperationResult.Revoke) commit.results().getFirst();
             keys += revoked.previous().size();
-            grantedBy = commit.revision();
+            grantedBy = commit.storeRevision();
             if (revoked.ended()) {
                 return new Revocation(keys);
             }

@@ -89,7 +89,7 @@ final class Tokens {
             List<StoredToken> held = read(AccessKeys.tokens(name));
             List<StoredToken> leaving = leaving(held, login).stream().toList();
             if (!leaving.isEmpty()) {
-                register.await(remove(author, leaving).revision());
+                register.await(remove(author, leaving).storeRevision());
                 continue;
             }
             held.stream().map(StoredToken::key).forEach(unusable::add);
