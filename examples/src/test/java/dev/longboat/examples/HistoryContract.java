@@ -72,6 +72,7 @@ abstract class HistoryContract extends LeaseContract {
         assertThat(store().revisionAt(Instant.ofEpochMilli(put.stampMs()))).isEqualTo(put.revision());
         assertThat(store().revisionAt(Instant.now().plus(HOUR))).isEqualTo(put.revision());
         assertThat(store().revisionAt(Instant.MAX)).isEqualTo(put.revision());
+        assertThat(store().findRevision(Instant.now()).revisionMax()).isEqualTo(put.revision());
     }
 
     @Test

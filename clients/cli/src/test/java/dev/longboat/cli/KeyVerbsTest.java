@@ -124,33 +124,18 @@ final class KeyVerbsTest {
         assertThat(told("get", "n")).isEqualTo("" + Long.MAX_VALUE);
     }
 
-    /// Makes a key whose newest version names the lease 7, which has ended.
-    private void outliveLease(String key) {
+    @Test
+    void erase_bringsBackNoVersionWhoseLeaseHasEnded_evenIfALaterLeaseHasItsId() {
         told("lease", "grant", "1h", "--id", "7");
-        told("set", key, "40", "--lease", "7");
-        long later = served.store().put(key, "50").revision();
+        told("set", "n", "40", "--lease", "7");
+        long later = served.store().put("n", "50").revision();
         told("lease", "revoke", "7");
-        served.store().commit(Transaction.of(new Operation.Erase(Key.of(key), later)));
-    }
-
-    @Test
-    void incr_ofAKeyThatHasOutlivedItsLease_counts() {
-        outliveLease("n");
-
-        assertThat(told("incr", "n")).isEqualTo("41\n");
-    }
-
-    @Test
-    void laterLeaseWithTheSameId_isNotTakenForThatOfTheKey() {
-        outliveLease("n");
         told("lease", "grant", "1h", "--id", "7");
 
-        String shown = told("ttl", "n");
-        told("incr", "n");
-        told("lease", "revoke", "7");
+        served.store().commit(Transaction.of(new Operation.Erase(Key.of("n"), later)));
 
-        assertThat(told("get", "n")).isEqualTo("41");
-        assertThat(shown).contains("unlimited");
+        assertThat(served.lbclient("get", "n")).isEqualTo(3);
+        assertThat(told("incr", "n")).isEqualTo("1\n");
     }
 
     @Test
