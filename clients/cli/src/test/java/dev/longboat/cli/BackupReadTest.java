@@ -65,9 +65,14 @@ final class BackupReadTest {
         it.run(0, "purge --all");
         printed.forEach((line, out) -> {
             it.run(0, line + " --backup BACKUP --context unknown");
-            assertThat(it.served.out()).as(line).isNotEmpty().isEqualTo(out);
+            assertThat(withoutExpiry(it.served.out())).as(line).isNotEmpty().isEqualTo(withoutExpiry(out));
         });
         assertThat(files()).isEqualTo(before);
+    }
+
+    /// An export works an expiry out from the time that is left, so two differ by milliseconds.
+    private static String withoutExpiry(String out) {
+        return out.replaceAll("(\"expires_ms\":)\\d+", "$1TIME");
     }
 
     @Test
