@@ -8,14 +8,18 @@ import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Order;
+import dev.longboat.api.Reverted;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
 import dev.longboat.backup.internal.MomentLostException;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Gives a store that nobody else uses the keys that it had at an earlier revision. It reverts
@@ -32,9 +36,13 @@ final class Rewind {
     private final Store store;
     private final long revision;
     private final boolean hasDamage;
+    private final boolean skipsPurged;
+    private final Consumer<String> progress;
     private long leftOut;
 
-    private Rewind(Store store, long revision, boolean hasDamage) {
+    private Rewind(Store store, long revision, boolean hasDamage, boolean skipsPurged, Consumer<String> progress) {
+        this.skipsPurged = skipsPurged;
+        this.progress = progress;
         this.hasDamage = hasDamage;
         this.store = store;
         this.revision = revision;
@@ -62,14 +70,15 @@ final class Rewind {
     /// Makes the keys what they were at a revision.
     ///
     /// @param hasDamage whether files of the store are known to be damaged
-    /// @param skipped the prefixes whose keys stay as they are
+    /// @param skipped the prefixes whose keys stay as they are. If present, purged keys stay too
     /// @return how many keys are missing because their lease has ended
     /// @throws BackupException when the version that a key had then is forgotten or damaged
-    static long to(Store store, long revision, boolean hasDamage, List<Key> skipped, Consumer<String> progress) {
-        Rewind rewind = new Rewind(store, revision, hasDamage);
+    static long to(
+            Store store, long revision, boolean hasDamage, Optional<List<Key>> skipped, Consumer<String> progress) {
+        Rewind rewind = new Rewind(store, revision, hasDamage, skipped.isPresent(), progress);
         try {
             long ranges = 0;
-            for (KeyRange part : KeyRange.all().without(skipped)) {
+            for (KeyRange part : KeyRange.all().without(skipped.orElse(List.of()))) {
                 for (KeyRange rest = part; !rest.isEmpty(); ) {
                     KeyRange range = rewind.firstPartOf(rest);
                     rewind.bringBack(range);
@@ -111,24 +120,34 @@ final class Rewind {
     }
 
     private void bringBack(KeyRange range) {
-        long missing = 0;
+        Set<Key> missing = new HashSet<>();
         try (Snapshot then = store.snapshot(View.at(revision));
                 KeyCursor keys = then.keys(range, Order.ASCENDING)) {
             while (keys.next()) {
                 if (keys.current().version().lease() != 0 && !bringBackLeased(keys.current())) {
-                    missing++;
+                    missing.add(keys.current().key());
                 }
             }
         }
-        long lost = store.revert(range, revision).unknown() - missing;
+        Reverted reverted = store.revert(range, revision);
+        long lost = reverted.unknown() - missing.size();
         if (lost > 0) {
-            throw new BackupException(
-                    "the backup cannot tell what " + lost
-                            + " keys were at that moment: their versions have been purged or forgotten since"
-                            + (hasDamage ? ", or are damaged" : ""),
-                    new MomentLostException(revision));
+            String keys = reverted.unknownKeys().stream()
+                    .filter(key -> !missing.contains(key))
+                    .map(Key::toString)
+                    .collect(Collectors.joining(", ", " (" + lost + " in all): ", ""));
+            if (hasDamage || !skipsPurged) {
+                throw new BackupException(
+                        "the backup cannot tell what some keys were at that moment, because they have been purged or"
+                                + " forgotten since"
+                                + (hasDamage
+                                        ? ", or are damaged" + keys
+                                        : keys + ". --skip-forgotten leaves them as the backup has them"),
+                        new MomentLostException(revision));
+            }
+            progress.accept("purged or forgotten keys stay as the backup has them" + keys);
         }
-        leftOut += missing;
+        leftOut += missing.size();
     }
 
     /// @return whether the key exists now

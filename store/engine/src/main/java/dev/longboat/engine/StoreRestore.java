@@ -164,8 +164,8 @@ public final class StoreRestore {
         return restore(backup, data, revisionBump, Optional.of(time), Optional.empty(), progress);
     }
 
-    /// Like [#restoreAsOf], but a prefix whose rule has forgotten that moment stays as the backup
-    /// has it. A transaction may then be taken back only in part.
+    /// Like [#restoreAsOf], but a purged key, or a prefix whose rule has forgotten that moment,
+    /// stays as the backup has it. A transaction may then be taken back only in part.
     ///
     /// @param skipped is told each such prefix
     /// @hidden
@@ -309,7 +309,8 @@ public final class StoreRestore {
             try (Store store = openStore()) {
                 List<Key> skipped =
                         skipping.isPresent() ? store.prefixHorizons().forgottenAt(KeyRange.all(), moment) : List.of();
-                leftOut = Rewind.to(store, moment, !catalogue.damaged().isEmpty(), skipped, progress);
+                leftOut =
+                        Rewind.to(store, moment, !catalogue.damaged().isEmpty(), skipping.map(_ -> skipped), progress);
                 skipping.ifPresent(skipped::forEach);
                 revision = store.revision();
             }

@@ -120,6 +120,22 @@ final class RestoreAsOfTest {
     }
 
     @Test
+    void purgedKey_isNamedInTheRefusal_orStaysPurged() throws IOException {
+        store.put("shop/a", "1");
+        Instant time = moment();
+        store.delete("shop/a");
+        store.put("token", "leaked");
+        store.commit(Transaction.of(new Operation.Purge(KeyRange.only(Key.of("token")))));
+
+        assertThatThrownBy(() -> restore(time)).hasMessageContainingAll("token", "--skip-forgotten");
+        StoreRestore.restoreAsOfSkippingForgotten(backup(), data, time, OptionalLong.empty(), _ -> {}, _ -> {});
+
+        try (Store back = Store.open(data, StoreRestore.OPTIONS)) {
+            assertThat(contents(back)).isEqualTo(Map.of("shop/a", "1"));
+        }
+    }
+
+    @Test
     void forgottenPrefix_isRefused_orStaysAsTheBackupHasIt() throws IOException {
         store.configureTrimming(store.trimSettings().withDropsDeletedKeys(true));
         store.configureRetentionRules(List.of(RetentionRule.of("job/", Duration.ofMinutes(1))));
