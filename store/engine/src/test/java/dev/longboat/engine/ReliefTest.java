@@ -126,7 +126,12 @@ final class ReliefTest {
             store.core().deleteAll(KeyRange.prefix("key/"), "");
             compact(store);
 
-            assertThat(store.space().relieve()).isCompleted();
+            CompletableFuture<Void> relief = store.space().relieve();
+            for (int i = 0; i < 5 && !relief.isDone(); i++) { // A pass pauses between two seals.
+                clock.advance(Duration.ofMillis(200));
+                var _ = store.space().relieve();
+            }
+            assertThat(relief).isCompleted();
             put(store, "again");
             assertThat(store.statistics().space().usedBytes()).isLessThan(CAPACITY_BYTES / 10);
         }
