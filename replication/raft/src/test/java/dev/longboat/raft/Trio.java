@@ -42,7 +42,7 @@ final class Trio implements NodeRunner, AutoCloseable {
     private final Map<NodeId, Node> nodes = new TreeMap<>();
     private final Set<NodeId> cut = new HashSet<>();
     private final Queue<Runnable> apart = new ArrayDeque<>();
-    private final Randomness randomness = new SimRandomness(3);
+    private final Randomness randomness;
     private final NodeOptions options;
     private final Cluster cluster;
     private Predicate<Envelope> isLost = _ -> false;
@@ -58,6 +58,7 @@ final class Trio implements NodeRunner, AutoCloseable {
     Trio(NodeOptions options) throws IOException {
         this.options = options;
         this.clock = new SimClock();
+        this.randomness = new SimRandomness(3);
         for (int i = 0; i < 3; i++) {
             SimDisk disk = new SimDisk();
             disks.put(Node.prepare(disk, randomness), disk);
@@ -76,6 +77,7 @@ final class Trio implements NodeRunner, AutoCloseable {
 
     Trio(NodeOptions options, SimDisk founder, SimClock clock) throws IOException {
         this.clock = clock;
+        this.randomness = new SimRandomness(3 + clock.monotonicNanos()); // A later cluster draws other ids.
         this.options = options;
         NodeId id = Node.prepare(founder, randomness);
         disks.put(id, founder);

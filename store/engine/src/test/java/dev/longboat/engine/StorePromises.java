@@ -155,7 +155,7 @@ final class StorePromises {
 
     private void check(Store store, long revision, View view, Reach reach) {
         List<String> wanted = expected.computeIfAbsent(new Asked(revision, view, reach), this::expectation);
-        try (Snapshot snapshot = store.snapshot(view)) {
+        try (Snapshot snapshot = store.snapshot(view.skippingForgotten())) { // What is left after trims is compared.
             var _ = RuleModel.refuses(KeyRange.all(), view.revision(), reach, () -> snapshot.count(KeyRange.all()));
             List<KeyRange> kept = snapshot.prefixHorizons().keptAt(KeyRange.all(), view.revision());
             List<String> found = kept.stream()
