@@ -62,8 +62,10 @@ final class RefusedWritesTest {
                 case 1 -> store.sweep(PRICES, new Sweep.Purge());
                 case 2 -> store.sweep(PRICES, new Sweep.Keep(1));
                 case 3 ->
-                    store.revert(
-                            PRICES, store.settings().retention().equals(Retention.all()) ? before : store.revision());
+                    SiteClient.tryRevert(
+                            store,
+                            PRICES,
+                            store.settings().retention().equals(Retention.all()) ? before : store.revision());
                 default -> store.put(FIG, "shop " + store.revision());
             }
         }

@@ -73,7 +73,7 @@ final class ShortStory {
                 store.get(key)
                         .map(newest -> new Operation.Erase(key, newest.version().revision()))
                         .ifPresent(erase -> store.commit(Transaction.of(erase)));
-            case REVERT -> store.revert(only, revertRevision);
+            case REVERT -> SiteClient.tryRevert(store, only, revertRevision);
         }
     }
 

@@ -7,6 +7,7 @@ import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
+import dev.longboat.api.RevisionException;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.Value;
 import dev.longboat.engine.Snapshot;
@@ -196,7 +197,18 @@ final class SiteClient {
 
     private void revert(Store store) {
         long oldest = store.oldestRevision();
-        var _ = store.revert(KeyRange.all(), oldest + samples.below(Math.toIntExact(store.revision() - oldest + 1)));
+        tryRevert(store, KeyRange.all(), oldest + samples.below(Math.toIntExact(store.revision() - oldest + 1)));
+    }
+
+    /// Reverts keys, unless a trim has taken a version that this needs.
+    static void tryRevert(Store store, KeyRange keys, long revision) {
+        try {
+            var _ = store.revert(keys, revision);
+        } catch (RevisionException e) {
+            if (e.reason() != RevisionException.Reason.FORGOTTEN) {
+                throw e;
+            }
+        }
     }
 
     private void trim(SiteStore site, Key key, Operation operation) {

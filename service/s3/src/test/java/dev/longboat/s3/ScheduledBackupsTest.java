@@ -224,7 +224,7 @@ final class ScheduledBackupsTest {
             store.put("a", "first");
             ScheduledBackups backups = ScheduledBackups.start(store, plan.every(Duration.ofSeconds(1)));
             await(() -> logged.stream().anyMatch(line -> line.startsWith("WARNING the backup has failed")));
-            assertThat(backups.failure()).isPresent();
+            await(() -> backups.failure().isPresent());
             assertThat(backups.age()).isEmpty();
             Files.delete(place);
             Files.move(directory.resolve("away"), place);
