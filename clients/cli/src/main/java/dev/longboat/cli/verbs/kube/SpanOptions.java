@@ -13,6 +13,7 @@ import dev.longboat.kube.Span;
 import dev.longboat.kube.Storage;
 import java.time.Instant;
 import java.time.ZonedDateTime;
+import java.time.temporal.ChronoField;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -126,7 +127,7 @@ final class SpanOptions {
 
     private long revision(Call call, Storage storage, String option, String text) {
         Instant time = time(call, option, text);
-        return time.getNano() != 0 || text.contains(".")
+        return time.get(ChronoField.NANO_OF_SECOND) != 0 || text.contains(".")
                 ? Reach.revisionBefore(storage, time)
                 : storage.revisionAt(time).orElse(0);
     }
