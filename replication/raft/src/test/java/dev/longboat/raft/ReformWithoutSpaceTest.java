@@ -445,9 +445,9 @@ final class ReformWithoutSpaceTest {
     }
 
     @Test
-    void candidateThatIsCutOff_stopsStandingWhenItsDiskIsFull() throws IOException {
+    void candidateThatIsCutOff_standsOnce_andOutlivesAFullDisk() throws IOException {
         try (Trio trio = new Trio(OPTIONS)) {
-            NodeId first = trio.leader();
+            long term = trio.node(trio.leader()).status().term();
             NodeId candidate = trio.followers().getFirst();
             trio.lose(envelope -> envelope.message() instanceof Message.RequestVote);
             var _ = ask(trio, new Reform.HandOver(candidate));
@@ -458,8 +458,7 @@ final class ReformWithoutSpaceTest {
                 trio.pass(Duration.ofSeconds(5));
             }
 
-            assertThat(trio.node(candidate).status().term())
-                    .isGreaterThan(trio.node(first).status().term());
+            assertThat(trio.node(candidate).status().term()).isEqualTo(term + 1);
         }
     }
 
