@@ -78,7 +78,7 @@ final class ReplicaCheckTest extends MemberFixture {
         assertThat(quiet.getVerdict())
                 .isEqualTo("n1, n2 and n3 have the same data at revision " + store.revision() + ".");
         assertThat(store(three.get(1)).statistics().tables()).isPositive();
-        assertThat(store.statistics().tables()).isZero();
+        assertThat(store.files()).isNotEqualTo(store(three.get(1)).files());
     }
 
     @Test
