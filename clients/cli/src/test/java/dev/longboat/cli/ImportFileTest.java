@@ -110,9 +110,9 @@ final class ImportFileTest {
 
     @Test
     @Tag("ci")
-    void serverWithTheLeastMemory_getsSmallerBatches() throws Exception {
+    void serverWithLittleMemory_getsSmallerBatches() throws Exception {
         String text = lines(12_000).replace("\n", "v".repeat(400) + "\n");
-        ServedStore small = new ServedStore(directory.resolve("small"), StoreOptions.defaults(), 48 << 20);
+        ServedStore small = new ServedStore(directory.resolve("small"), StoreOptions.defaults(), 8 << 20);
         try {
             assertThat(small.piping(text.getBytes(UTF_8)).lbclient("import", "-", "--format", "env"))
                     .describedAs(small.err())
