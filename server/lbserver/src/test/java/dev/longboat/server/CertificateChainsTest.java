@@ -40,9 +40,14 @@ final class CertificateChainsTest {
         authority("issuer", "-days 900 -CA root.crt -CAkey root.key");
         write("db.example", "issuer");
         Map<Setting, String> settings = Map.of(
-                Setting.TLS_CERT, folder + "/server.crt",
-                Setting.TLS_KEY, folder + "/server.key",
-                Setting.PUBLIC_NAME, "db.example,proxy.example");
+                Setting.TLS_CERT,
+                folder + "/server.crt",
+                Setting.TLS_KEY,
+                folder + "/server.key",
+                Setting.INSECURE,
+                "true",
+                Setting.PUBLIC_NAME,
+                "db.example,proxy.example");
         SimClock clock = new SimClock(Instant.now().plus(Duration.ofDays(2)).toEpochMilli());
         try (EtcdServers servers = new EtcdServers(folder)) {
             RunningServer server = servers.start(settings);
