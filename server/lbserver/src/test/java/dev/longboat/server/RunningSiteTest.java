@@ -64,8 +64,8 @@ final class RunningSiteTest {
             IntStream.range(0, 100).forEach(i -> store.put("key" + i, "x".repeat(100)));
         }
         for (String file : disk.atRest().files()) {
-            int name = new String(disk.atRest().bytes(file), StandardCharsets.ISO_8859_1).indexOf("ship");
-            if (name >= 0) {
+            String bytes = new String(disk.atRest().bytes(file), StandardCharsets.ISO_8859_1);
+            for (int name = bytes.indexOf("ship"); name >= 0; name = bytes.indexOf("ship", name + 1)) {
                 disk.atRest().flipBit(file, 8L * name);
             }
         }
