@@ -3,6 +3,7 @@ package dev.longboat.console;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.longboat.access.GuardedSnapshot;
 import dev.longboat.access.GuardedStore;
+import dev.longboat.access.SharedLeases;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyRange;
@@ -121,10 +122,7 @@ record Export(
             return Pair.PERMANENT;
         }
         Instant asked = question.store().clock().now();
-        return question.store()
-                .sharedLeases()
-                .status(version.lease(), Thread::startVirtualThread)
-                .join()
+        return SharedLeases.await(reader -> question.store().sharedLeases().status(version.lease(), reader))
                 .filter(it -> it.lease().holds(version))
                 .map(it -> asked.plus(it.remaining()).toEpochMilli())
                 .orElse(Pair.EXPIRED);

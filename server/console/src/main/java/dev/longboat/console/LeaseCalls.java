@@ -1,5 +1,6 @@
 package dev.longboat.console;
 
+import dev.longboat.access.SharedLeases;
 import dev.longboat.api.Commit;
 import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
@@ -29,10 +30,8 @@ final class LeaseCalls {
 
     static Object renew(Question question) {
         long lease = lease(question);
-        Duration ttl = question.store()
-                .sharedLeases()
-                .renew(lease, Thread::startVirtualThread)
-                .join()
+        Duration ttl = SharedLeases.await(
+                        reader -> question.store().sharedLeases().renew(lease, reader))
                 .orElseThrow(() -> new RefusedException(
                         Failure.of(ErrorReason.LEASE_NOT_FOUND, "there is no lease " + lease, "lease", lease)));
         return new Granted(lease, ttl.toMillis());

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -68,6 +69,15 @@ public final class SharedLeases {
                     .thenRunAsync(() -> require(Right.READ, found.get().lease()), readers)
                     .thenApply(_ -> found);
         });
+    }
+
+    /// Waits for [#renew] or [#status], and lends it the calling thread as its reader.
+    public static <T> T await(Function<Executor, CompletableFuture<T>> call) {
+        CompletableFuture<Runnable> reading = new CompletableFuture<>();
+        CompletableFuture<T> result = call.apply(reading::complete);
+        CompletableFuture.anyOf(reading, result).join();
+        reading.getNow(() -> {}).run();
+        return result.join();
     }
 
     /// Shows a visitor those keys of a lease that the principal may read. Blocks on disk.

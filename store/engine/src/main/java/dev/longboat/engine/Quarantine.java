@@ -33,10 +33,8 @@ final class Quarantine {
               lbclient user list
               lbclient role list
               lbclient user confirm        # lets the others in, once you have corrected them
-            If the store never had users, this then opens it to everybody again:
-              lbclient auth disable && lbclient user remove root && lbclient logout
-            If you gave --root-password-file, start the server again without it.
-            Releases before 1.3.0 cannot open this store.""";
+            If the store never had users, open it to everybody again, at a server without --root-password-file:
+              lbclient auth disable && lbclient user remove root && lbclient logout""";
 
     /// What the operator must do about the site.
     static final String SITE_ADVICE = """

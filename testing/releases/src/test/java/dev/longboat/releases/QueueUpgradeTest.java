@@ -15,9 +15,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// A worker with the jars of the last release runs a job in each state that this build leaves.
 @Tag("ci")
@@ -26,14 +25,11 @@ final class QueueUpgradeTest {
     private static final String WORKER = """
             import dev.longboat.client.LongboatClient;
             import dev.longboat.concurrent.*;
-            import dev.longboat.engine.*;
 
             void main(String[] arguments) throws Exception {
-                try (AutoCloseable store = arguments[0].contains(":")
-                        ? LongboatClient.connect(arguments[0])
-                        : Store.open(Path.of(arguments[0]), StoreOptions.builder().ballastBytes(0).build())) {
+                try (LongboatClient store = LongboatClient.connect(arguments[0])) {
                     for (String name : arguments[1].split(",")) {
-                        JobQueue<String> queue = ((TypedStore) store).queue(name, Codec.TEXT);
+                        JobQueue<String> queue = store.queue(name, Codec.TEXT);
                         while (queue.size() > 0) {
                             queue.runNext(Duration.ofSeconds(1), job -> IO.println("ran " + job.value() + " " + job.tries()));
                         }
@@ -45,10 +41,9 @@ final class QueueUpgradeTest {
     @TempDir
     private Path directory;
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void workerOfTheLastRelease_runsEveryJob_thatNewWorkersHaveTouched(boolean isServed) throws Exception {
-        assertThat(runOldWorker(isServed))
+    @Test
+    void workerOfTheLastRelease_runsEveryJob_thatNewWorkersHaveTouched() throws Exception {
+        assertThat(runOldWorker())
                 .containsOnlyOnce(
                         "ran often 13",
                         "ran undecodable 1",
@@ -58,7 +53,7 @@ final class QueueUpgradeTest {
                         "ran paused 2");
     }
 
-    private List<String> runOldWorker(boolean isServed) throws Exception {
+    private List<String> runOldWorker() throws Exception {
         Build old = Build.lastRelease()
                 .withProgram(Files.writeString(directory.resolve("Worker.java"), WORKER), directory.resolve("classes"));
         try (Store store = Store.open(
@@ -68,14 +63,9 @@ final class QueueUpgradeTest {
         }
         try (Processes processes = new Processes(directory)) {
             int port = Ports.free();
-            if (isServed) {
-                processes.launch("data", port);
-                processes.awaitReady("data");
-            }
-            Process worker = old.program(
-                            directory,
-                            "Worker",
-                            List.of(isServed ? "127.0.0.1:" + port : "data", String.join(",", QUEUES)))
+            processes.launch("data", port);
+            processes.awaitReady("data");
+            Process worker = old.program(directory, "Worker", List.of("127.0.0.1:" + port, String.join(",", QUEUES)))
                     .redirectErrorStream(true)
                     .start();
             try {

@@ -25,14 +25,14 @@ final class SalvageRecipeTest {
             shell.run("bin/lbserver --data rescued --port 50051 --root-password-file password >log 2>&1 &");
             shell.run("grep '^ready' log   # repeat until it is there");
             shell.run("export PATH=$PWD/bin:$PATH LB_ENDPOINT=localhost:50051; ! lbclient get greeting");
-            for (String step : printed.lines()
-                    .filter(line -> line.matches("  lbclient (?!site).*"))
-                    .toList()) {
-                shell.run(step.replace("login root", "login root --password-file password"));
+            for (String line : printed.lines().toList()) {
+                if (line.endsWith("at a server without --root-password-file:")) {
+                    shell.run("kill $!; wait $!; bin/lbserver --data rescued --port 50051 >log2 2>&1 &");
+                    shell.run("grep '^ready' log2   # repeat until it is there");
+                } else if (line.matches("  lbclient (?!site).*")) {
+                    shell.run(line.replace("login root", "login root --password-file password"));
+                }
             }
-            assertThat(printed).contains("start the server again without it");
-            shell.run("kill $!; wait $!; bin/lbserver --data rescued --port 50051 >log2 2>&1 &");
-            shell.run("grep '^ready' log2   # repeat until it is there");
             assertThat(shell.run("lbclient get greeting")).startsWith("hello");
         }
     }
