@@ -26,5 +26,10 @@ public sealed interface KeyEvent {
     /// @param ordinal the ordinal of the last version before the delete
     /// @param stampMs the stamp of the delete, in milliseconds since the epoch
     /// @param author who deleted it, if the transaction named somebody; otherwise empty
-    record Deleted(Key key, long revision, long ordinal, long stampMs, String author) implements KeyEvent {}
+    record Deleted(Key key, long revision, long ordinal, long stampMs, String author) implements KeyEvent {
+        /// Whether its time to live or its lease ran out, and nobody deleted or revoked it.
+        public boolean isExpiry() {
+            return Lease.isExpiry(author);
+        }
+    }
 }

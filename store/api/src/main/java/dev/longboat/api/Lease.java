@@ -14,6 +14,14 @@ public record Lease(long id, Duration ttl, long revision, String author) {
     /// The longest time to live in milliseconds: 9,000,000,000 seconds, the same as in etcd.
     public static final long TTL_MILLIS_MAX = 9_000_000_000_000L;
 
+    /// The author of the deletes by which a store ends a lease that has run out. No user can have
+    /// this name. Other sites add that of the lease's site in brackets.
+    public static final String EXPIRY_AUTHOR = "lease expiry";
+
+    static boolean isExpiry(String author) {
+        return author.equals(EXPIRY_AUTHOR) || author.startsWith(EXPIRY_AUTHOR + " (");
+    }
+
     /// Creates a lease that nobody in particular has granted.
     public Lease(long id, Duration ttl, long revision) {
         this(id, ttl, revision, "");

@@ -43,5 +43,10 @@ public sealed interface WatchEvent {
     /// @param stampMs the stamp of the event, in milliseconds since 1970
     /// @param author who ended it, if the transaction named somebody; otherwise empty
     record Deleted(long revision, Key key, long ordinal, long stampMs, String author, Optional<KeyValue> previous)
-            implements WatchEvent {}
+            implements WatchEvent {
+        /// Whether its time to live or its lease ran out, and nobody deleted or revoked it.
+        public boolean isExpiry() {
+            return Lease.isExpiry(author);
+        }
+    }
 }

@@ -14,8 +14,15 @@ record PairCodec<A, B>(Codec<A> first, Codec<B> second) implements Codec<Map.Ent
 
     @Override
     public byte[] encode(Map.Entry<A, B> pair) {
+        ByteArrayOutputStream bytes = head(pair.getKey());
+        bytes.writeBytes(second.encode(pair.getValue()));
+        return bytes.toByteArray();
+    }
+
+    /// Returns the bytes with which the pairs of a first part begin, and no others.
+    ByteArrayOutputStream head(A part) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        for (byte each : first.encode(pair.getKey())) {
+        for (byte each : first.encode(part)) {
             if (needsEscape(each)) {
                 bytes.write(ESCAPE);
                 bytes.write(each + SHIFT);
@@ -24,8 +31,7 @@ record PairCodec<A, B>(Codec<A> first, Codec<B> second) implements Codec<Map.Ent
             }
         }
         bytes.write(SEPARATOR);
-        bytes.writeBytes(second.encode(pair.getValue()));
-        return bytes.toByteArray();
+        return bytes;
     }
 
     @Override

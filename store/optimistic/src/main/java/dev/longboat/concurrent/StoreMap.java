@@ -2,9 +2,12 @@ package dev.longboat.concurrent;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// The keys of a prefix as a map, in the order of their bytes. It is also a queue, whose head is
 /// its first key. It caches nothing, and takes no `null`. Safe for concurrent use.
@@ -30,12 +33,26 @@ public interface StoreMap<K, V> extends ConcurrentMap<K, V> {
     /// Like `put`, but does not read the old value, so it is faster and has no conflicts.
     void set(K key, V value);
 
-    /// Like [#set(Object, Object)], for a key that is deleted when the store has run for `ttl`.
-    /// The time for which the store is closed does not count.
+    /// Like [#set(Object, Object)], for a key that is deleted after `ttl`.
     void set(K key, V value, Duration ttl);
+
+    /// Like [#set(Object, Object, Duration)] unless the key exists. Returns whether it has stored.
+    boolean putIfAbsent(K key, V value, Duration ttl);
+
+    /// Starts the time to live of a key again, as [TypedStore#renew(String)] does.
+    ///
+    /// @return the time to live; empty if the key does not exist, has none, or is about to end
+    Optional<Duration> renew(K key);
+
+    /// Returns the time that a key has left; empty if it does not exist, or has no time to live.
+    Optional<Duration> ttl(K key);
 
     /// Returns the first entry; empty if there is none.
     Optional<Entry<K, V>> first();
+
+    /// Returns a page: the first entries, all of one revision. It is shorter than `limit` only if
+    /// there are no more. For the next page, call this on the view [#after] its last key.
+    List<Entry<K, V>> first(int limit);
 
     /// Removes the first entry and returns it; empty if there is none. No two callers get the same.
     Optional<Entry<K, V>> takeFirst();
@@ -56,12 +73,37 @@ public interface StoreMap<K, V> extends ConcurrentMap<K, V> {
     /// Returns a view of this key and the greater ones. It refuses to store others.
     StoreMap<K, V> from(K key);
 
+    /// Returns a view of the keys that follow this one in the order of this map: the greater ones,
+    /// or the lesser ones if it is [#reversed]. It refuses to store others.
+    StoreMap<K, V> after(K key);
+
     /// Returns a view of the keys that are less than this one. It refuses to store others.
     StoreMap<K, V> below(K key);
 
     /// Returns a view of the keys whose bytes begin with those of this one. It refuses to store
-    /// others. If the key has no bytes, it refuses `clear()`, and so does a view of [#from].
+    /// others. If the key has no bytes, it refuses `clear()`, and so do [#from] and [#after].
     StoreMap<K, V> startingWith(K key);
+
+    /// Returns a view of the pairs that have one first part, with the second parts as its keys.
+    ///
+    /// @throws IllegalArgumentException if the codec of the keys is not from [Codec#pair]
+    static <A, B, V> StoreMap<B, V> row(StoreMap<Entry<A, B>, V> pairs, A first) {
+        if (!(pairs.keyCodec() instanceof PairCodec<A, B> codec)) {
+            throw new IllegalArgumentException("only a map whose keys have a Codec.pair has rows");
+        }
+        Objects.requireNonNull(first, "the first part is null");
+        return pairs.under(codec.head(first).toByteArray(), codec.second());
+    }
+
+    /// Returns the codec of the keys.
+    ///
+    /// @hidden
+    Codec<K> keyCodec();
+
+    /// Returns a view of the keys that begin with some bytes, with the rest as its keys.
+    ///
+    /// @hidden
+    <B> StoreMap<B, V> under(byte[] head, Codec<B> rest);
 
     /// Returns a view in the opposite order.
     StoreMap<K, V> reversed();
@@ -79,4 +121,30 @@ public interface StoreMap<K, V> extends ConcurrentMap<K, V> {
 
     /// Like [#asOf(long)], for what is committed now.
     StoreMap<K, V> snapshot();
+
+    /// Returns the revision of the store that this map shows: that of a view of the past, or else
+    /// [TypedStore#revision].
+    long revision();
+
+    /// Returns the puts and deletes of a key up to [#revision], newest first. The stream reads
+    /// pages as it goes, and needs no closing.
+    Stream<Event<K, V>> history(K key);
+
+    /// Watches the changes after [#revision]. So the watch of a [#snapshot] reports exactly what
+    /// that lacks. The caller must close it. It is refused inside a transaction.
+    MapWatch<K, V> watch();
+
+    /// Like [#watch()], for the changes after a [MapWatch#position].
+    MapWatch<K, V> watch(String position);
+
+    /// Loads all entries into a cache that follows this map. The caller must close it. It is
+    /// refused inside a transaction, and by a view of the past.
+    MapCache<K, V> cache();
+
+    /// What a revision did to a key. Immutable.
+    ///
+    /// @param value the new value; empty if the key has ended
+    /// @param isExpiry whether the key has ended because its time to live or its lease ran out
+    /// @param author the user who did it; empty if the store has no users
+    record Event<K, V>(K key, Optional<V> value, boolean isExpiry, long revision, Instant time, String author) {}
 }

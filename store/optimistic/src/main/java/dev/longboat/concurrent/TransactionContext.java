@@ -54,7 +54,7 @@ public interface TransactionContext {
         return put(Operation.put(key, value));
     }
 
-    /// Stores a text that ends when the store has run for `ttl`, and returns this context.
+    /// Stores a text that ends after `ttl`, and returns this context.
     default TransactionContext put(String key, String value, Duration ttl) {
         return put(Operation.put(key, value).living(Lifetime.of(ttl)));
     }

@@ -111,9 +111,8 @@ public interface TypedStore extends AutoCloseable {
         return put(Operation.put(key, value)).written();
     }
 
-    /// Stores a value that is deleted after `ttl`, unless the key is renewed or put again. Only
-    /// the time for which the store runs counts, so the key outlives a long stop. To end something
-    /// by the calendar, also keep its end in the value.
+    /// Stores a value that is deleted after `ttl`, unless the key is renewed or put again. The
+    /// time runs on while the store is stopped.
     default KeyVersion put(Key key, Value value, Duration ttl) {
         return put(Operation.put(key, value).living(Lifetime.of(ttl))).written();
     }
@@ -251,7 +250,7 @@ public interface TypedStore extends AutoCloseable {
         return putIfAbsent(Operation.put(key, value));
     }
 
-    /// Like [#putIfAbsent(String, String)], for a key that ends when the store has run for `ttl`.
+    /// Like [#putIfAbsent(String, String)], for a key that ends after `ttl`.
     default boolean putIfAbsent(String key, String value, Duration ttl) {
         return putIfAbsent(Operation.put(key, value).living(Lifetime.of(ttl)));
     }

@@ -3,11 +3,18 @@ package dev.longboat.optimistic;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.WatchEvent;
 import dev.longboat.concurrent.Codec;
+import dev.longboat.concurrent.StoreMap.Event;
 import dev.longboat.concurrent.UndecodableEntryException;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -24,14 +31,30 @@ final class MapLayout<K, V> {
     MapLayout(String prefix, byte[] storedPrefix, Codec<K> keys, Codec<V> values) {
         this.prefix = prefix;
         this.storedPrefix = storedPrefix;
-        this.suffixBytesMax = KEY_BYTES_MAX - prefix.getBytes(UTF_8).length;
+        this.suffixBytesMax = KEY_BYTES_MAX - whole(storedPrefix).length;
         this.keys = requireNonNull(keys, "the codec of the keys is null");
         this.values = requireNonNull(values, "the codec of the values is null");
     }
 
+    String prefix() {
+        return prefix;
+    }
+
+    Codec<K> keys() {
+        return keys;
+    }
+
+    /// Returns the layout of the keys that begin with some bytes, without those.
+    <B> MapLayout<B, V> under(byte[] head, Codec<B> rest) {
+        return new MapLayout<>(prefix + new String(head, UTF_8), stored(head), rest, values);
+    }
+
     @SuppressWarnings("unchecked") // The codec throws the ClassCastException that Map allows.
     byte[] encodeKey(Object key) {
-        byte[] suffix = keys.encode((K) requireNonNull(key, "the key is null"));
+        return stored(keys.encode((K) requireNonNull(key, "the key is null")));
+    }
+
+    byte[] stored(byte[] suffix) {
         if (suffix.length > suffixBytesMax) {
             throw new IllegalArgumentException(
                     "a key of the map " + prefix + " has at most " + suffixBytesMax + " bytes, not " + suffix.length);
@@ -62,6 +85,35 @@ final class MapLayout<K, V> {
         return Map.entry(decodeKey(key), decodeValue(key, pair.value().bytes()));
     }
 
+    Event<K, V> event(WatchEvent event) {
+        return switch (event) {
+            case WatchEvent.Put put -> put(put.revision(), put.now());
+            case WatchEvent.Deleted end ->
+                event(new KeyEvent.Deleted(end.key(), end.revision(), end.ordinal(), end.stampMs(), end.author()));
+        };
+    }
+
+    Event<K, V> event(KeyEvent event) {
+        return switch (event) {
+            case KeyEvent.Put put -> put(put.revision(), put.pair());
+            case KeyEvent.Deleted end ->
+                new Event<>(
+                        decodeKey(end.key().stored()),
+                        Optional.empty(),
+                        end.isExpiry(),
+                        end.revision(),
+                        Instant.ofEpochMilli(end.stampMs()),
+                        end.author());
+        };
+    }
+
+    private Event<K, V> put(long revision, KeyValue pair) {
+        Map.Entry<K, V> entry = entry(pair);
+        KeyVersion version = pair.version();
+        Instant time = Instant.ofEpochMilli(version.stampMs());
+        return new Event<>(entry.getKey(), Optional.of(entry.getValue()), false, revision, time, version.author());
+    }
+
     /// Returns the test whether a stored value is the same as this one.
     Predicate<Selection.Row> holding(@Nullable Object given) {
         return row -> isSame(decodeValue(row.key(), row.value()), given);
@@ -83,8 +135,8 @@ final class MapLayout<K, V> {
     }
 
     /// Returns a key as the store's own methods take it.
-    byte[] whole(byte[] key) {
-        return Arrays.copyOfRange(key, storedPrefix.length - prefix.getBytes(UTF_8).length, key.length);
+    static byte[] whole(byte[] key) {
+        return Key.ofStored(key).bytes();
     }
 
     private byte[] suffix(byte[] key) {

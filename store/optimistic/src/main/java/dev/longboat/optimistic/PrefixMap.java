@@ -2,8 +2,12 @@ package dev.longboat.optimistic;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.longboat.api.Key;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.PointInTime;
+import dev.longboat.concurrent.Codec;
+import dev.longboat.concurrent.MapCache;
+import dev.longboat.concurrent.MapWatch;
 import dev.longboat.concurrent.StoreMap;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,6 +25,8 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A [Selection] of keys as a map. Every change but `clear` is a transaction, and the changes of
@@ -74,9 +80,17 @@ final class PrefixMap<K, V> extends AbstractMap<K, V> implements StoreMap<K, V> 
 
     @Override
     public Optional<Entry<K, V>> first() {
-        Iterator<Selection.Row> rows = selection.rows(false, 1);
-        return (rows.hasNext() ? Optional.of(rows.next()) : Optional.<Selection.Row>empty())
-                .map(row -> Map.entry(layout.decodeKey(row.key()), layout.decodeValue(row.key(), row.value())));
+        return first(1).stream().findFirst();
+    }
+
+    @Override
+    public List<Entry<K, V>> first(int limit) {
+        if (limit < 0) {
+            throw new IllegalArgumentException("a limit is never negative: " + limit);
+        }
+        return selection.first(limit).stream()
+                .map(row -> Map.entry(layout.decodeKey(row.key()), layout.decodeValue(row.key(), row.value())))
+                .toList();
     }
 
     @Override
@@ -86,10 +100,39 @@ final class PrefixMap<K, V> extends AbstractMap<K, V> implements StoreMap<K, V> 
 
     @Override
     public void set(K key, V value, Duration ttl) {
+        write(List.of(putOf(key, value, millis(ttl))));
+    }
+
+    private static long millis(Duration ttl) {
         if (ttl.compareTo(Duration.ofMillis(1)) < 0) {
             throw new IllegalArgumentException("a time to live is at least 1 ms, not " + ttl);
         }
-        write(List.of(putOf(key, value, TimeUnit.MILLISECONDS.convert(ttl))));
+        return TimeUnit.MILLISECONDS.convert(ttl);
+    }
+
+    @Override
+    public boolean putIfAbsent(K key, V value, Duration ttl) {
+        Write.Put put = putOf(key, value, millis(ttl));
+        return edit(key, slot -> {
+            if (!slot.exists()) {
+                slot.attempt.write(put);
+            }
+            return !slot.exists();
+        });
+    }
+
+    @Override
+    public Optional<Duration> renew(K key) {
+        selection.requireWritable();
+        byte[] stored = layout.encodeKey(key);
+        return selection.span().contains(stored)
+                ? selection.port().store().renew(Key.ofStored(stored))
+                : Optional.empty();
+    }
+
+    @Override
+    public Optional<Duration> ttl(K key) {
+        return selection.ttl(layout.encodeKey(key));
     }
 
     @Override
@@ -401,15 +444,36 @@ final class PrefixMap<K, V> extends AbstractMap<K, V> implements StoreMap<K, V> 
     }
 
     @Override
+    public StoreMap<K, V> after(K key) {
+        byte[] last = layout.encodeKey(key);
+        Span rest = selection.span().startingAt(Span.only(last).to());
+        return selection.reverse() ? below(key) : showing(selection.within(rest, layout.isEmptyKey(last)));
+    }
+
+    @Override
     public StoreMap<K, V> below(K key) {
         return showing(selection.within(selection.span().endingBefore(layout.encodeKey(key)), false));
     }
 
     @Override
     public StoreMap<K, V> startingWith(K key) {
-        Span part = Span.prefix(layout.whole(layout.encodeKey(key)));
+        return showing(beginningWith(layout.encodeKey(key)));
+    }
+
+    private Selection beginningWith(byte[] stored) {
+        Span part = Span.prefix(MapLayout.whole(stored));
         Span narrower = selection.span().startingAt(part.from()).endingBefore(part.to());
-        return showing(selection.within(narrower, layout.isEmptyKey(part.from())));
+        return selection.within(narrower, layout.isEmptyKey(stored));
+    }
+
+    @Override
+    public Codec<K> keyCodec() {
+        return layout.keys();
+    }
+
+    @Override
+    public <B> StoreMap<B, V> under(byte[] head, Codec<B> rest) {
+        return new PrefixMap<>(waiters, layout.under(head, rest), beginningWith(layout.stored(head)), time);
     }
 
     @Override
@@ -439,6 +503,34 @@ final class PrefixMap<K, V> extends AbstractMap<K, V> implements StoreMap<K, V> 
     @Override
     public StoreMap<K, V> snapshot() {
         return showing(selection.pinned());
+    }
+
+    @Override
+    public long revision() {
+        return selection.shownRevision();
+    }
+
+    @Override
+    public Stream<Event<K, V>> history(K key) {
+        return new MapHistory<>(layout, selection).of(key);
+    }
+
+    @Override
+    public MapWatch<K, V> watch() {
+        return new MapHistory<>(layout, selection).watch(UnaryOperator.identity());
+    }
+
+    @Override
+    public MapWatch<K, V> watch(String position) {
+        return new MapHistory<>(layout, selection.at(0)).watch(query -> query.after(position));
+    }
+
+    @Override
+    public MapCache<K, V> cache() {
+        if (selection.revision() != 0) {
+            throw new UnsupportedOperationException("a view of the past never changes: copy it, or cache its map");
+        }
+        return CacheDriver.open(waiters, layout, selection);
     }
 
     private StoreMap<K, V> showing(Selection other) {

@@ -1,10 +1,15 @@
 package dev.longboat.optimistic;
 
+import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
+import dev.longboat.api.LeaseStatus;
+import dev.longboat.api.RangeCursor;
 import dev.longboat.api.RangeQuery;
 import dev.longboat.api.Sweep;
 import dev.longboat.api.View;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
@@ -40,6 +45,16 @@ record Selection(StorePort port, Span span, boolean reverse, long revision, bool
 
     Selection at(long moment) {
         return new Selection(port, span, reverse, moment, isBlank);
+    }
+
+    /// Returns the keys for a query. A span without keys may end before it begins.
+    KeyRange keys() {
+        return (span.isEmpty() ? new Span(span.from(), span.from()) : span).keys();
+    }
+
+    /// Returns the revision that it shows now.
+    long shownRevision() {
+        return revision == 0 ? port.store().revision() : revision;
     }
 
     /// Returns this selection at the revision that it shows now. The read needs no other right.
@@ -110,8 +125,9 @@ record Selection(StorePort port, Span span, boolean reverse, long revision, bool
     void clear() {
         requireWritable();
         if (isBlank) {
-            throw new IllegalArgumentException("the key of startingWith or from is empty, so nothing was cleared;"
-                    + " if you mean all entries, leave that call out");
+            throw new IllegalArgumentException(
+                    "the key of startingWith, from or after is empty, so nothing was cleared;"
+                            + " if you mean all entries, leave that call out");
         }
         Attempt attempt = attempt();
         if (attempt != null) {
@@ -143,6 +159,57 @@ record Selection(StorePort port, Span span, boolean reverse, long revision, bool
     Stream<Row> stream() {
         Iterable<Row> all = () -> rows(false, Long.MAX_VALUE);
         return StreamSupport.stream(all.spliterator(), false);
+    }
+
+    /// Returns the first rows, all of one revision.
+    List<Row> first(int limit) {
+        Attempt attempt = attempt();
+        if (limit == 0) {
+            return List.of();
+        } else if (attempt != null) {
+            return attempt.range(span, reverse, false, limit)
+                    .map(pair -> Row.of(pair, false))
+                    .toList();
+        }
+        return read(
+                span,
+                () -> port.at(revision, backend -> {
+                    Pager pager = new Pager(span, reverse, false);
+                    List<Row> rows = new ArrayList<>();
+                    while (pager.hasMore() && rows.size() < limit) {
+                        rows.addAll(pager.next(backend, limit - rows.size(), 0, pair -> Row.of(pair, false)));
+                    }
+                    return rows;
+                }));
+    }
+
+    /// Returns the time that a key has left. A put may give it another lease meanwhile, so this
+    /// reads it again if one has ended.
+    Optional<Duration> ttl(byte[] key) {
+        Attempt attempt = attempt();
+        if (!span.contains(key)) {
+            return Optional.empty();
+        } else if (attempt != null
+                && attempt.buffered(Span.only(key)).get(key) instanceof Write.Put own
+                && own.ttlMillis() != 0) {
+            return Optional.of(Duration.ofMillis(own.ttlMillis()));
+        }
+        long ended = 0;
+        for (long lease = leaseOf(key); lease != 0 && lease != ended; lease = leaseOf(key)) {
+            Optional<LeaseStatus> status = port.store().lease(lease);
+            if (status.isPresent()) {
+                return status.map(LeaseStatus::remaining);
+            }
+            ended = lease;
+        }
+        return Optional.empty();
+    }
+
+    private long leaseOf(byte[] key) {
+        RangeQuery query = RangeQuery.of(Span.only(key).keys()).in(View.at(revision));
+        try (RangeCursor found = port.store().range(query.withoutValues())) {
+            return found.hasNext() ? found.next().version().lease() : 0;
+        }
     }
 
     /// @param wanted the most rows that the caller will take

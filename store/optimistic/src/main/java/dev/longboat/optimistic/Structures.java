@@ -105,6 +105,7 @@ public final class Structures {
     ///
     /// @param mayWait whether the calling thread may wait for the holders and the store
     public void close(boolean mayWait) {
+        waiters.close();
         List<LockDriver> held = locks.held();
         warnOf(held);
         List<CompletableFuture<Void>> jobs = claims.close();

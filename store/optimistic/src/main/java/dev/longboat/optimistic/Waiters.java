@@ -22,6 +22,8 @@ final class Waiters {
     private final StorePort port;
     private final Map<List<Object>, Line> lines = new ConcurrentHashMap<>();
 
+    private volatile boolean isClosed;
+
     private record Line(Semaphore head, int length) {}
 
     /// What a try has got, or else the revision at which there was nothing to get.
@@ -39,6 +41,15 @@ final class Waiters {
 
     Waiters(StorePort port) {
         this.port = port;
+    }
+
+    /// Lets the caches know at once that their store is closed.
+    void close() {
+        isClosed = true;
+    }
+
+    boolean isClosed() {
+        return isClosed;
     }
 
     /// Deletes the first key of a span as soon as there is one.

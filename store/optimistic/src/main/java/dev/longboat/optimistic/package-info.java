@@ -9,7 +9,8 @@
 /// [JoinedCommit].
 ///
 /// [Structures] builds on these through a [StorePort]. A [PrefixMap] shows a [Selection] of keys by
-/// a [MapLayout], and changes many keys through [SharedCommits].
+/// a [MapLayout], and changes many keys through [SharedCommits]. [MapHistory] reads its past,
+/// and a [CacheDriver] follows it in an [EntryTree].
 /// [Locks] takes locks, and [Waiters] wait for those and for the heads of queues.
 /// A [PrefixQueue] stores jobs by a [QueueLayout], and a [JobSearch] makes one a [LeasedJob]. A
 /// [RetryPolicy] judges its [JobState], and sets its [JobPause] after a failure. The
@@ -22,6 +23,7 @@
 /// of a held lock, `lock-lost` tells of its loss, and `lock-release` frees it at the store's close.
 /// `lock-lease` renews a lease in a store of this process ([LeaseRenewalDriver]).
 /// [WorkersDriver], [ClaimDriver] and [RunningJobsDriver] have the threads named `job-…`.
+/// `map-cache` keeps a cache up to date, and `map-cache-probe` serves a wait for its revision.
 ///
 /// **Invariants.**
 /// - OC1. An attempt sees one revision, overlaid with its own writes.
@@ -38,6 +40,7 @@
 /// - OC10. A job that fails in a loop around `claim` or `runNext` keeps its place.
 /// - OC11. Of the changes that share a commit, only those with a conflict run again.
 /// - OC12. A thread sees its changes while they wait for a shared commit, and keeps their order.
+/// - OC13. A cache shows a whole revision of one store, or throws why it cannot go on.
 @NullMarked
 package dev.longboat.optimistic;
 

@@ -433,8 +433,9 @@ public final class Lessor implements Leases.Listener {
 
     private CompletableFuture<Commit> revoke(Lease lease) {
         CompletableFuture<Commit> done = new CompletableFuture<>();
-        Transaction revocation =
-                Transaction.of(new Operation.Revoke(lease.id(), Operation.Revoke.KEYS_MAX, lease.revision()));
+        Transaction revocation = Transaction.of(
+                        new Operation.Revoke(lease.id(), Operation.Revoke.KEYS_MAX, lease.revision()))
+                .by(Lease.EXPIRY_AUTHOR);
         ends.expect(done);
         writer.proposeOwn(new Proposal.Transact(revocation, new Caller(), 0, done));
         return done;

@@ -1,0 +1,55 @@
+package dev.longboat.optimistic;
+
+import dev.longboat.api.HistoryPage;
+import dev.longboat.api.HistoryQuery;
+import dev.longboat.api.Key;
+import dev.longboat.api.View;
+import dev.longboat.api.WatchQuery;
+import dev.longboat.concurrent.MapWatch;
+import dev.longboat.concurrent.StoreMap;
+import dev.longboat.concurrent.TypedStore;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/// The changes of a [Selection], with the types of its map. Immutable.
+record MapHistory<K, V>(MapLayout<K, V> layout, Selection selection) {
+    private static final int PAGE = 100;
+
+    Stream<StoreMap.Event<K, V>> of(K key) {
+        byte[] stored = layout.encodeKey(key);
+        if (!selection.span().contains(stored)) {
+            return Stream.empty();
+        }
+        HistoryQuery query = HistoryQuery.of(Key.ofStored(stored))
+                .in(View.at(selection.revision()))
+                .limit(PAGE);
+        return paged(
+                        store().history(query),
+                        HistoryPage::events,
+                        page -> page.more()
+                                ? Optional.of(store().history(
+                                                query.before(page.events().getLast())))
+                                : Optional.empty())
+                .map(layout::event);
+    }
+
+    MapWatch<K, V> watch(UnaryOperator<WatchQuery> start) {
+        WatchQuery query = WatchQuery.of(selection.keys());
+        long past = selection.revision();
+        return new TypedWatch<>(store().watch(start.apply(past == 0 ? query : query.from(past + 1))), layout);
+    }
+
+    private TypedStore store() {
+        return selection.port().store();
+    }
+
+    /// Returns the items of all pages, and reads a later page only when the stream has come to it.
+    private static <P, T> Stream<T> paged(P first, Function<P, List<T>> items, Function<P, Optional<P>> next) {
+        return Stream.iterate(first, Objects::nonNull, page -> next.apply(page).orElse(null))
+                .flatMap(page -> items.apply(page).stream());
+    }
+}
