@@ -13,6 +13,7 @@ import dev.longboat.engine.StoreOptions;
 import dev.longboat.engine.internal.site.SiteStore;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,6 +63,22 @@ final class ConflictVerbsTest {
         assertThat(run("history price -o csv")).doesNotContain("eleven");
         assertThat(run("history price -o table --at-rev " + served.store().revision()))
                 .doesNotContain(LOSERS);
+    }
+
+    @Test
+    void keyWithADeadlineAtAnotherSite_isShownAndExportedWithIt() {
+        long deadline = System.currentTimeMillis() + 3_600_000;
+        Optional<Operation.Grant> lease = Optional.of(new Operation.Grant(7, 7_200_000));
+        Update put =
+                new Update(Key.of("code"), Update.Kind.PUT, new Rank(1, 1000, "oslo", 1), "(oslo)", lease, deadline);
+        served.store()
+                .commit(Transaction.of(new Operation.Merge(put, NewValue.of("7".getBytes(UTF_8)), 0))
+                        .by(SiteStore.authorOf(put, "oslo")));
+
+        assertThat(run("ttl code -o json")).containsPattern("\"remaining_ms\":3[0-9]{6},.*oslo");
+        assertThat(run("export code -o ndjson")).contains("\"expires_ms\":" + deadline);
+        assertThat(run("export  -o csv")).contains("code,7,,," + deadline, "price,twelve,,,,");
+        assertThat(run("export code --without-ttl")).doesNotContain("expires_ms");
     }
 
     @Test

@@ -2,10 +2,12 @@ package dev.longboat.client;
 
 import com.google.protobuf.ByteString;
 import dev.longboat.api.Key;
+import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Value;
 import dev.longboat.proto.v1.BringBackRequest;
 import dev.longboat.proto.v1.ConflictsRequest;
 import dev.longboat.proto.v1.DescribeKeyRequest;
+import dev.longboat.proto.v1.KeyDescription;
 import dev.longboat.proto.v1.SiteChange;
 import dev.longboat.proto.v1.SiteChanged;
 import dev.longboat.proto.v1.SiteConfinement;
@@ -14,9 +16,13 @@ import dev.longboat.proto.v1.SiteInviteRequest;
 import dev.longboat.proto.v1.SiteStatusRequest;
 import dev.longboat.proto.v1.SitesGrpc;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /// The calls that tell how a site is in step with others, introduce sites to each other, and show
 /// what several of them wrote at once. Safe for concurrent use.
@@ -79,6 +85,20 @@ public final class SiteCalls {
         DescribeKeyRequest request =
                 DescribeKeyRequest.newBuilder().setKey(WireEncoder.key(key)).build();
         return calls.run(new UnaryCall<>(SitesGrpc.getDescribeMethod(), Effect.READ, request, SiteWire::sharing));
+    }
+
+    /// Returns when leases of other sites end those of up to 1,000 versions that have one.
+    public Map<KeyVersion, Instant> endsElsewhere(List<KeyVersion> versions) {
+        DescribeKeyRequest.Builder request = DescribeKeyRequest.newBuilder()
+                .setKey(WireEncoder.key(versions.getFirst().key()));
+        versions.forEach(it ->
+                request.addVersionsBuilder().setKey(WireEncoder.key(it.key())).setRevision(it.revision()));
+        List<Long> ends = calls.run(new UnaryCall<>(
+                SitesGrpc.getDescribeMethod(), Effect.READ, request.build(), KeyDescription::getEndsMsList));
+        return IntStream.range(0, ends.size())
+                .filter(i -> ends.get(i) != 0)
+                .boxed()
+                .collect(Collectors.toMap(versions::get, i -> Instant.ofEpochMilli(ends.get(i))));
     }
 
     /// Lets a restored hub fetch its lost writes from a site that it confines. The hub cannot check
@@ -258,7 +278,9 @@ public final class SiteCalls {
     /// @param leaseSite the other site whose lease holds the newest version
     /// @param leaseTtl  the time to live of that lease, or zero. Only its site knows how much is
     ///     left
-    public record KeySharing(boolean isShared, Optional<String> leaseSite, Duration leaseTtl) {}
+    /// @param leaseDeadline when it ends unless it has been renewed; empty for a granted lease
+    public record KeySharing(
+            boolean isShared, Optional<String> leaseSite, Duration leaseTtl, Optional<Instant> leaseDeadline) {}
 
     /// Versions of a key that sites wrote without knowing of each other. Immutable.
     ///

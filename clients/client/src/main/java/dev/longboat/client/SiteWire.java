@@ -10,6 +10,7 @@ import dev.longboat.proto.v1.KeyDescription;
 import dev.longboat.proto.v1.OtherSite;
 import dev.longboat.proto.v1.Rival;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -72,7 +73,10 @@ final class SiteWire {
         return new KeySharing(
                 wire.getShared(),
                 Optional.of(wire.getLeaseSite()).filter(site -> !site.isEmpty()),
-                Duration.ofMillis(wire.getLeaseTtlMs()));
+                Duration.ofMillis(wire.getLeaseTtlMs()),
+                Optional.of(wire.getLeaseDeadlineMs())
+                        .filter(millis -> millis != 0)
+                        .map(Instant::ofEpochMilli));
     }
 
     static ConflictPage page(ConflictsResponse wire) {

@@ -239,6 +239,10 @@ final class MessageCodec {
         out.writeStringProperty("site", rank.site()).writeNumberProperty("epoch", rank.epoch());
         out.writeStringProperty("author", UpdateTags.author(update)).writeNumberProperty("revision", part.revision());
         update.lease().ifPresent(grant -> write(out, grant));
+        if (update.deadlineMs() != 0) {
+            out.writeNumberProperty("deadline", update.deadlineMs());
+        }
+        UpdateTags.purgedTag(update).ifPresent(ordinal -> out.writeNumberProperty("purged", ordinal));
         if (update.kind() == Update.Kind.TRIM && UpdateTags.sparedFrom(update) <= rank.ordinal()) {
             out.writeNumberProperty("spares", UpdateTags.sparedFrom(update));
         }
@@ -255,9 +259,13 @@ final class MessageCodec {
                 new Rank(number(in, "ordinal"), number(in, "stamp"), site(in, "site"), number(in, "epoch")),
                 in.required("author").stringValue().replace('\0', '?'),
                 in.optional("lease")
-                        .map(id -> new Operation.Grant(Long.parseLong(id.stringValue()), number(in, "ttl"))));
+                        .map(id -> new Operation.Grant(Long.parseLong(id.stringValue()), number(in, "ttl"))),
+                in.has("deadline") ? number(in, "deadline") : 0);
         if (update.kind() == Update.Kind.TRIM && in.has("spares")) {
             update = UpdateTags.sparing(update, number(in, "spares"));
+        }
+        if ((update.kind() == Update.Kind.TRIM || update.kind() == Update.Kind.ERASE) && in.has("purged")) {
+            update = UpdateTags.purging(update, number(in, "purged"));
         }
         byte[] value = bytes(in, "value").orElse(new byte[0]);
         return in.has("length")

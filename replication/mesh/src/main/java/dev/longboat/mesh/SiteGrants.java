@@ -16,9 +16,6 @@ public record SiteGrants(RangeSet read, RangeSet write, RangeSet admin) {
     /// Every message to the site has its grants.
     private static final int BYTES_MAX = 4096;
 
-    /// The length to which sites cut the author of an update.
-    private static final int AUTHOR_CHARS_MAX = 128;
-
     public SiteGrants {
         write = write.union(admin);
         read = read.union(write);
@@ -46,7 +43,8 @@ public record SiteGrants(RangeSet read, RangeSet write, RangeSet admin) {
     static boolean isMadeAt(String site, Update update) {
         String author = UpdateTags.author(update);
         return author.endsWith("(" + site + ")")
-                || (author.length() == AUTHOR_CHARS_MAX && update.rank().site().equals(site));
+                || (author.length() == Update.AUTHOR_CHARS_MAX
+                        && update.rank().site().equals(site));
     }
 
     /// Whether a site may send an update. A removal has the rank of what it removes, and so has the

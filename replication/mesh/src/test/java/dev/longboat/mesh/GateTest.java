@@ -7,6 +7,7 @@ import dev.longboat.api.Key;
 import dev.longboat.api.Operation;
 import dev.longboat.api.internal.Rank;
 import dev.longboat.api.internal.Update;
+import dev.longboat.rows.UpdateTags;
 import dev.longboat.testkit.Samples;
 import dev.longboat.testkit.Seeds;
 import java.lang.management.ManagementFactory;
@@ -96,9 +97,23 @@ final class GateTest {
     }
 
     @Test
-    void lease_arrivesWithItsWholeId() {
+    void removal_arrivesWithItsTags() {
+        Update trim = new Update(Key.of("a"), Update.Kind.TRIM, new Rank(5, 1, "bergen", 7), "(bergen)");
+        Update tagged = UpdateTags.purging(UpdateTags.sparing(trim, 1), 3);
+        byte[] message = push(tagged, new byte[0]);
+
+        assertThat(new String(message, StandardCharsets.UTF_8)).contains("\"author\":\"(bergen)\"");
+        assertThat(PeerState.batch(MessageCodec.decode(message))
+                        .parts()
+                        .getFirst()
+                        .update())
+                .isEqualTo(tagged);
+    }
+
+    @Test
+    void lease_arrivesWithItsWholeId_andItsDeadline() {
         Optional<Operation.Grant> lease = Optional.of(new Operation.Grant(Long.MAX_VALUE, 5000));
-        Update put = new Update(Key.of("lock"), Update.Kind.PUT, new Rank(1, 1, "bergen", 7), "(bergen)", lease);
+        Update put = new Update(Key.of("lock"), Update.Kind.PUT, new Rank(1, 1, "bergen", 7), "(bergen)", lease, 6000);
 
         Envelope envelope = MessageCodec.decode(push(put, new byte[0]));
 

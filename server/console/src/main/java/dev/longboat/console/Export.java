@@ -10,6 +10,7 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.api.View;
+import dev.longboat.api.internal.Update;
 import dev.longboat.formats.Format;
 import dev.longboat.formats.Pair;
 import dev.longboat.formats.PairWriter;
@@ -106,7 +107,7 @@ record Export(
                         .isPresent()) {
             throw Json.malformed("a key is equal to the prefix, and has no name without it; keep the prefix");
         }
-        return ExportSize.of(snapshot, parts());
+        return ExportSize.of(snapshot, parts(), version -> endElsewhere(version).isPresent());
     }
 
     private HeldExport held(OutputStream out) throws IOException {
@@ -116,10 +117,18 @@ record Export(
                 this::expiresMillis);
     }
 
+    private Optional<Instant> endElsewhere(KeyVersion version) {
+        return Update.mayHaveBrought(version)
+                ? question.store().endElsewhere(version.key(), version.revision())
+                : Optional.empty();
+    }
+
     /// May wait for the leader.
     private long expiresMillis(KeyVersion version) {
-        if (version.lease() == 0 || question.flag("without_ttl")) {
+        if (question.flag("without_ttl")) {
             return Pair.PERMANENT;
+        } else if (version.lease() == 0) {
+            return endElsewhere(version).map(Instant::toEpochMilli).orElse(Pair.PERMANENT);
         }
         Instant asked = question.store().clock().now();
         return SharedLeases.await(reader -> question.store().sharedLeases().status(version.lease(), reader))

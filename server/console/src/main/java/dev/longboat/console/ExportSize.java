@@ -11,6 +11,7 @@ import dev.longboat.formats.Pair;
 import dev.longboat.proto.v1.ErrorReason;
 import java.util.List;
 import java.util.concurrent.CancellationException;
+import java.util.function.Predicate;
 
 /// What an export would have. It is known before the first byte is sent, because after that a
 /// refusal could not be told any more. Immutable.
@@ -27,7 +28,7 @@ record ExportSize(long revision, long keys, long valueBytes, long leased, long l
     /// Looks at every key, and at no value. May block on disk.
     ///
     /// @throws RefusedException when a value is too long for an export
-    static ExportSize of(GuardedSnapshot snapshot, List<KeyRange> parts) {
+    static ExportSize of(GuardedSnapshot snapshot, List<KeyRange> parts, Predicate<KeyVersion> isLeasedElsewhere) {
         long keys = 0;
         long valueBytes = 0;
         long leased = 0;
@@ -41,7 +42,7 @@ record ExportSize(long revision, long keys, long valueBytes, long leased, long l
                 checkLength(version);
                 keys++;
                 valueBytes += version.valueBytes();
-                leased += version.lease() == 0 ? 0 : 1;
+                leased += version.lease() != 0 || isLeasedElsewhere.test(version) ? 1 : 0;
                 longestBytes = Math.max(longestBytes, version.valueBytes());
             }
         }

@@ -43,6 +43,7 @@ import dev.longboat.engine.internal.core.StoreWatch;
 import dev.longboat.engine.internal.core.WriteId;
 import dev.longboat.engine.internal.shared.Caller;
 import dev.longboat.engine.internal.site.Conflicts;
+import dev.longboat.engine.internal.site.SiteStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -423,6 +424,12 @@ public final class GuardedStore {
     public KeyOrigin origin(Key key) {
         require(Right.READ, key);
         return KeyOrigin.of(store, key);
+    }
+
+    /// See [SiteStore#endElsewhere].
+    public Optional<Instant> endElsewhere(Key key, long revision) {
+        require(Right.READ, key);
+        return SiteStore.endElsewhere(store, key, revision);
     }
 
     /// See [StoreClock].

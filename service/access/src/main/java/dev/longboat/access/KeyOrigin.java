@@ -12,11 +12,6 @@ import java.util.Optional;
 /// @param leasedElsewhere its newest put, if that has a lease at another site
 public record KeyOrigin(boolean isShared, Optional<Update> leasedElsewhere) {
     static KeyOrigin of(Store store, Key key) {
-        return new KeyOrigin(
-                SiteStore.shares(store, key),
-                SiteStore.newest(store, key)
-                        .filter(put -> put.lease().isPresent()
-                                && !SiteStore.knownNameOf(store)
-                                        .equals(Optional.of(put.rank().site()))));
+        return new KeyOrigin(SiteStore.shares(store, key), SiteStore.leasedElsewhere(store, key));
     }
 }

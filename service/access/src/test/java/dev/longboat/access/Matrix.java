@@ -235,6 +235,7 @@ final class Matrix {
             uses.add(new Use(
                     "get/2", key + " as it was", rule, store -> store.get(key.only(), View.at(store.revision()))));
             uses.add(new Use("origin/1", key + "", rule, store -> store.origin(key.only())));
+            uses.add(new Use("endElsewhere/2", key + "", rule, store -> store.endElsewhere(key.only(), 1)));
             uses.add(new Use("tryGet/2", key + "", rule, store -> store.tryGet(key.only(), View.NEWEST)));
             uses.add(new Use("tryGet/3", key + "", rule, store -> store.tryGet(key.only(), View.NEWEST, ANY_AGE)));
         }

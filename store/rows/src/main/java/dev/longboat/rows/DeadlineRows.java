@@ -1,6 +1,9 @@
 package dev.longboat.rows;
 
+import dev.longboat.table.RowCursor;
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 
 /// The rows that say when leases end, in the store's own keyspace. The deadline of an
 /// [expiring][LeaseRows.Kind#EXPIRING] lease is in milliseconds of the store's *real time*, which
@@ -65,6 +68,24 @@ public final class DeadlineRows {
                 UPTIME,
                 index,
                 new Change.Put(at, time.realMillis(), time.wallMillis(), millis, new Stored.Inline(new byte[0])));
+    }
+
+    /// Returns the deadline of an expiring lease by the wall clock; 0 if the rows lack it.
+    public static long wallMillis(RowSource set, long lease) throws IOException {
+        try (RowCursor rows = set.cursor()) {
+            Reading time = newest(rows, UPTIME).map(Reading::of).orElse(Reading.NONE);
+            return newest(rows, lease)
+                    .filter(_ -> !time.equals(Reading.NONE))
+                    .map(row -> Math.max(1, time.wallMillis() + millis(row) - time.realMillis()))
+                    .orElse(0L);
+        }
+    }
+
+    private static Optional<Change> newest(RowCursor rows, long lease) throws IOException {
+        rows.seek(ByteBuffer.allocate(KEY_BYTES).put(first()).putLong(lease).array(), Long.MAX_VALUE);
+        return rows.valid() && isKey(rows.key()) && lease(rows.key()) == lease
+                ? Optional.of(VersionReader.changeAt(rows))
+                : Optional.empty();
     }
 
     /// Whether this is the stored key of such a row.

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -41,6 +42,11 @@ public interface KeySource {
     Optional<KeyVersion> getStream(Key key, View view, OutputStream sink, Progress progress) throws IOException;
 
     HistoryPage history(HistoryQuery query);
+
+    /// Returns when leases of other sites end those of up to 1,000 versions that have one.
+    default Map<KeyVersion, Instant> endsElsewhere(List<KeyVersion> versions) {
+        return Map.of();
+    }
 
     /// Returns when the lease of a version ends unless it is renewed; empty if it has ended, or if
     /// the source does not know that.

@@ -24,6 +24,7 @@ import java.io.OutputStream;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
@@ -38,6 +39,11 @@ public record ServerSource(LongboatClient client) implements KeySource {
     @Override
     public List<PrefixHorizon> prefixHorizons() {
         return client.survey().prefixHorizons();
+    }
+
+    @Override
+    public Map<KeyVersion, Instant> endsElsewhere(List<KeyVersion> versions) {
+        return client.sites().endsElsewhere(versions);
     }
 
     @Override

@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Spliterators;
 import java.util.function.Consumer;
@@ -34,6 +35,11 @@ record SkippingSource(KeySource whole, List<Key> skipped) implements KeySource {
         Pairs pairs = new Pairs(whole, parts(query).iterator());
         Stream<KeyValue> all = StreamSupport.stream(pairs, false).onClose(pairs::close);
         return query.limit() == 0 ? all : all.limit(query.limit());
+    }
+
+    @Override
+    public Map<KeyVersion, Instant> endsElsewhere(List<KeyVersion> versions) {
+        return whole.endsElsewhere(versions);
     }
 
     @Override

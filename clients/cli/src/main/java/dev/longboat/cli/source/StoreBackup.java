@@ -35,13 +35,16 @@ import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.engine.internal.inspect.StoreVerifier;
 import dev.longboat.engine.internal.shared.StorePorts;
+import dev.longboat.engine.internal.site.SiteStore;
 import dev.longboat.upgrade.Upgrade;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -191,6 +194,14 @@ public final class StoreBackup implements Backup {
     @Override
     public Optional<Instant> taken() {
         return Optional.of(taken);
+    }
+
+    @Override
+    public Map<KeyVersion, Instant> endsElsewhere(List<KeyVersion> versions) {
+        Map<KeyVersion, Instant> ends = new HashMap<>();
+        versions.forEach(
+                it -> SiteStore.endElsewhere(store, it.key(), it.revision()).ifPresent(end -> ends.put(it, end)));
+        return ends;
     }
 
     @Override

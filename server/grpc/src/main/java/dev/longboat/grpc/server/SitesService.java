@@ -8,6 +8,7 @@ import dev.longboat.access.GuardedStore;
 import dev.longboat.access.KeyOrigin;
 import dev.longboat.access.Principal;
 import dev.longboat.api.CorruptionException;
+import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Value;
 import dev.longboat.api.internal.Conflict;
@@ -35,6 +36,7 @@ import dev.longboat.proto.v1.SiteStatusRequest;
 import dev.longboat.proto.v1.SitesGrpc;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
+import java.time.Instant;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
@@ -42,6 +44,8 @@ import java.util.function.BiFunction;
 /// Implements the service `longboat.v1.Sites`. Its work runs on the reader pool, so its handlers
 /// never block. Safe for concurrent use.
 public final class SitesService implements BindableService {
+    private static final int VERSIONS_MAX = 1000;
+
     private static final int CONFLICTS_DEFAULT = 100;
     private static final int CONFLICTS_MAX = 1000;
     private static final int VALUE_BYTES_SHOWN = 1024;
@@ -126,7 +130,17 @@ public final class SitesService implements BindableService {
         KeyDescription.Builder answer = KeyDescription.newBuilder().setShared(origin.isShared());
         origin.leasedElsewhere()
                 .ifPresent(put -> answer.setLeaseSite(put.rank().site())
-                        .setLeaseTtlMs(put.lease().orElseThrow().ttlMillis()));
+                        .setLeaseTtlMs(put.lease().orElseThrow().ttlMillis())
+                        .setLeaseDeadlineMs(put.deadlineMs()));
+        if (request.getVersionsCount() > VERSIONS_MAX) {
+            throw new InvalidRequestException(
+                    InvalidRequestException.Reason.NUMBER_OUT_OF_RANGE,
+                    "ask for the ends of at most " + VERSIONS_MAX + " versions at once");
+        }
+        request.getVersionsList()
+                .forEach(it -> answer.addEndsMs(store.endElsewhere(Keys.of(it.getKey()), it.getRevision())
+                        .map(Instant::toEpochMilli)
+                        .orElse(0L)));
         return answer.build();
     }
 

@@ -18,7 +18,6 @@ import dev.longboat.formats.Pair;
 import dev.longboat.formats.PairWriter;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -72,7 +71,7 @@ final class FileExport {
         int stripped = strips ? prefix.length : keeps ? 0 : PairWriter.strippedByDefault(format, prefix);
         RangeQuery query = RangeQuery.of(KeyRange.prefix(prefix)).in(view).valueBytesMax(Pair.VALUE_BYTES_MAX);
         try (Stream<KeyValue> range = call.source().range(query)) {
-            Iterator<KeyValue> pairs = range.iterator();
+            EndingPairs pairs = new EndingPairs(call.source(), range.iterator());
             if (!pairs.hasNext() && !call.skipped().isEmpty()) {
                 return SkipOption.refuse(call);
             } else if (!pairs.hasNext()) {
@@ -91,11 +90,18 @@ final class FileExport {
     /// The header of a table comes first, and has a column for expiries only if there are any.
     private static boolean hasLeases(Call call, RangeQuery query) {
         try (Stream<KeyValue> range = call.source().range(query.withoutValues())) {
-            return range.anyMatch(pair -> pair.version().lease() != 0);
+            EndingPairs pairs = new EndingPairs(call.source(), range.iterator());
+            while (pairs.hasNext()) {
+                KeyVersion version = pairs.next().version();
+                if (version.lease() != 0 || pairs.endElsewhere(version).isPresent()) {
+                    return true;
+                }
+            }
+            return false;
         }
     }
 
-    private ExitCode write(Call call, Iterator<KeyValue> pairs, Format format, int stripped, boolean hasLeases)
+    private ExitCode write(Call call, EndingPairs pairs, Format format, int stripped, boolean hasLeases)
             throws IOException {
         PairWriter writer = PairWriter.of(format, call.stdout().stream(), asText, isTyped, hasLeases);
         ExitCode code = ExitCode.OK;
@@ -109,8 +115,9 @@ final class FileExport {
             } else if (pair.value().isLoaded()) {
                 KeyVersion version = pair.version();
                 long expires = Pair.PERMANENT;
-                if (version.lease() != 0 && !isPermanent) {
-                    Optional<Instant> end = call.source().leaseEnd(version);
+                Optional<Instant> elsewhere = pairs.endElsewhere(version);
+                if ((version.lease() != 0 || elsewhere.isPresent()) && !isPermanent) {
+                    Optional<Instant> end = elsewhere.or(() -> call.source().leaseEnd(version));
                     ended += end.isEmpty() ? 1 : 0;
                     expires = end.map(Instant::toEpochMilli).orElse(Pair.EXPIRED);
                 }

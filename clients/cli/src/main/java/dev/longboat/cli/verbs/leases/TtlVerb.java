@@ -22,6 +22,8 @@ import dev.longboat.cli.verbs.keys.KeyLease;
 import dev.longboat.cli.verbs.options.LifetimeOptions;
 import dev.longboat.client.SiteCalls.KeySharing;
 import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -91,12 +93,19 @@ public final class TtlVerb implements Verb {
                     .number("lease", now.lease());
         } else {
             KeySharing sharing = call.client().sites().describe(now.key());
+            Optional<Duration> left = sharing.leaseDeadline()
+                    .map(deadline -> Duration.between(Instant.now(), deadline))
+                    .filter(Duration::isPositive);
+            if (left.isPresent()) {
+                facts.milliseconds("remaining_ms", left.get());
+            } else if (sharing.leaseSite().isPresent()) {
+                facts.said("remaining", Phrase.of("until its lease at another site ends"));
+            } else {
+                facts.said("remaining", Phrase.of("unlimited"));
+            }
             sharing.leaseSite()
-                    .ifPresentOrElse(
-                            site -> facts.said("remaining", Phrase.of("until its lease at another site ends"))
-                                    .milliseconds("ttl_ms", sharing.leaseTtl())
-                                    .text("site", site),
-                            () -> facts.said("remaining", Phrase.of("unlimited")));
+                    .ifPresent(site ->
+                            facts.milliseconds("ttl_ms", sharing.leaseTtl()).text("site", site));
         }
         call.report().facts(facts);
         return ExitCode.OK;

@@ -5,7 +5,6 @@ import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
-import dev.longboat.api.Operation;
 import dev.longboat.api.Order;
 import dev.longboat.api.Value;
 import dev.longboat.api.View;
@@ -17,7 +16,6 @@ import dev.longboat.engine.internal.lsm.ReadState;
 import dev.longboat.engine.internal.lsm.ValueReader;
 import dev.longboat.engine.internal.shared.Held;
 import dev.longboat.rows.Change;
-import dev.longboat.rows.LeaseRows;
 import dev.longboat.rows.Moment;
 import dev.longboat.rows.Reach;
 import dev.longboat.rows.RowSource;
@@ -110,6 +108,10 @@ public final class SiteKeyHistory {
         return origins;
     }
 
+    public OriginLeases leases() {
+        return new OriginLeases(this, set, reader.began(), values);
+    }
+
     /// Whether the store is a site.
     public boolean isSite() throws IOException {
         if (present == null) {
@@ -173,6 +175,9 @@ public final class SiteKeyHistory {
                 .isPresent()) {
             values.checkAuthor(put.at()); // The author says whether it is a reprise.
         }
+        if (update.filter(it -> it.kind() == Update.Kind.ERASE).isPresent() && value.size() > 0) {
+            update = update.map(erase -> UpdateTags.purging(erase, 0));
+        }
         // A delete beside the rows may have been made here, in answer to an update.
         return update.map(it -> new Held(
                 it.kind() == Update.Kind.DELETE && value.size() > 0
@@ -234,37 +239,8 @@ public final class SiteKeyHistory {
                 ? Optional.of(values.pair(key.stored(), put).value())
                 : Optional.empty();
         Update.Kind kind = value.isPresent() ? Update.Kind.PUT : Update.Kind.DELETE;
-        Update update = new Update(key, kind, rank(key, at), author(at), lease(key, change));
+        Update update = leases().withLease(new Update(key, kind, rank(key, at), author(at)), change);
         return new Held(update, value, at.revision(), lender(at));
-    }
-
-    /// Returns the lease that a row has at its origin, unless that is known to have ended. Other
-    /// sites never learn of its end, so they tell it only while the row or its reprise is the
-    /// newest.
-    private Optional<Operation.Grant> lease(Key key, Change change) throws IOException {
-        long revision = change.at().revision();
-        if (change instanceof Change.Put put && put.lease() != 0) {
-            return LeaseRows.holding(set, put, reader.began());
-        }
-        byte[] note = new SiteKeys(key).lease().stored();
-        return lender(change.at()).isPresent()
-                        && set.find(note, revision).orElse(null) instanceof Change.Put noted
-                        && noted.at().revision() == revision
-                        && isShown(key, change.at())
-                ? Optional.of(SiteKeys.grant(
-                        ByteBuffer.wrap(values.pair(note, noted).value().bytes())))
-                : Optional.empty();
-    }
-
-    /// Whether the newest version of a key is a row from another site, or a reprise of that put.
-    private boolean isShown(Key key, Moment at) throws IOException {
-        String author = author(at);
-        String again = RewrittenVersion.isAuthor(author) ? author : RewrittenVersion.authorFor(rank(key, at));
-        return points.get(key)
-                .map(KeyValue::version)
-                .filter(live ->
-                        live.revision() == at.revision() || live.author().equals(again))
-                .isPresent();
     }
 
     /// Returns an erase that names no version, if only the last row of a key says that it has come

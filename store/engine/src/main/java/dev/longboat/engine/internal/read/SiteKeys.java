@@ -2,7 +2,6 @@ package dev.longboat.engine.internal.read;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
-import dev.longboat.api.Operation;
 import dev.longboat.api.Value;
 import dev.longboat.api.internal.Keyspace;
 import dev.longboat.api.internal.Rank;
@@ -30,7 +29,7 @@ import java.util.Optional;
 /// Q                               the site is in quarantine after a salvage
 /// R · ~revision u64               every epoch, newest first: "site epoch"
 /// k · key · v · rank · kind u8    a put or a delete that is kept beside the rows; its value
-/// k · key · e · rank · kind u8    a version that was erased
+/// k · key · e · rank · kind u8    a version that was erased; a byte if that asks for no vacuum
 /// k · key · s · ordinal · revision   the stamp of the rank of a row, if the row has a later one
 /// f · key                         the floor: a rank below which everything has been removed
 /// c · key · ordinal u64           versions with this ordinal may be in conflict
@@ -128,7 +127,7 @@ public record SiteKeys(Key key) {
     }
 
     /// Returns the update that a key of the shelves stands for; empty for any other key.
-    static Optional<Update> update(Key own, String author) {
+    public static Optional<Update> update(Key own, String author) {
         if (!BESIDE_ANY.contains(own)) {
             return Optional.empty();
         }
@@ -178,11 +177,17 @@ public record SiteKeys(Key key) {
         return join(bytes(floor), u64(sparedFrom));
     }
 
+    /// Returns the value of a floor that also says up to which ordinal values were purged.
+    public static byte[] floorValue(Rank floor, long sparedFrom, long purgedUpTo) {
+        return join(floorValue(floor, sparedFrom), u64(purgedUpTo));
+    }
+
     /// Returns the trim that the value of a floor stands for.
     Update trim(Value floor, String author) {
         ByteBuffer source = ByteBuffer.wrap(floor.bytes());
         Update trim = new Update(key, Update.Kind.TRIM, rank(source), author);
-        return source.hasRemaining() ? UpdateTags.sparing(trim, source.getLong()) : trim;
+        trim = source.hasRemaining() ? UpdateTags.sparing(trim, source.getLong()) : trim;
+        return source.hasRemaining() ? UpdateTags.purging(trim, source.getLong()) : trim;
     }
 
     public Key lease() {
@@ -261,14 +266,6 @@ public record SiteKeys(Key key) {
             site.append((char) next);
         }
         return new Rank(ordinal, stamp, site.toString(), source.getLong());
-    }
-
-    public static byte[] bytes(Operation.Grant grant) {
-        return join(u64(grant.lease()), u64(grant.ttlMillis()));
-    }
-
-    static Operation.Grant grant(ByteBuffer source) {
-        return new Operation.Grant(source.getLong(), source.getLong());
     }
 
     public static byte[] u64(long number) {

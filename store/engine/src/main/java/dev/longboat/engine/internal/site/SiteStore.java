@@ -5,6 +5,7 @@ import dev.longboat.api.CorruptionException;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.KeyValue;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Order;
@@ -22,6 +23,7 @@ import dev.longboat.engine.internal.read.UnsharedKeys;
 import dev.longboat.engine.internal.shared.Held;
 import dev.longboat.rows.RangeSet;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -70,6 +72,24 @@ public final class SiteStore {
         return store.core()
                 .readSite(history ->
                         history.isSite() ? history.topRow(key, View.NEWEST).map(Held::update) : Optional.empty());
+    }
+
+    /// Returns the put of another site that is the newest version of a key, if it has a lease
+    /// there. May block on disk.
+    public static Optional<Update> leasedElsewhere(Store store, Key key) {
+        return store.core().readSite(history -> {
+            Optional<KeyValue> live = history.newest(key);
+            return live.isEmpty()
+                    ? Optional.empty()
+                    : history.leases().elsewhere(key, live.get().version().revision());
+        });
+    }
+
+    /// Returns when the version of a revision ends by the lease of another site, as far as this
+    /// store knows; empty if it has no such lease. May block on disk.
+    public static Optional<Instant> endElsewhere(Store store, Key key, long revision) {
+        Instant now = Instant.ofEpochMilli(store.core().ports().clock().wallMillis());
+        return store.core().readSite(history -> history.leases().endElsewhere(key, revision, now));
     }
 
     /// Whether a store is a site that shares a key. May block on disk.

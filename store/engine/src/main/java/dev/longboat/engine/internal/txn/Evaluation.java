@@ -20,7 +20,6 @@ import dev.longboat.engine.internal.lsm.CompressedValue;
 import dev.longboat.engine.internal.lsm.Provenance;
 import dev.longboat.engine.internal.lsm.StoredValue;
 import dev.longboat.engine.internal.lsm.UploadedValue;
-import dev.longboat.engine.internal.read.SiteKeys;
 import dev.longboat.engine.internal.read.TrimReach;
 import dev.longboat.engine.internal.shared.PurgeMark;
 import dev.longboat.rows.Author;
@@ -30,7 +29,6 @@ import dev.longboat.rows.EntryCodec;
 import dev.longboat.rows.Moment;
 import dev.longboat.rows.Stored;
 import dev.longboat.rows.StoredKeys;
-import dev.longboat.rows.UpdateTags;
 import dev.longboat.rows.VersionReader;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -64,6 +62,8 @@ final class Evaluation {
 
     /// Whether a purge or an erase has removed something that a program has written.
     private boolean hasPurged;
+
+    private boolean marksPurges;
 
     /// Null until it is needed, which most transactions never do.
     private @Nullable SiteEvaluation site;
@@ -133,6 +133,7 @@ final class Evaluation {
     ///
     /// @param marksPurges whether purges and erases leave a [PurgeMark]
     List<OperationResult> run(List<Proposer.Step> steps, boolean marksPurges) throws IOException {
+        this.marksPurges = marksPurges;
         List<Key> named = NamedKeys.of(steps);
         if (!named.isEmpty()) {
             view.foresee(named);
@@ -172,7 +173,7 @@ final class Evaluation {
     private OperationResult run(Operation operation) throws IOException {
         return switch (operation) {
             case Operation.Put put -> put(put);
-            case Operation.Merge merge -> merge(merge);
+            case Operation.Merge merge -> new OperationResult.Count(site().merge(merge) ? 1 : 0);
             case Operation.Delete delete -> new OperationResult.Delete(deleteAll(delete.keys()));
             case Operation.Purge purge -> notePurged(purge.keys(), forget(purge.keys(), false, this::oldestKept));
             case Operation.Erase erase -> notePurged(KeyRange.only(erase.key()), erase(erase));
@@ -192,27 +193,26 @@ final class Evaluation {
         };
     }
 
-    /// A site does not learn whether a removal was a purge, a trim or a delete of a classic API.
-    private OperationResult merge(Operation.Merge merge) throws IOException {
-        boolean isNews = site().merge(merge);
-        Update update = merge.update();
-        hasPurged |= isNews
-                && (update.kind() == Update.Kind.TRIM
-                        || (update.kind() == Update.Kind.ERASE && !UpdateTags.isSettlement(update)));
-        return new OperationResult.Count(isNews ? 1 : 0);
+    /// A site keeps versions beside their keys too, and purges them in a later transaction.
+    private OperationResult notePurged(KeyRange range, OperationResult.Removed removed) throws IOException {
+        if (StoredKeys.isData(range.storedFrom())) {
+            hasPurged |= removed.keys() > 0;
+        } else {
+            for (KeyValue own : removed.previous()) {
+                hasPurged = hasPurged || new SitePurges(view, view.history()).isPurgedValue(own.key());
+            }
+        }
+        return removed;
     }
 
-    /// A site keeps versions beside their keys too, and purges them in a later transaction.
-    private OperationResult notePurged(KeyRange range, OperationResult.Removed removed) {
-        hasPurged |= StoredKeys.isData(range.storedFrom())
-                ? removed.keys() > 0
-                : removed.previous().stream().anyMatch(it -> SiteKeys.BESIDE_ANY.contains(it.key()));
-        return removed;
+    /// Notes that another site has purged or erased something.
+    void notePurge() {
+        hasPurged = true;
     }
 
     private SiteEvaluation site() {
         if (site == null) {
-            site = new SiteEvaluation(this, view);
+            site = new SiteEvaluation(this, view, marksPurges);
         }
         return site;
     }

@@ -174,10 +174,20 @@ final class LeaseEvaluation {
     }
 
     /// Grants a lease again if a restore has lost it, and returns its id. Returns 0 if the store
-    /// has no room for it, because all later updates would have to wait.
-    long regain(Operation.Grant lost) {
+    /// has no room for it, because all later updates would have to wait. The lease of a put keeps
+    /// its deadline, and is granted beyond the limit too, because its key must end.
+    ///
+    /// @param deadlineMs by the wall clock; 0 if no put has granted the lease
+    long regain(Operation.Grant lost, long deadlineMs) {
         if (find(lost.lease()).isPresent()) {
             return lost.lease();
+        }
+        InFlight inFlight = view.inFlight();
+        if (deadlineMs != 0 && inFlight.hasRealDeadlines()) {
+            Lease lease = new Lease(lost.lease(), Duration.ofMillis(lost.ttlMillis()), at.revision(), author.name());
+            long leftMillis = Math.clamp(deadlineMs - inFlight.commitTime(), 0, lost.ttlMillis());
+            add(lease, Kind.EXPIRING, inFlight.realMillis() + leftMillis);
+            return lease.id();
         }
         return view.leaseCount() + added < leasesMax
                 ? grant(lost.lease(), lost.ttlMillis()).id()

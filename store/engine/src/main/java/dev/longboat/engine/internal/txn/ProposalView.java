@@ -199,6 +199,8 @@ public final class ProposalView {
         Optional<Change.Put> live = switch (last.get()) {
             case Change.Put put -> Optional.of(put);
             case Change.Delete _ -> Optional.empty();
+            // The key of the `PurgeMark` has a row for each purge, which need not be walked.
+            case Change.Removal all when all.from() <= 1 && all.to() >= all.at().revision() - 1 -> Optional.empty();
             case Change.Removal _ -> left(key, storedKey);
         };
         if (live.isEmpty() && reach.drops(storedKey, last.get().at())) {

@@ -37,6 +37,10 @@ final class SiteEvaluation {
     private final ProposalView view;
     private final SiteKeyHistory history;
     private final LastWriteEvaluation lastWrites;
+    private final SitePurges purges;
+
+    /// Whether the purges and erases that follow ask other sites for a vacuum.
+    private boolean marksPurges;
 
     /// Null until it is needed. A transaction that merges updates treats all keys as shared.
     private @Nullable UnsharedKeys unshared;
@@ -47,11 +51,13 @@ final class SiteEvaluation {
         void run() throws IOException;
     }
 
-    SiteEvaluation(Evaluation evaluation, ProposalView view) {
+    SiteEvaluation(Evaluation evaluation, ProposalView view, boolean marksPurges) {
+        this.marksPurges = marksPurges;
         this.evaluation = evaluation;
         this.view = view;
         this.history = view.history();
         this.lastWrites = new LastWriteEvaluation(evaluation, view, history);
+        this.purges = new SitePurges(view, history);
     }
 
     /// Does some work on the last writes, if this epoch keeps them.
@@ -103,12 +109,17 @@ final class SiteEvaluation {
             track(() -> lastWrites.keep(merge));
         } else {
             KeyState before = evaluation.claim(key);
-            Optional<Rank> floor = update.kind() == Update.Kind.TRIM ? history.floor(key) : Optional.empty();
-            boolean isNews = mergeVersion(merge, before);
+            Optional<Update> trim = update.kind() == Update.Kind.TRIM ? history.trim(key) : Optional.empty();
+            marksPurges = UpdateTags.purgedUpTo(update) > 0;
+            boolean hasMerged = mergeVersion(merge, before);
             if (!evaluation.isDeferred()) {
-                track(() -> trackMerged(merge, before, floor));
+                track(() -> trackMerged(merge, before, trim.map(Update::rank)));
             }
-            return isNews || lastWrites.changes(update);
+            boolean isNews = hasMerged || lastWrites.changes(update);
+            if (SitePurges.asksForVacuum(update, isNews, trim)) {
+                evaluation.notePurge();
+            }
+            return isNews;
         }
         return lastWrites.changes(update);
     }
@@ -176,7 +187,7 @@ final class SiteEvaluation {
         return switch (update.kind()) {
             case PUT, DELETE -> mergeLate(merge, before);
             case ERASE -> mergeErase(key, update.rank(), last);
-            case TRIM -> mergeTrim(key, update.rank(), UpdateTags.sparedFrom(update), last);
+            case TRIM -> mergeTrim(update, last);
         };
     }
 
@@ -250,7 +261,7 @@ final class SiteEvaluation {
         Moment last = before.last();
         Moment at = evaluation.moment(last, rank.ordinal(), rank.stampMs(), last.removalRevision());
         if (merge.update().kind() == Update.Kind.PUT) {
-            long lease = takeLease(merge.update(), at);
+            long lease = new MergedLeases(evaluation, view, history).take(merge.update(), at);
             evaluation.leases().attach(lease, merge.key());
             var _ = evaluation.put(merge.key(), before, at, merge.value(), lease);
             if (rank.ordinal() == last.ordinal()) {
@@ -266,41 +277,6 @@ final class SiteEvaluation {
         if (at.stamp() != rank.stampMs()) {
             keep(keys.stamp(at.ordinal(), at.revision()), NewValue.of(SiteKeys.u64(rank.stampMs())));
         }
-    }
-
-    /// Returns the lease that a put gets here; 0 for none. One of this site's own comes back only
-    /// after a restore. The lease of any other is kept for its origin.
-    private long takeLease(Update put, Moment at) throws IOException {
-        Optional<Operation.Grant> grant = put.lease();
-        if (grant.isEmpty()) {
-            return leaseOfOriginal(put);
-        }
-        if (put.rank().site().equals(history.ownRank(at).site())) {
-            return evaluation.leases().regain(grant.get());
-        }
-        keep(new SiteKeys(put.key()).lease(), NewValue.of(SiteKeys.bytes(grant.get())));
-        return 0;
-    }
-
-    /// Returns the lease that holds the original of a reprise at this site; 0 for none. If the
-    /// original has been forgotten, an earlier reprise of it may have the lease.
-    private long leaseOfOriginal(Update update) throws IOException {
-        Optional<Rank> original = RewrittenVersion.originalOf(update);
-        if (original.isEmpty()) {
-            return 0;
-        }
-        Optional<Held> row = history.findRow(
-                        update.key(),
-                        View.NEWEST,
-                        it -> !RewrittenVersion.is(it)
-                                || RewrittenVersion.originalOf(it.update()).equals(original))
-                .filter(RewrittenVersion::is);
-        if (row.isEmpty()) {
-            row = history.rowOf(update.key(), original.get());
-        }
-        return row.isEmpty()
-                ? 0
-                : history.version(row.get()).map(evaluation.leases()::holding).orElse(0L);
     }
 
     /// Merges a put or a delete that is not plainly the newest.
@@ -360,7 +336,9 @@ final class SiteEvaluation {
         return true;
     }
 
-    private boolean mergeTrim(Key key, Rank floor, long sparedFrom, Moment last) throws IOException {
+    private boolean mergeTrim(Update trim, Moment last) throws IOException {
+        Key key = trim.key();
+        Rank floor = trim.rank();
         Optional<Held> below = rowBelow(key, floor);
         if (below.isPresent()) {
             boolean isTrim = floor.epoch() != RewrittenVersion.PURGE_EPOCH;
@@ -368,7 +346,7 @@ final class SiteEvaluation {
         } else {
             catchUpWith(key, floor, last);
         }
-        raiseFloor(key, floor, sparedFrom);
+        raiseFloor(key, floor, UpdateTags.sparedFrom(trim), UpdateTags.purgedUpTo(trim));
         return true;
     }
 
@@ -410,6 +388,7 @@ final class SiteEvaluation {
     ///
     /// @param at the moment of the removal
     void trim(Key key, long keptRevision, Moment at, boolean isTrim) throws IOException {
+        long purged = marksPurges && !isTrim ? Rank.NUMBER_MAX : 0;
         if (!concerns(key)) {
             evaluation.removeUpTo(key, keptRevision - 1, at, isTrim);
         } else if (unshared().contains(key)) {
@@ -420,7 +399,7 @@ final class SiteEvaluation {
             track(() -> lastWrites.settleKept(key, _ -> true));
         } else if (keptRevision == at.revision() || keepsOnlyARepriseOfADelete(key, keptRevision)) {
             evaluation.removeUpTo(key, at.revision() - 1, at, isTrim);
-            raiseFloor(key, floorOfPurge(at), 1);
+            raiseFloor(key, floorOfPurge(at), 1, purged);
             settle(key, _ -> true);
         } else {
             // If the newest row is a reprise, its original stays. It could not compete otherwise.
@@ -431,7 +410,7 @@ final class SiteEvaluation {
                     ? keptRevision - 1
                     : rowBelow(key, original.get()).map(Held::revision).orElse(1L);
             evaluation.removeUpTo(key, last, at, isTrim);
-            raiseFloor(key, original.orElse(kept), 1);
+            raiseFloor(key, original.orElse(kept), 1, purged);
             settle(key, original.orElse(kept)::beats);
         }
     }
@@ -485,15 +464,9 @@ final class SiteEvaluation {
         return new Rank(at.ordinal(), at.stamp(), history.ownRank(at).site(), RewrittenVersion.PURGE_EPOCH);
     }
 
-    /// @param sparedFrom see [UpdateTags#sparedFrom]
-    private void raiseFloor(Key key, Rank floor, long sparedFrom) throws IOException {
+    private void raiseFloor(Key key, Rank floor, long sparedFrom, long purgedUpTo) throws IOException {
         SiteKeys keys = new SiteKeys(key);
-        long spared = Math.max(
-                sparedFrom, history.trim(key).map(UpdateTags::sparedFrom).orElse(1L));
-        keep(
-                keys.floor(),
-                NewValue.of(
-                        history.tracksAt(Long.MAX_VALUE) ? SiteKeys.floorValue(floor, spared) : SiteKeys.bytes(floor)));
+        keep(keys.floor(), purges.floorValue(key, floor, sparedFrom, purgedUpTo));
         Optional<Held> top = history.topRow(key, View.NEWEST);
         keepDelete(key, top.filter(row -> row.rank().beats(floor)));
         if (top.filter(row -> !row.isPut() && row.rank().equals(floor)).isPresent()) {
@@ -545,7 +518,9 @@ final class SiteEvaluation {
             note(keys.dropped());
             track(() -> lastWrites.dropKept(key, rank::equals));
         } else {
-            note(keys.beside(Update.Kind.ERASE, rank));
+            if (!exists(keys.beside(Update.Kind.ERASE, rank))) {
+                keep(keys.beside(Update.Kind.ERASE, rank), purges.eraseValue(marksPurges));
+            }
             track(() -> lastWrites.settle(key, rank, true));
         }
         tidyIfAny(keys, keys.shelf(SiteKeys.Shelf.VERSIONS));
