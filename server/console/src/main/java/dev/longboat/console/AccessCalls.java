@@ -63,7 +63,7 @@ record AccessCalls(Access access) {
     /// @param may `read`, `write` or `admin`
     /// @param from the first key; empty for the first of all
     /// @param to the key before which it ends; empty for the end
-    private record Range(
+    record Range(
             String may, Optional<String> key, Optional<String> prefix, Optional<String> from, Optional<String> to) {
         static Range of(Grant grant) {
             KeyRange keys = grant.keys();

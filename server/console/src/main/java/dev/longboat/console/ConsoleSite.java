@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 
 /// The JSON API of the console, which `openapi.yaml` describes. What a call throws becomes an
 /// answer in the module `web`, which also refuses writes that the page of somebody else could have
@@ -63,7 +64,7 @@ final class ConsoleSite implements Site {
     ConsoleSite(
             CallResources resources,
             GuardedStore whole,
-            ServerSettings settings,
+            Supplier<ServerSettings> settings,
             Executor threads,
             Optional<FollowedEtcd> etcd) {
         CommitTimes times = new CommitTimes(resources.statistics());

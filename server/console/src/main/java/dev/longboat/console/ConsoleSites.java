@@ -8,6 +8,7 @@ import dev.longboat.web.Site;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// Makes the sites of the console, for the program that assembles a server. Immutable; holds no
 /// state.
@@ -36,9 +37,9 @@ public final class ConsoleSites {
     /// Returns the JSON API and the page, each with the path below which it answers.
     ///
     /// @param store the store of the resources, of which everybody may know some figures
-    /// @param settings what the server was started with
+    /// @param settings tells the settings that are in force
     public static Map<String, Site> of(
-            CallResources resources, Store store, ServerSettings settings, Optional<FollowedEtcd> etcd) {
+            CallResources resources, Store store, Supplier<ServerSettings> settings, Optional<FollowedEtcd> etcd) {
         GuardedStore whole = new GuardedStore(store, Principal.EVERYBODY);
         return Map.of(
                 "/api/v1",

@@ -18,6 +18,7 @@ import dev.longboat.survey.Timeline;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// Answers the calls for the server's status, health, slow calls and settings. The records here
 /// become JSON, so their components must match `openapi.yaml`. Safe for concurrent use.
@@ -28,7 +29,7 @@ import java.util.Optional;
 record ServerCalls(
         CallResources resources,
         GuardedStore whole,
-        ServerSettings settings,
+        Supplier<ServerSettings> settings,
         Measurement measurement,
         CommitTimes times) {
     private static final long SLOW_MILLIS = 20;
@@ -201,6 +202,6 @@ record ServerCalls(
 
     Object settings(Question question) {
         question.store().requireReadingAll();
-        return settings;
+        return settings.get();
     }
 }

@@ -6,6 +6,7 @@ import dev.longboat.access.CreatedToken;
 import dev.longboat.access.Identity;
 import dev.longboat.access.Origin;
 import dev.longboat.access.Principal;
+import dev.longboat.access.Right;
 import dev.longboat.access.UnauthenticatedException;
 import dev.longboat.web.Answer;
 import dev.longboat.web.Visitor;
@@ -28,11 +29,25 @@ record SessionCalls(Access access) {
     /// @param user empty if nobody is known
     /// @param hasUsers whether the server has users at all. If not, everybody is in
     /// @param seesAll whether they may read every key
-    private record Session(Optional<String> user, List<String> roles, boolean hasUsers, boolean seesAll) {}
+    /// @param admin whether they may do everything
+    /// @param grants what they may do to which keys
+    private record Session(
+            Optional<String> user,
+            List<String> roles,
+            boolean hasUsers,
+            boolean seesAll,
+            boolean admin,
+            List<AccessCalls.Range> grants) {}
 
     private Session session(Principal principal) {
         Identity identity = access.identity(principal);
-        return new Session(Json.ifText(identity.user()), identity.roles(), access.isOn(), principal.seesAll());
+        return new Session(
+                Json.ifText(identity.user()),
+                identity.roles(),
+                access.isOn(),
+                principal.seesAll(),
+                principal.rights().allowOnAll(Right.ADMIN),
+                identity.grants().stream().map(AccessCalls.Range::of).toList());
     }
 
     Answer get(Question question) {

@@ -843,7 +843,7 @@ paths:
 
   /settings:
     get:
-      summary: Lists what the server was started with, and where that was set. Only for those who may read everything.
+      summary: Lists the settings that are in force, and where each was set. Only for those who may read everything.
       responses:
         '200':
           description: the settings
@@ -1581,12 +1581,16 @@ components:
 
     Session:
       type: object
-      required: [roles, has_users, sees_all]
+      required: [roles, has_users, sees_all, admin, grants]
       properties:
         user: {type: string, description: Missing if nobody is logged in.}
         roles: {type: array, items: {type: string}}
         has_users: {type: boolean, description: 'Whether the server has users. If not, everybody is in.'}
         sees_all: {type: boolean, description: Whether the caller may read every key.}
+        admin: {type: boolean, description: Whether the caller may do everything.}
+        grants:
+          $ref: '#/components/schemas/Access/properties/roles/items/properties/ranges'
+          description: What the caller may do to which keys.
 
     Status:
       type: object
@@ -1821,7 +1825,7 @@ components:
             properties:
               name: {type: string}
               value: {type: string}
-              origin: {type: string, enum: [default, file, variable, option]}
+              origin: {type: string, enum: [default, file, variable, option, store]}
               where: {type: string, examples: ['lb.yaml:3']}
 
     Access:

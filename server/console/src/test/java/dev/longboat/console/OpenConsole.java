@@ -77,7 +77,7 @@ final class OpenConsole implements AutoCloseable {
 
     ConsoleSite site(Optional<FollowedEtcd> etcd) {
         return new ConsoleSite(
-                resources, new GuardedStore(store, Principal.EVERYBODY), SETTINGS, measurements::add, etcd);
+                resources, new GuardedStore(store, Principal.EVERYBODY), () -> SETTINGS, measurements::add, etcd);
     }
 
     /// Puts keys that end in a number from 0 on, and returns their one revision.

@@ -71,6 +71,16 @@ final class FileWalkTest {
     }
 
     @Test
+    void shortValues_belongToTheJournal_untilTheyAreInATable() {
+        store.put("key", "old");
+        store.put("key", "newer");
+        List<FileUse> files = store.files();
+        long history = sum(files, "journal/", FileUse::historyBytes);
+        assertThat(history).isGreaterThanOrEqualTo("keyold".length());
+        assertThat(sum(files, "journal/", FileUse::liveBytes)).isGreaterThan(history);
+    }
+
+    @Test
     void rows_belongToTheirTables_andEachFileIsNamed() throws IOException {
         fill();
         store.flush();

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.openqa.selenium.OutputType;
+import org.openqa.selenium.WindowType;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
@@ -90,6 +91,20 @@ final class Browser implements AutoCloseable {
     void forget() {
         driver.get("about:blank");
         driver.executeCdpCommand("Network.clearBrowserCache", Map.of());
+    }
+
+    /// Does something while another tab is in front, and then comes back.
+    void inAnotherTab(Runnable meanwhile) {
+        String own = driver.getWindowHandle();
+        driver.executeScript(
+                "document.addEventListener('visibilitychange', () => window.wasHidden ||= document.hidden)");
+        driver.switchTo().newWindow(WindowType.TAB);
+        meanwhile.run();
+        driver.close();
+        driver.switchTo().window(own);
+        if (!Boolean.TRUE.equals(driver.executeScript("return window.wasHidden"))) {
+            throw new IllegalStateException("the other tab did not hide the page");
+        }
     }
 
     /// Delays each answer, as on a slow line.

@@ -19,7 +19,8 @@ import org.openqa.selenium.interactions.Actions;
 /// The console in a browser, as somebody at the screen uses it. What he looks for may take a moment
 /// to appear, so everything here waits for it. Confined to one thread.
 final class ConsolePage {
-    private static final Duration PATIENCE = HangTimeout.DURATION;
+    /// `-Dlongboat.patience=SECONDS` lets a test fail sooner while one works on it.
+    private static final Duration PATIENCE = Duration.ofSeconds(Long.getLong("longboat.patience", HangTimeout.SECONDS));
 
     private final Browser browser;
     private final ChromeDriver driver;

@@ -117,6 +117,20 @@ final class ConsoleServer implements AutoCloseable {
         process.thaw();
     }
 
+    /// Starts a server at the same addresses that never gets a store, and so answers 503: it is a
+    /// new node whose two peers do not exist.
+    void startWaiting() throws IOException {
+        List<Integer> peers = Ports.reserve(3);
+        List<String> options = List.of(
+                "--data=" + data.resolveSibling("waiting"),
+                "--memory=64MiB",
+                "--port=" + port,
+                "--http-port=" + pagePort,
+                "--node=a",
+                "--cluster=a=127.0.0.1:%d,b=127.0.0.1:%d,c=127.0.0.1:%d".formatted(peers.toArray()));
+        process = new Child(PROGRAM.command(options), Map.of(), data.resolveSibling("waiting.log"));
+    }
+
     /// Starts the server again, and waits until it is ready.
     void startAgain() throws IOException {
         process = started(starts + 1);

@@ -72,9 +72,9 @@ final class EditingTest {
         page.click("Edit");
         page.type(FIELD, "day one, storm");
         workplace.server().kill();
-        page.sees("header [role=alert]", "The server cannot be reached");
+        page.sees(".stale", "The server cannot be reached");
         workplace.server().startAgain();
-        soon(() -> assertThat(page.texts("header [role=alert]")).isEmpty());
+        soon(() -> assertThat(page.texts(".stale")).isEmpty());
         page.click("Save");
         page.sees(".receipt", "Saved");
         try (LongboatClient client = workplace.server().client()) {

@@ -234,10 +234,13 @@ final class FiguresTest {
         List<String> lines =
                 ConsoleServer.PROGRAM.run(Map.of(), command).lines().toList();
         assertThat(lines).hasSizeGreaterThan(20);
+        Map<String, String> inForce =
+                Map.of("retention", "all", "retention-for", "none", "deleted-keys", "keep", "etcd-history", "all");
         for (String line : lines) {
             Matcher setting = SETTING.matcher(line);
             assertThat(setting.matches()).describedAs(line).isTrue();
-            page.sees("tbody tr", setting.group(1) + " " + setting.group(2));
+            String kept = inForce.get(setting.group(1));
+            page.sees("tbody tr", setting.group(1) + " " + (kept == null ? setting.group(2) : kept));
         }
     }
 

@@ -172,7 +172,7 @@ public final class WebSide implements Listener {
         return new WebContent(
                 health,
                 parts.metrics()::get,
-                () -> ConsoleSites.of(parts.resources(), parts.store(), settings(), parts.etcd()),
+                () -> ConsoleSites.of(parts.resources(), parts.store(), this::settings, parts.etcd()),
                 new Visitors(
                         parts.resources().access(),
                         session -> parts.tls().flatMap(it -> it.user(session)),

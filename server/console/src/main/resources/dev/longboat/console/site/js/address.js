@@ -1,13 +1,12 @@
-import { useEffect, useState } from './view.js';
 import { fromAddress, toAddress } from './bytes.js';
+import { Signal } from './signal.js';
 
 /**
  * The one state of the console is its address: #/browse?at=2026-12-16T14:03:00Z&prefix=config/
  * It stands behind the '#', which browsers do not send: keys stay out of the logs of proxies.
  */
 
-const listeners = new Set();
-let current = read();
+const address = new Signal(read());
 let writing;
 
 function read() {
@@ -27,17 +26,16 @@ function addressOf({ screen, ...rest }) {
 }
 
 /** A link within the console keeps the moment that is looked at. */
-export const linkTo = (screen, more = {}) => addressOf({ screen, at: current.at, span: current.span, ...more });
+export const linkTo = (screen, more = {}) => addressOf({ screen, at: here().at, span: here().span, ...more });
 
 /** The address as it is now. After each change it is another object. */
-export const here = () => current;
+export const here = () => address.value;
 
 /** Changes parts of the address; `soft` leaves no step in the history, for a slider that moves. */
 export function go(changes, { soft = false } = {}) {
-  current = { ...current, ...changes };
-  listeners.forEach((tell) => tell(current));
+  address.set({ ...here(), ...changes });
   clearTimeout(writing);
-  const write = () => history[soft ? 'replaceState' : 'pushState'](null, '', addressOf(current));
+  const write = () => history[soft ? 'replaceState' : 'pushState'](null, '', addressOf(here()));
   if (soft)
     writing = setTimeout(write, 200); // browsers refuse hundreds of steps a minute
   else write();
@@ -45,15 +43,7 @@ export function go(changes, { soft = false } = {}) {
 
 addEventListener('hashchange', () => {
   clearTimeout(writing);
-  current = read();
-  listeners.forEach((tell) => tell(current));
+  address.set(read());
 });
 
-export function useAddress() {
-  const [address, setAddress] = useState(current);
-  useEffect(() => {
-    listeners.add(setAddress);
-    return () => listeners.delete(setAddress);
-  }, []);
-  return address;
-}
+export const useAddress = () => address.use();

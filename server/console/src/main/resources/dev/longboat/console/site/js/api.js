@@ -1,5 +1,6 @@
 import { useEffect, useLayoutEffect, useRef, useState } from './view.js';
 import { fromBase64, isText, toBase64 } from './bytes.js';
+import { dropData, epoch, isPassing, overdue, report, visibility } from './freshness.js';
 import { Gate } from './gate.js';
 
 /**
@@ -15,8 +16,11 @@ export const guest = 'guest';
 
 const patience = 10_000; // for what is asked for again and again
 const triesMax = 5;
+const retryAfter = 2000;
+const lateAfter = 5000; // until an answer that has not come makes the page stale
 const restInPast = 500; // until somebody who moved the slider seems to look
 const restNow = 5000; // until a store that is not written to seems to stay as it is
+let lastAnswered = Date.now();
 const asking = new Set();
 const askAgain = () => asking.forEach((invalidate) => invalidate());
 
@@ -37,7 +41,7 @@ export const rawAddress = (key, at) => address('/value/raw', { key, at });
 /** Where it finds the keys of a folder as a file. */
 export const exportAddress = (/** @type {object} */ question) => address('/export', question);
 
-const pause = (milliseconds) => new Promise((done) => setTimeout(done, milliseconds));
+export const pause = (milliseconds) => new Promise((done) => setTimeout(done, milliseconds));
 
 /** The fields that do not travel as they are: the one with the id of a lease, and those that end so and hold bytes. */
 const coded = { lease: 'lease', suffix: '_base64' };
@@ -60,7 +64,7 @@ function revive(name, value, { source } = {}) {
 }
 
 /** Reviving takes several times as long as reading, and most documents have nothing to revive. */
-const parse = (json) => JSON.parse(json, codedField.test(json) ? revive : undefined);
+export const parse = (json) => JSON.parse(json, codedField.test(json) ? revive : undefined);
 
 /**
  * Asks once. Returns the document and the status of HTTP, which is 0 if our server did not answer. If the question has
@@ -75,15 +79,22 @@ async function ask(method, path, { body, ...question } = {}, signal) {
       body: isInAddress ? body : JSON.stringify(named(question)),
       signal,
     });
-    const isDocument = answer.headers.get('Content-Type')?.startsWith('application/json');
-    const { ok, status } = answer;
-    const document = isDocument ? parse(await answer.text()) : undefined;
-    if (ok ? document : /^[A-Z_]+$/.test(document?.reason)) return { status, document };
-    if (ok || status > 500) return { status: 0, document: {} }; // a proxy speaks for it
-    return { status, document: { reason: status === 413 ? 'PROXY_LIMIT' : 'PROXY_ANSWER', message: `HTTP ${status}` } };
+    return await read(answer);
   } catch {
-    return { status: 0, document: {} };
+    return unanswered;
   }
+}
+
+const unanswered = { status: 0, document: { reason: 'UNREACHABLE' } };
+
+async function read(answer) {
+  const { ok, status } = answer;
+  const body = await answer.text();
+  const document = answer.headers.get('Content-Type')?.startsWith('application/json') ? parse(body) : undefined;
+  if (ok ? document : /^[A-Z_]+$/.test(document?.reason)) return { status, document };
+  if (status === 503 && body.startsWith('not ready')) return { status: 0, document: { reason: 'STARTING' } };
+  if (ok || status > 500) return unanswered; // a proxy speaks for it
+  return { status, document: { reason: status === 413 ? 'PROXY_LIMIT' : 'PROXY_ANSWER', message: `HTTP ${status}` } };
 }
 
 /** Whether the server is not there, or is starting or stopping. */
@@ -99,11 +110,12 @@ async function request(method, path, question, limit) {
     const answer = await ask(method, path, question, limit ? AbortSignal.timeout(limit) : undefined);
     const { status, document } = answer;
     const isHarmless = isRead || document.applied === 'no';
-    if (isAway(answer) && isHarmless && tries < triesMax) await returned();
-    else if (status === 401) await login.shut();
+    if (isAway(answer) && isHarmless && tries < triesMax) await returned(answer);
+    else if (status === 401) await signedIn();
     else if (!isRead && (status === 0 || document.applied === 'unknown')) throw { status, reason: 'UNANSWERED' };
     else if (status === 0 || status >= 400) throw { status, ...document };
     else {
+      lastAnswered = Date.now();
       if (isRead) notePace(document);
       else askAgain();
       return document;
@@ -112,16 +124,25 @@ async function request(method, path, question, limit) {
 }
 
 /** Waits until the server is there again. However many wait, one knocks. */
-function returned() {
-  if (!away.isShut) knock();
+function returned(answer) {
+  if (!away.isShut) knock(answer);
   return away.shut();
 }
 
-async function knock() {
-  await pause(1000);
-  const answer = await ask('GET', '/session', {}, AbortSignal.timeout(patience));
-  if (isAway(answer)) knock();
-  else away.open();
+async function knock(first) {
+  for (let answer = first; isAway(answer); answer = await ask('GET', '/session', {}, AbortSignal.timeout(patience))) {
+    report(away, { error: answer.document, since: lastAnswered });
+    await pause(1000);
+  }
+  askAgain();
+  away.open();
+  report(away);
+}
+
+/** Waits until somebody has signed in. Whoever was there has lost access, and the data goes with it. */
+function signedIn() {
+  if (!login.isShut) dropData();
+  return login.shut();
 }
 
 /** Tells the server who is there. Whoever calls this opens the gate `login` if all may go on. */
@@ -132,37 +153,13 @@ export async function signIn(person) {
   return document;
 }
 
-/**
- * Tells each event of a stream until the returned function is called. After a cut the browser comes back by itself
- * and names the last event. When it is refused, this asks again, with what `question` then returns for the oldest
- * revision that the server knows. Nothing is streamed to a hidden page, because browsers open few connections.
- */
-export function stream(path, question, tell) {
-  let events;
-  const listen = (oldest = 0) => {
-    events?.close();
-    const mine = new EventSource(address(path, question(oldest)));
-    events = mine;
-    mine.onmessage = ({ data }) => tell(parse(data));
-    mine.onerror = async () => {
-      if (mine.readyState !== EventSource.CLOSED) return;
-      await pause(2000);
-      const moment = await get('/moment').catch(() => ({})); // lasts until the server is there, and knows who asks
-      if (events === mine) listen(moment.oldest);
-    };
-  };
-  const turn = () => {
-    if (!document.hidden) return listen();
-    events?.close();
-    events = undefined;
-  };
-  turn();
-  document.addEventListener('visibilitychange', turn);
-  return () => {
-    document.removeEventListener('visibilitychange', turn);
-    events?.close();
-    events = undefined;
-  };
+/** Opens a stream of events behind the one with this id, and returns its bytes. */
+export async function openStream(path, question, lastId, signal) {
+  const headers = { Accept: 'text/event-stream', ...(lastId && { 'Last-Event-ID': lastId }) };
+  const answer = await fetch(address(path, question), { headers, signal, cache: 'no-store' }).catch(() => undefined);
+  if (answer?.ok && answer.headers.get('Content-Type')?.startsWith(headers.Accept)) return answer.body;
+  const { status, document } = answer ? await read(answer).catch(() => unanswered) : unanswered;
+  throw { status, ...document };
 }
 
 const restShare = 100;
@@ -183,7 +180,7 @@ function notePace({ newest }) {
  * An open page must take little from a busy server. So what took long to answer is repeated less often, and so is
  * everything while the store changes faster than anybody can follow.
  */
-const sparingRest = (took, every) => Math.max(every, Math.min(restMax, restShare * took)) * (pace.isRush ? rushFactor : 1);
+const sparingRest = (took, every) => Math.max(every, Math.min(restMax, restShare * took), 4 * took) * (pace.isRush ? rushFactor : 1);
 
 /** The pace for an answer that costs the server little, however long it takes. */
 export const steadyRest = (took, every) => every;
@@ -191,54 +188,82 @@ export const steadyRest = (took, every) => every;
 /**
  * An answer that follows its question. While the next one is on its way the last one stays, and only one question is
  * asked at a time: a slider may ask sixty times a second. It is asked again `every` so many milliseconds while
- * somebody looks, and whenever this page has changed something. A page that was hidden asks what has become due.
+ * somebody looks, whenever this page has changed something, and when the server is back.
+ *
+ * A failure that may pass is retried. Meanwhile the last answer stays, and the page is marked as stale. Any other
+ * failure is the `error`. A refusal takes the data away, and so does any change of the caller's rights.
+ *
  * A `hint` has parameters that only spare the server work: when it changes, the last answer still counts as current.
+ * `load` makes one answer of several requests. It gets a function that asks with more parameters, the last answer to
+ * the same question, and a function that tells whether the question still stands.
+ * @param {string | false | undefined} path nothing is asked without one
+ * @param {object} [query]
+ * @param {{ every?: number, hint?: object, restAfter?: Function, load?: Function }} [options]
  */
-export function useAnswer(path, query = {}, { every, hint, restAfter = sparingRest } = {}) {
-  const [answer, setAnswer] = useState({});
-  const turn = useRef({}).current;
-  const question = path && JSON.stringify([path, query]);
+export function useAnswer(path, query = {}, { every, hint, restAfter = sparingRest, load = (askOnce) => askOnce() } = {}) {
+  const [, redraw] = useState();
+  const turn = useRef({ answer: {} }).current;
+  const era = epoch.use();
+  const isSeen = visibility.use();
+  const question = path && JSON.stringify([path, query, era]);
 
   const askNow = async () => {
     if (turn.isBusy || !turn.wanted) return;
     const asked = turn.wanted;
+    const [where, what, askedIn] = JSON.parse(asked);
     const begun = performance.now();
-    let isRefused = false; // and would be refused again
+    const known = turn.answer.asked === asked ? turn.answer.data : undefined;
+    const isWanted = () => turn.wanted === asked;
+    const lag = (error) => isWanted() && report(turn, { error, since: turn.answered });
+    const late = known && turn.every && setTimeout(() => lag(turn.failure ?? overdue), lateAfter);
     clearTimeout(turn.rest);
-    Object.assign(turn, { isBusy: true, isStale: false, rest: undefined });
+    Object.assign(turn, { isBusy: true, isDue: false, rest: undefined });
     try {
-      const [where, what] = JSON.parse(asked);
-      setAnswer({ data: await get(where, { ...what, ...turn.hint }, turn.every && patience), asked });
+      const askOnce = (more) => get(where, { ...what, ...turn.hint, ...more }, turn.every && patience);
+      turn.answer = { data: await turn.load(askOnce, known, isWanted), asked, era: askedIn };
+      Object.assign(turn, { failure: undefined, answered: Date.now() });
     } catch (error) {
-      setAnswer(({ data }) => ({ data, error, asked }));
-      isRefused = error.status === 403;
+      turn.failure = error;
+      const keepsData = error.status !== 403 && turn.answer.era === askedIn;
+      const isShown = !(known && turn.every && isPassing(error));
+      turn.answer = { data: keepsData ? turn.answer.data : undefined, error: isShown ? error : undefined, asked, era: askedIn };
     }
+    clearTimeout(late);
+    const { failure } = turn;
+    if (failure && !turn.answer.error) lag(failure);
+    else report(turn);
     turn.isBusy = false;
-    if (turn.isStale) askNow();
-    else if (turn.every && !isRefused) turn.rest = setTimeout(endRest, restAfter(performance.now() - begun, turn.every));
+    redraw(turn.answer);
+    const rest = failure && isPassing(failure) ? retryAfter : failure?.status !== 403 && turn.every;
+    if (turn.isDue) askNow();
+    else if (rest) turn.rest = setTimeout(endRest, failure ? rest : restAfter(performance.now() - begun, rest));
   };
-  const askIfDue = () => document.hidden || turn.rest || askNow();
   const endRest = () => {
     turn.rest = undefined;
-    askIfDue();
+    if (visibility.value) askNow();
+    else turn.isDue = true;
   };
   const invalidate = () => {
-    turn.isStale = true;
+    turn.isDue = true;
     askNow();
   };
 
+  turn.load = load;
   useLayoutEffect(() => { // asks before the page is drawn, so that the server works meanwhile
     Object.assign(turn, { wanted: question, every, hint });
     invalidate();
     asking.add(invalidate);
-    document.addEventListener('visibilitychange', askIfDue);
     return () => {
       turn.wanted = undefined;
       asking.delete(invalidate);
-      document.removeEventListener('visibilitychange', askIfDue);
+      report(turn);
     };
   }, [question, every, JSON.stringify(hint)]);
+  useLayoutEffect(() => {
+    if (isSeen && turn.isDue) askNow();
+  }, [isSeen]);
 
+  const answer = turn.answer.era === era ? turn.answer : {};
   return { ...answer, isCurrent: answer.asked === question, invalidate };
 }
 

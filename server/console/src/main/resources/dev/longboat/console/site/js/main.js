@@ -1,6 +1,8 @@
-import { classes, html, render, useEffect, useRef, useState } from './view.js';
-import { away, guest, login, useAnswer } from './api.js';
+import { classes, html, render, useEffect, useErrorBoundary, useRef, useState } from './view.js';
+import { guest, login, useAnswer } from './api.js';
 import { go, linkTo, useAddress } from './address.js';
+import { staleness } from './freshness.js';
+import { useSession } from './session.js';
 import { text } from './strings.js';
 import { Button, Dialog, Failed } from './parts/basics.js';
 import { NewKey } from './parts/create.js';
@@ -12,6 +14,7 @@ import { Palette } from './parts/palette.js';
 import { Receipt } from './parts/receipt.js';
 import { Restore } from './parts/restore.js';
 import { Revert } from './parts/revert.js';
+import { Stale } from './parts/stale.js';
 import { TimeBar } from './parts/timebar.js';
 import { Undo } from './parts/undo.js';
 import { Access } from './screens/access.js';
@@ -49,12 +52,12 @@ function Console() {
   const answer = useAnswer('/moment', { at: address.at }, { every: 2000 });
   const error = unreadable(answer);
   const moment = error ? undefined : answer.data;
-  const session = useAnswer('/session', {}, { every: 60_000 }).data;
+  const session = useSession();
   const person = useRef();
   const user = session?.user === guest ? undefined : session?.user;
   if (person.current && user && person.current !== user) startOver(); // signed in on another page
   else person.current = user ?? person.current;
-  const isAway = away.useShut();
+  const isStale = Boolean(staleness.use());
   const isUnknown = login.useShut();
   const [overlay, setOverlay] = useState();
   const close = () => setOverlay(undefined);
@@ -70,12 +73,14 @@ function Console() {
   const folder = name === 'browse' && !address.key ? address.prefix ?? '' : undefined;
   const isPartial = session?.sees_all === false;
   return html`
-    <div class=${classes('console', address.at && 'in-past', overlay === 'menu' && 'menu-open')}>
+    <div class=${classes('console', address.at && 'in-past', isStale && 'is-stale', overlay === 'menu' && 'menu-open')}>
       <${Menu} screens=${menu} current=${within ?? name} ...${{ session, overlay, setOverlay }} />
-      <${TimeBar} ...${{ address, moment, isAway, isPartial, scope, follows, folder }} />
+      <${Guarded} address=${address}><${TimeBar} ...${{ address, moment, isPartial, scope, follows, folder }} /></>
+      <${Stale} />
       <main id="main" tabindex="-1" class=${error ? undefined : name}>
         ${address.at && follows && html`<${Forgotten} moment=${moment} />`}
-        ${error ? html`<${Unreadable} error=${error} />` : html`<${Screen} address=${address} moment=${moment} />`}
+        ${error ? html`<${Unreadable} error=${error} at=${address.at} />` : html`
+          <${Guarded} address=${address} instead=${html`<${Broken} />`}><${Screen} address=${address} moment=${moment} /></>`}
       </main>
       <${Receipt} screen=${name} />
       ${address.dialog === 'new' && !address.at && html`<${NewKey} address=${address} moment=${moment} />`}
@@ -94,13 +99,24 @@ function Console() {
 const unreadable = ({ error }) => ([400, 403].includes(error?.status) ? error : undefined);
 
 /** For a moment that cannot be read. If the store has forgotten it, the oldest that it knows is offered. */
-function Unreadable({ error }) {
+function Unreadable({ error, at }) {
   const oldest = useAnswer(error.reason === 'REVISION_TRIMMED' && '/moment').data?.oldest;
   return html`
     <${Failed} error=${error} isScreen>
       ${oldest && html`<${Button} onClick=${() => go({ at: `r${oldest}` })}>${text.time.oldest}</>`}
+      ${at && html`<${Button} onClick=${() => go({ at: '' })}>${text.time.leave}</>`}
     </>`;
 }
+
+/** If its children cannot be drawn for an address, such as a link that was cut short, the rest of the page stays. */
+function Guarded({ address, instead, children }) {
+  const [error, reset] = useErrorBoundary((failure) => console.warn(failure));
+  useEffect(() => error && reset(), [address]);
+  return error ? instead : children;
+}
+
+const Broken = () => html`
+  <${Failed} error=${{ reason: 'LINK_BROKEN' }} isScreen><a class="button" href="#/overview">${text.screens.overview}</a></>`;
 
 const Shortcuts = ({ onClose }) => html`
   <${Dialog} title=${text.keys.title} onClose=${onClose}>

@@ -34,8 +34,9 @@ import java.util.List;
 import java.util.Map;
 
 /// Finds out what the files of a store hold, in one walk over all rows. The bytes of a row belong
-/// to its table, and those of a value to the segments of the journal to which the row points. No
-/// value is read, except the maps of large ones, which tell where their pieces are.
+/// to its table, and those of a long value to the segments to which the row points. A short value
+/// that is in no table yet belongs to the segments that a start replays. No value is read, except
+/// the maps of large ones, which tell where their pieces are.
 ///
 /// A row is garbage if a merge of the whole store would leave it out. Merges have forgotten most
 /// garbage already, but its values still lie in the journal. So what no row needs of a segment is
@@ -49,6 +50,9 @@ public final class FileWalk {
     private final ReadState read;
     private final Map<Long, Use> tables = new HashMap<>();
     private final Map<Integer, Use> segments = new HashMap<>();
+
+    /// The rows with short values that are in no table yet.
+    private final Use unflushed = new Use();
 
     /// Decides which rows a merge would keep. It passes them on to nobody.
     private final HistoryFilter filter;
@@ -84,6 +88,19 @@ public final class FileWalk {
                 case HISTORY -> history += bytes;
                 case GARBAGE -> garbage += bytes;
             }
+        }
+
+        /// Takes over as much of other bytes as a file of this size has room for.
+        void take(Use other, long bytes) {
+            long alive = Math.clamp(bytes - live - history - garbage, 0, other.live);
+            live += alive;
+            other.live -= alive;
+            long past = Math.clamp(bytes - live - history - garbage, 0, other.history);
+            history += past;
+            other.history -= past;
+            long lost = Math.clamp(bytes - live - history - garbage, 0, other.garbage);
+            garbage += lost;
+            other.garbage -= lost;
         }
 
         /// Returns what the file holds. Versions that share the bytes of a value count them several
@@ -151,6 +168,8 @@ public final class FileWalk {
             int keyBytes = shared < 0 ? 0 : key.length - shared;
             table.lastKey = key;
             table.add(worth, keyBytes + row.payload().remaining() + Memtable.TABLE_ROW_OVERHEAD_BYTES);
+        } else if (change instanceof Change.Put put && put.value() instanceof Stored.Inline) {
+            unflushed.add(worth, (long) key.length + row.payload().remaining());
         }
         if (change instanceof Change.Put put) {
             add(put.value(), worth);
@@ -195,8 +214,11 @@ public final class FileWalk {
         for (ChainedSegment segment : files.segments()) {
             String name = JournalFiles.nameOf(segment.id());
             long bytes = segment.isOpen() ? journal.durable().offset() : segment.end();
-            found.add(segments.getOrDefault(segment.id(), new Use())
-                    .of(name, bytes, segment.id() >= replayedFrom, compactions.isMerging(name)));
+            Use use = segments.getOrDefault(segment.id(), new Use());
+            if (segment.id() >= replayedFrom) {
+                use.take(unflushed, bytes);
+            }
+            found.add(use.of(name, bytes, segment.id() >= replayedFrom, compactions.isMerging(name)));
         }
         for (LiveTable table : read.set().tables()) {
             String name = Table.nameOf(table.entry().id());

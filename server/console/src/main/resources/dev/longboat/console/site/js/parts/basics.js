@@ -69,7 +69,7 @@ export const Empty = ({ title, isScreen, children }) => html`
   <div class="empty"><${isScreen ? 'h1' : 'h2'}>${title}</><div>${children}</div></div>`;
 
 /** What a failure means, by its reason or by its kind. */
-const meaning = ({ reason, status }) => text.failures[reason] ?? text.failures[status] ?? text.failures.other;
+export const meaning = (error) => text.failures[error.reason] ?? text.failures[error.status] ?? text.failures.other;
 
 /** What a failure means, with the server's own message, in one line. */
 export const explained = (error) => [meaning(error), error.message].filter(Boolean).join(': ');

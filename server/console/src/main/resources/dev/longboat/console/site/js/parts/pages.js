@@ -1,53 +1,46 @@
-import { useEffect, useRef, useState } from '../view.js';
-import { get, useAnswer } from '../api.js';
-import { attempt } from './receipt.js';
+import { useEffect, useRef } from '../view.js';
+import { useAnswer } from '../api.js';
 
-const following = {};
 const rowsOfEntries = (page) => page.rows;
 const behindEntries = ({ next }) => next && { from: next };
+const isSame = (one, other) => JSON.stringify(one) === JSON.stringify(other);
 
 /**
- * A long list, of which only those pages are asked for that somebody sees, or is about to see. The first one follows
- * the store. Once there are more they all stand still, so that no row moves, is missed or comes twice; `rewind` lets
- * the list follow again. Of a page, `rows` are its rows, and `behind` is what to add to the question for the one
- * behind it, if there is one.
+ * A long list, of which only those pages are asked for that somebody has seen, or is about to see. Together they are
+ * one answer: when the first page has changed, the others are read again, and all are shown at once. `more` adds a
+ * page, and `rewind` drops all but the first. Of a page, `rows` are its rows, and `behind` is what to add to the
+ * question for the one behind it, if there is one.
  */
 export function usePages(path, question, { rows = rowsOfEntries, behind = behindEntries, every } = {}) {
-  const answer = useAnswer(path, question, { every });
-  const { asked, data } = answer;
-  const [still, setStill] = useState(following);
-  const wanted = useRef();
-  const extended = useRef();
-  wanted.current = answer.isCurrent ? asked : undefined;
+  const wish = useRef({}).current;
 
-  const isStill = still !== following && still.asked === asked;
-  const pages = isStill ? still.pages : [data].filter(Boolean);
+  const load = async (ask, known = [], isWanted) => {
+    const { isLonger, isRewound } = wish;
+    const first = isLonger && known[0] ? known[0] : await ask();
+    const count = isRewound ? 1 : known.length + (isLonger ? 1 : 0);
+    const pages = isSame(first, known[0]) ? known.slice(0, count) : [first];
+    const needsMore = () => pages.length < count || (count > 1 && rows(pages.at(-1)).length === 0); // as in a search
+    while (isWanted() && needsMore() && behind(pages.at(-1))) pages.push(await ask(behind(pages.at(-1))));
+    if (isLonger) wish.isLonger = false;
+    if (isRewound) wish.isRewound = false;
+    return pages;
+  };
+  const answer = useAnswer(path, question, { every, load });
+  const pages = answer.data ?? [];
   const all = pages.flatMap(rows);
-  const next = pages.length > 0 ? behind(pages.at(-1)) : undefined;
+  const hasMore = pages.length > 0 && Boolean(behind(pages.at(-1)));
 
-  const extend = async () => {
-    const further = [];
-    for (let place = next; place && wanted.current === asked;) {
-      const page = await get(path, { ...question, ...place });
-      further.push(page);
-      place = rows(page).length === 0 && behind(page); // a search passes many keys before it finds one
-    }
-    if (wanted.current === asked) setStill({ asked, pages: [...pages, ...further] });
+  const more = () => {
+    if (!hasMore || !answer.isCurrent || wish.isLonger) return;
+    Object.assign(wish, { isLonger: true, isRewound: false });
+    answer.invalidate();
   };
-  const more = async () => {
-    if (!next || wanted.current !== asked || extended.current === asked) return;
-    extended.current = asked;
-    await attempt(extend);
-    if (extended.current === asked) extended.current = undefined;
+  const rewind = () => {
+    wish.isRewound = pages.length > 1 && rows(pages[0]).length > 0;
   };
-
   useEffect(() => {
     if (all.length === 0) more();
-  }, [wanted.current]);
-  useEffect(() => () => { wanted.current = undefined; }, []);
+  }, [answer.data]);
 
-  const rewind = () => {
-    if (rows(data).length > 0) setStill(following);
-  };
-  return { answer, rows: all, more: next && more, rewind };
+  return { answer: { ...answer, data: pages[0] }, rows: all, more: hasMore ? more : undefined, rewind };
 }

@@ -1,5 +1,6 @@
 import { classes, html, useState } from '../view.js';
 import { post, steadyRest, useAnswer } from '../api.js';
+import { staleness } from '../freshness.js';
 import { text } from '../strings.js';
 import * as format from '../format.js';
 import { Answered, Button, Dialog } from '../parts/basics.js';
@@ -7,6 +8,7 @@ import { Command, commandLine } from '../parts/command.js';
 import { Conflicts } from '../parts/conflicts.js';
 import { attempt, tell } from '../parts/receipt.js';
 import { Sites, siteVerdict } from '../parts/sites.js';
+import { Verdict } from '../parts/stale.js';
 
 /** Who leads, who follows and how closely, and why a node is not ready. A server alone is the only node. */
 export function Cluster() {
@@ -14,7 +16,7 @@ export function Cluster() {
   const [heir, setHeir] = useState();
   return html`
     <${Answered} of=${answer} isScreen>${(cluster) => html`
-      <div class="verdict"><h1>${headline(cluster)}</h1><p class="quiet">${hint(cluster)}</p></div>
+      <${Verdict} title=${headline(cluster)} isBad=${cluster.health === 'down'}><p class="quiet">${hint(cluster)}</p></>
       <div class="nodes">${cluster.nodes.map((node) => html`
         <${Node} key=${node.name} node=${node} onChoose=${cluster.may_change && cluster.leader && setHeir} />`)}
       </div>
@@ -47,11 +49,13 @@ function hint(cluster) {
 }
 
 /** How a node stands, in a few words. */
-export function standing({ role, ready, lag, damaged }) {
+export function Standing({ node: { role, ready, lag, damaged } }) {
+  const isStale = Boolean(staleness.use());
   if (role === 'unknown') return text.cluster.silent;
   if (damaged) return text.cluster.damaged;
   if (lag > 0) return text.cluster.behind(lag);
-  return ready ? text.cluster.current : text.cluster.unready;
+  if (!ready) return text.cluster.unready;
+  return isStale ? text.stale.node : text.cluster.current;
 }
 
 export const Dot = ({ node }) => html`<i class=${classes('dot', node.ready && !node.damaged ? 'well' : 'ill')} />`;
@@ -66,7 +70,7 @@ const Node = ({ node, onChoose }) => html`
       <span class="badge">${text.cluster.roles[node.role]}</span>
     </h2>
     <p class="synced">
-      <b>${node.synced === undefined ? '–' : format.number(node.synced)}</b> <span class="quiet">${standing(node)}</span>
+      <b>${node.synced === undefined ? '–' : format.number(node.synced)}</b> <span class="quiet"><${Standing} node=${node} /></span>
     </p>
     ${node.trouble && node.role !== 'unknown' && html`<p class="trouble" lang="en">${node.trouble}</p>`}
     <dl class="facts">

@@ -1,15 +1,17 @@
-import { html, useEffect, useState } from '../view.js';
-import { stream, steadyRest, useAnswer, useExact } from '../api.js';
+import { html, useMemo, useState } from '../view.js';
+import { get, steadyRest, useAnswer, useExact } from '../api.js';
 import { linkTo } from '../address.js';
 import { brief } from '../bytes.js';
+import { useStream } from '../stream.js';
 import { text } from '../strings.js';
 import * as format from '../format.js';
 import { Answered, Empty, Failed, Figure, Legend, When } from '../parts/basics.js';
 import { Chart } from '../parts/chart.js';
 import { Command, commandLine } from '../parts/command.js';
 import { WriteButtons } from '../parts/form.js';
+import { Verdict } from '../parts/stale.js';
 import { justBefore } from '../parts/track.js';
-import { Dot, standing } from './cluster.js';
+import { Dot, Standing } from './cluster.js';
 import { KubernetesNews } from './kubernetes.js';
 
 const seconds = 900; // that the charts show
@@ -46,7 +48,7 @@ const FirstKey = () => html`
  * @param {{report: Report, cluster: object}} props
  */
 const Unreadable = ({ report, cluster }) => html`
-  <div class="verdict"><h1>${headline(report)}</h1></div>
+  <${Verdict} title=${headline(report)} isBad />
   <${Conditions} report=${report} />
   <div class="columns"><${Nodes} cluster=${cluster} /></div>`;
 
@@ -104,15 +106,14 @@ function UndoReach({ moment }) {
 }
 
 const Present = ({ store, report, moment, cluster }) => html`
-  <div class="verdict">
-    <h1>${headline(report)}</h1>
+  <${Verdict} title=${headline(report)} isBad=${report.conditions.length > 0}>
     <p class="quiet">${nodeName(cluster.data)}${text.overview.running(store.version, format.since(store.started_ms))}</p>
     ${store.backup && html`<p class="quiet">${backupNews(store.backup)}</p>`}
     <${UndoReach} moment=${moment} />
-  </div>
+  </>
   <${Conditions} report=${report} />
   <${KubernetesNews} />
-  <${Pulse} />
+  ${store.disk && html`<${Pulse} />`}
   <div class="figures">
     <${Keys} store=${store} />
     ${store.disk && html`<${Disk} disk=${store.disk} />`}
@@ -155,19 +156,16 @@ function Disk({ disk: { used, free, live, history, garbage } }) {
 
 /** Operations and how long they take, second by second while somebody looks. */
 function Pulse() {
-  const isSeen = useSeen();
-  const { data, error } = useAnswer(isSeen && '/pulse');
-  const [fresh, setFresh] = useState([]);
-  const isRefused = Boolean(error);
-  useEffect(() => {
-    if (!isSeen || isRefused) return undefined;
-    return stream('/pulse', () => ({}), (sample) => setFresh((known) => [...known.slice(1 - seconds), sample]));
-  }, [isSeen, isRefused]);
+  const [samples, setSamples] = useState([]);
+  const follow = useMemo(() => async (open) => {
+    const { samples: known } = await get('/pulse');
+    setSamples(known);
+    for await (const { data } of open('/pulse', {}, known.at(-1)?.stamp_ms)) {
+      if (data) setSamples((older) => [...older.slice(1 - seconds), data]);
+    }
+  }, []);
+  const { error } = useStream(follow);
   if (error) return html`<${Failed} error=${error} />`;
-
-  const known = data?.samples ?? [];
-  const last = known.at(-1)?.stamp_ms ?? 0;
-  const samples = [...known, ...fresh.filter((sample) => sample.stamp_ms > last)].slice(-seconds);
   if (samples.length === 0) return html`<div class="charts" />`;
 
   const perSecond = (value) => [format.number(Math.round(value)), text.perSecond];
@@ -182,17 +180,6 @@ function Pulse() {
     </div>`;
 }
 
-/** Whether the page can be seen. A browser has few connections, so a stream ends with its last reader. */
-function useSeen() {
-  const [isSeen, setSeen] = useState(!document.hidden);
-  useEffect(() => {
-    const look = () => setSeen(!document.hidden);
-    document.addEventListener('visibilitychange', look);
-    return () => document.removeEventListener('visibilitychange', look);
-  }, []);
-  return isSeen;
-}
-
 const Nodes = ({ cluster }) => html`
   <section>
     <h2><a href=${linkTo('cluster')}>${text.screens.cluster}</a></h2>
@@ -201,7 +188,7 @@ const Nodes = ({ cluster }) => html`
         <tr key=${node.name}>
           <td><${Dot} node=${node} />${node.name}</td>
           <td class="quiet">${text.cluster.roles[node.role]}</td>
-          <td class="number">${standing(node)}</td>
+          <td class="number"><${Standing} node=${node} /></td>
         </tr>`)}
       </tbody></table>`}</>
   </section>`;

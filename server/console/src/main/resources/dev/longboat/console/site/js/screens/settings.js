@@ -12,7 +12,7 @@ export function Settings({ address: { search = '' } }) {
     <div class="tools">
       <${Search} label=${text.settings.search} value=${search} onSearch=${(words) => go({ search: words }, { soft: true })} />
     </div>
-    <${Answered} of=${useAnswer('/settings')}>${({ settings }) => html`
+    <${Answered} of=${useAnswer('/settings', {}, { every: 5000 })}>${({ settings }) => html`
       <table>
         <thead><tr>${text.settings.heads.map((head) => html`<th>${head}</th>`)}</tr></thead>
         <tbody>${settings.filter(({ name }) => name.includes(search)).map((setting) => html`
