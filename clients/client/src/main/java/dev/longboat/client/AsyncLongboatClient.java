@@ -4,6 +4,7 @@ import dev.longboat.api.Commit;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
+import dev.longboat.api.Note;
 import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
 import dev.longboat.api.Transaction;
@@ -42,9 +43,9 @@ public final class AsyncLongboatClient {
     /// A value longer than [ClientOptions#streamThresholdBytes] is sent in chunks, and may have any
     /// length.
     public CompletableFuture<OperationResult.Put> put(Operation.Put set) {
-        calls.refuseInTransaction("an asynchronous put");
+        calls.transactor().refuseFuture("an asynchronous put");
         return set.value().size() > calls.options().streamThresholdBytes()
-                ? calls.start(() -> LargeSet.start(calls, set))
+                ? calls.start(() -> LargeSet.start(calls, set, Note.NONE))
                 : calls.start(UnaryCall.set(set));
     }
 
@@ -84,14 +85,14 @@ public final class AsyncLongboatClient {
     /// Deletes a key. Its earlier versions stay readable at earlier revisions. The result is false
     /// if the key did not exist.
     public CompletableFuture<Boolean> delete(Key key) {
-        calls.refuseInTransaction("an asynchronous delete");
+        calls.transactor().refuseFuture("an asynchronous delete");
         return calls.start(UnaryCall.delete(key));
     }
 
     /// Runs a transaction. The result says whether its conditions held, and what each operation
     /// returned.
     public CompletableFuture<Commit> commit(Transaction transaction) {
-        calls.refuseInTransaction("an asynchronous commit");
+        calls.transactor().refuseFuture("an asynchronous commit");
         try {
             return calls.start(UnaryCall.transact(calls, transaction));
         } catch (LongboatException refusal) {

@@ -6,6 +6,7 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyVersion;
+import dev.longboat.api.Note;
 import dev.longboat.api.PointInTime;
 import dev.longboat.api.Sweep;
 import dev.longboat.client.internal.SweepQuery;
@@ -109,12 +110,13 @@ final class HistoryCalls {
                 unused -> revision);
     }
 
-    static UnaryCall<?, ?, SweepQuery.Batch> sweep(SweepQuery query, Optional<Key> from) {
+    static UnaryCall<?, ?, SweepQuery.Batch> sweep(SweepQuery query, Optional<Key> from, Note note) {
         SweepRequest.Builder request = SweepRequest.newBuilder()
                 .setFrom(WireEncoder.key(from))
                 .setDryRun(query.dryRun())
                 .setAll(query.keys().equals(KeyRange.all()));
         WireEncoder.select(query.keys(), request::setPrefix, request::setRange);
+        WireEncoder.note(note, request::setNote);
         switch (query.sweep()) {
             case Sweep.Delete unused -> request.setDelete(true);
             case Sweep.Purge unused -> request.setPurge(true);

@@ -1,11 +1,12 @@
 package dev.longboat.client;
 
 import com.google.protobuf.ByteString;
+import dev.longboat.api.Lifetime;
+import dev.longboat.api.Note;
 import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
 import dev.longboat.proto.v1.LongboatGrpc;
 import dev.longboat.proto.v1.SetResponse;
-import dev.longboat.proto.v1.SetStreamHead;
 import dev.longboat.proto.v1.SetStreamRequest;
 import io.grpc.ClientCall;
 import io.grpc.Status.Code;
@@ -23,8 +24,8 @@ final class LargeSet implements ClientResponseObserver<SetStreamRequest, SetResp
 
     private final CallDriver calls;
     private final Operation.Put set;
-    private final ByteString key;
     private final ByteString value;
+    private final Note note;
     private final SendTracer tracer;
     private final WriteAttempt write;
     private final CompletableFuture<OperationResult.Put> future;
@@ -34,10 +35,15 @@ final class LargeSet implements ClientResponseObserver<SetStreamRequest, SetResp
     private int sentBytes;
 
     private LargeSet(
-            CallDriver calls, Operation.Put set, SendTracer tracer, CompletableFuture<OperationResult.Put> future) {
+            CallDriver calls,
+            Operation.Put set,
+            Note note,
+            SendTracer tracer,
+            CompletableFuture<OperationResult.Put> future) {
         this.calls = calls;
         this.set = set;
-        this.key = WireEncoder.key(set.key());
+        this.note = note;
+        var unused = WireEncoder.key(set.key()); // It is refused before the call begins.
         this.value = WireEncoder.value(set);
         this.write = new WriteAttempt(calls);
         this.tracer = tracer;
@@ -46,7 +52,7 @@ final class LargeSet implements ClientResponseObserver<SetStreamRequest, SetResp
 
     /// Starts to send the value. If it fails before the last chunk was sent, certainly nothing was
     /// stored.
-    static CompletableFuture<OperationResult.Put> start(CallDriver calls, Operation.Put set) {
+    static CompletableFuture<OperationResult.Put> start(CallDriver calls, Operation.Put set, Note note) {
         CompletableFuture<OperationResult.Put> future = new CompletableFuture<>();
         SendTracer tracer = new SendTracer();
         ClientCall<SetStreamRequest, SetResponse> call = calls.channel()
@@ -54,7 +60,7 @@ final class LargeSet implements ClientResponseObserver<SetStreamRequest, SetResp
                         LongboatGrpc.getSetStreamMethod(),
                         CallDriver.callOptions(calls.deadline(set.value().size()), tracer));
         CallDriver.cancelWith(future, call);
-        ClientCalls.asyncClientStreamingCall(call, new LargeSet(calls, set, tracer, future));
+        ClientCalls.asyncClientStreamingCall(call, new LargeSet(calls, set, note, tracer, future));
         return future;
     }
 
@@ -68,7 +74,8 @@ final class LargeSet implements ClientResponseObserver<SetStreamRequest, SetResp
         while (stream.isReady() && !committing) {
             if (!begun) {
                 begun = true;
-                stream.onNext(head());
+                stream.onNext(
+                        ValueUpload.head(set.key(), new Lifetime(set.lease(), set.ttlMillis()), value.size(), note));
             } else if (sentBytes < value.size()) {
                 ByteString chunk = chunk(value, sentBytes);
                 stream.onNext(SetStreamRequest.newBuilder().setChunk(chunk).build());
@@ -84,16 +91,6 @@ final class LargeSet implements ClientResponseObserver<SetStreamRequest, SetResp
     /// Returns the chunk of a value that begins at an offset.
     static ByteString chunk(ByteString value, int offset) {
         return value.substring(offset, offset + Math.min(value.size() - offset, CHUNK_BYTES));
-    }
-
-    private SetStreamRequest head() {
-        return SetStreamRequest.newBuilder()
-                .setHead(SetStreamHead.newBuilder()
-                        .setKey(key)
-                        .setLease(set.lease())
-                        .setTtlMs(set.ttlMillis())
-                        .setTotalBytes(set.value().size()))
-                .build();
     }
 
     @Override

@@ -1,6 +1,8 @@
 package dev.longboat.client;
 
 import dev.longboat.api.Commit;
+import dev.longboat.api.DiffPage;
+import dev.longboat.api.DiffQuery;
 import dev.longboat.api.Freshness;
 import dev.longboat.api.HistoryPage;
 import dev.longboat.api.HistoryQuery;
@@ -12,6 +14,9 @@ import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Lease;
 import dev.longboat.api.LeaseStatus;
 import dev.longboat.api.Lifetime;
+import dev.longboat.api.LogPage;
+import dev.longboat.api.LogQuery;
+import dev.longboat.api.Note;
 import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
 import dev.longboat.api.PointInTime;
@@ -29,7 +34,8 @@ import dev.longboat.api.Value;
 import dev.longboat.api.View;
 import dev.longboat.api.Watch;
 import dev.longboat.api.WatchQuery;
-import dev.longboat.api.internal.UndoBatch;
+import dev.longboat.api.internal.Batch;
+import dev.longboat.api.internal.SweptBatch;
 import dev.longboat.client.internal.BackupSink;
 import dev.longboat.client.internal.ScrubReport;
 import dev.longboat.client.internal.SweepQuery;
@@ -203,9 +209,12 @@ public final class LongboatClient extends AbstractStore {
     @Override
     protected OperationResult.Put putAlone(Operation.Put set) {
         if (set.value().size() > calls.options().streamThresholdBytes()) {
-            return calls.run(() -> CallDriver.await(LargeSet.start(calls, set), Effect.WRITE));
+            Note note = changes().chain().note();
+            OperationResult.Put put = calls.run(() -> CallDriver.await(LargeSet.start(calls, set, note), Effect.WRITE));
+            changes().wrote(put.written().revision());
+            return put;
         }
-        return calls.run(UnaryCall.set(set));
+        return changes().isNoting() ? super.putAlone(set) : calls.run(UnaryCall.set(set));
     }
 
     @Override
@@ -236,7 +245,9 @@ public final class LongboatClient extends AbstractStore {
     public KeyVersion putStream(Key key, Lifetime lifetime, InputStream source, long bytesTotal, Progress progress)
             throws IOException {
         calls.refuseInTransaction("a streamed put");
-        return ValueUpload.store(calls, key, lifetime, source, bytesTotal, progress);
+        KeyVersion written = ValueUpload.store(calls, key, lifetime, source, bytesTotal, progress);
+        changes().wrote(written.revision());
+        return written;
     }
 
     /// Reads the newest version of a key with its value. Returns empty if the key does not exist.
@@ -293,7 +304,7 @@ public final class LongboatClient extends AbstractStore {
 
     @Override
     protected boolean deleteAlone(Key key) {
-        return calls.run(UnaryCall.delete(key));
+        return changes().isNoting() ? super.deleteAlone(key) : calls.run(UnaryCall.delete(key));
     }
 
     /// Deletes a key. Its earlier versions stay readable at earlier revisions. Returns false if the
@@ -405,26 +416,22 @@ public final class LongboatClient extends AbstractStore {
     /// @hidden
     public SweepQuery.Batch sweepBatch(SweepQuery query, Optional<Key> from) {
         calls.refuseInTransaction("a batch of a sweep");
-        return calls.run(HistoryCalls.sweep(query, from));
+        SweepQuery.Batch batch =
+                calls.run(HistoryCalls.sweep(query, from, changes().chain().note()));
+        changes().wrote(batch.keys() == 0 || query.dryRun() ? 0 : batch.revision());
+        return batch;
     }
 
     @Override
-    protected long sweepAlone(KeyRange range, Sweep sweep) {
-        SweepQuery query = new SweepQuery(range, sweep, false);
-        long keys = 0;
-        Optional<Key> next = Optional.empty();
-        do {
-            SweepQuery.Batch batch = calls.run(HistoryCalls.sweep(query, next));
-            keys += batch.keys();
-            next = batch.next();
-        } while (next.isPresent());
-        return keys;
+    protected SweptBatch sweepBatch(KeyRange range, Sweep sweep, Note note) {
+        SweepQuery.Batch batch =
+                calls.run(HistoryCalls.sweep(new SweepQuery(range, sweep, false), Optional.empty(), note));
+        return new SweptBatch(batch.keys(), batch.revision(), batch.next().map(next -> range.startingAt(next.bytes())));
     }
 
     @Override
-    public Reverted revert(Revert revert) {
-        calls.refuseInTransaction("a revert");
-        return calls.runLong(RevertCalls.revert(revert));
+    protected Batch<Reverted> revertBatch(Revert revert, Batch.Start start) {
+        return calls.runLong(RevertCalls.revert(revert, start));
     }
 
     /// Returns what a revert would do now, without doing it.
@@ -436,22 +443,33 @@ public final class LongboatClient extends AbstractStore {
     }
 
     @Override
-    public Undone undo(long revision) {
-        calls.refuseInTransaction("an undo");
-        return calls.runLong(RevertCalls.undo(revision));
+    protected Batch<Undone> undoBatch(Undo undo, Batch.Start start) {
+        return calls.runLong(RevertCalls.undo(undo, start));
     }
 
     @Override
-    public Undone undo(Undo undo) {
-        return inBatches(undo, this::undoBatch);
+    public LogPage log(LogQuery query) {
+        calls.refuseInTransaction("the log");
+        return calls.runLong(LogCalls.log(query));
     }
 
-    /// Runs an undo for as many of the first keys as fit into one new revision.
+    @Override
+    public DiffPage diff(DiffQuery query) {
+        calls.refuseInTransaction("a diff");
+        return calls.runLong(LogCalls.diff(calls, query));
+    }
+
+    @Override
+    public boolean eraseMessage(long change) {
+        calls.refuseInTransaction("the erasure of a message");
+        return calls.run(LogCalls.eraseMessage(change));
+    }
+
+    /// Whether the revisions of a change stay together. They do not at a node of release 1.5.0.
     ///
     /// @hidden
-    public UndoBatch undoBatch(Undo undo) {
-        calls.refuseInTransaction("an undo");
-        return calls.runLong(RevertCalls.undoBatch(undo));
+    public boolean keepsNotes() {
+        return calls.run(LogCalls.keepsNotes());
     }
 
     /// Returns what an undo would do now, with up to `itemsMax` of its changes, at most 1,000.

@@ -1,6 +1,8 @@
 package dev.longboat.client;
 
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.LeftAlone;
+import dev.longboat.api.LeftKey;
 import dev.longboat.api.Revert;
 import dev.longboat.api.RevertPreview;
 import dev.longboat.api.Reverted;
@@ -8,23 +10,26 @@ import dev.longboat.api.Revisions;
 import dev.longboat.api.Undo;
 import dev.longboat.api.UndoPreview;
 import dev.longboat.api.Undone;
-import dev.longboat.api.internal.UndoBatch;
+import dev.longboat.api.internal.Batch;
 import dev.longboat.proto.v1.LongboatGrpc;
 import dev.longboat.proto.v1.RevertItem;
 import dev.longboat.proto.v1.RevertRequest;
 import dev.longboat.proto.v1.RevertResponse;
 import dev.longboat.proto.v1.UndoBatchRequest;
-import dev.longboat.proto.v1.UndoRequest;
 import dev.longboat.proto.v1.UndoResponse;
 
 /// Builds the calls that bring keys back to what they were. Immutable.
 final class RevertCalls {
     private RevertCalls() {}
 
-    static UnaryCall<?, ?, Reverted> revert(Revert revert) {
-        revert.keys().requireNamed();
+    static UnaryCall<?, ?, Batch<Reverted>> revert(Revert revert, Batch.Start start) {
+        RevertRequest.Builder request = request(revert).setInBatches(true).setContinues(start.isChecked());
+        WireEncoder.note(start.note(), request::setNote);
         return new UnaryCall<>(
-                LongboatGrpc.getRevertMethod(), Effect.WRITE, request(revert).build(), RevertCalls::reverted);
+                LongboatGrpc.getRevertMethod(),
+                Effect.WRITE,
+                request.build(),
+                wire -> new Batch<>(reverted(wire), wire.getChange(), WireDecoder.optionalKey(wire.getNext())));
     }
 
     static UnaryCall<?, ?, RevertPreview> foresee(CallDriver calls, Revert revert, int itemsMax) {
@@ -52,13 +57,29 @@ final class RevertCalls {
 
     private static Reverted reverted(RevertResponse wire) {
         return new Reverted(
+                wire.getRevision() == 0 ? 0 : wire.getChange(),
                 wire.getRevision(),
                 wire.getCreated(),
                 wire.getChanged(),
                 wire.getDeleted(),
                 wire.getUnchanged(),
-                wire.getUnknown(),
-                wire.getUnknownKeysList().stream().map(WireDecoder::key).toList());
+                left(wire.getLeftAlone(), wire.getUnknown()));
+    }
+
+    /// @param total a server before 2.0 tells no more than this
+    private static LeftAlone left(dev.longboat.proto.v1.LeftAlone wire, long total) {
+        return new LeftAlone(
+                wire.getChanged(),
+                total - wire.getChanged() - wire.getLeased() - wire.getExpired(),
+                wire.getLeased(),
+                wire.getExpired(),
+                wire.getNamedList().stream()
+                        .map(key -> new LeftKey(
+                                WireDecoder.key(key.getKey()),
+                                LeftKey.Reason.valueOf(key.getReason().name()),
+                                key.getRevision(),
+                                key.getAuthor()))
+                        .toList());
     }
 
     private static RevertPreview.Item item(CallDriver calls, RevertItem wire) {
@@ -67,20 +88,17 @@ final class RevertCalls {
                 WireDecoder.pair(calls, wire.hasAfter(), wire.getAfter()));
     }
 
-    static UnaryCall<?, ?, Undone> undo(long revision) {
-        return new UnaryCall<>(
-                LongboatGrpc.getUndoMethod(),
-                Effect.WRITE,
-                UndoRequest.newBuilder().setRevision(revision).build(),
-                RevertCalls::undone);
-    }
-
-    static UnaryCall<?, ?, UndoBatch> undoBatch(Undo undo) {
+    static UnaryCall<?, ?, Batch<Undone>> undo(Undo undo, Batch.Start start) {
+        UndoBatchRequest.Builder request = undoRequest(undo).setContinues(start.isChecked());
+        WireEncoder.note(start.note(), request::setNote);
         return new UnaryCall<>(
                 LongboatGrpc.getUndoBatchMethod(),
                 Effect.WRITE,
-                undoRequest(undo).build(),
-                wire -> new UndoBatch(undone(wire.getUndone()), WireDecoder.optionalKey(wire.getNext())));
+                request.build(),
+                wire -> new Batch<>(
+                        undone(wire.getUndone()),
+                        wire.getUndone().getChange(),
+                        WireDecoder.optionalKey(wire.getNext())));
     }
 
     static UnaryCall<?, ?, UndoPreview> foreseeUndo(CallDriver calls, Undo undo, int itemsMax) {
@@ -98,6 +116,7 @@ final class RevertCalls {
     private static UndoBatchRequest.Builder undoRequest(Undo undo) {
         UndoBatchRequest.Builder request = UndoBatchRequest.newBuilder()
                 .setRange(WireEncoder.between(undo.keys()))
+                .setSkipConflicts(undo.skipsConflicts())
                 .addAllSkipPrefixes(WireEncoder.keys(undo.leftOut()));
         for (Revisions.Span span : undo.revisions().spans()) {
             request.addRevisionsBuilder().setFirst(span.first()).setLast(span.last());
@@ -107,10 +126,10 @@ final class RevertCalls {
 
     private static Undone undone(UndoResponse wire) {
         return new Undone(
+                wire.getRevision() == 0 ? 0 : wire.getChange(),
                 wire.getRevision(),
                 wire.getKeys(),
                 wire.getUnchanged(),
-                wire.getLeft(),
-                wire.getLeftKeysList().stream().map(WireDecoder::key).toList());
+                left(wire.getLeftAlone(), wire.getLeft()));
     }
 }

@@ -55,7 +55,7 @@ public final class Session implements AutoCloseable {
     /// Stores a value with the options of `set`, such as a lifetime. The request must fit one
     /// message, which holds at most 8 MiB.
     public CompletableFuture<OperationResult.Put> put(Operation.Put set) {
-        calls.refuseInTransaction("a put in a session");
+        calls.transactor().refuseFuture("a put in a session");
         return send(
                 SessionRequest.newBuilder().setSet(WireEncoder.set(set, false)),
                 Effect.WRITE,
@@ -89,7 +89,7 @@ public final class Session implements AutoCloseable {
 
     /// Deletes a key. Its earlier versions stay readable at earlier revisions.
     public CompletableFuture<OperationResult.Delete> delete(Key key) {
-        calls.refuseInTransaction("a delete in a session");
+        calls.transactor().refuseFuture("a delete in a session");
         return send(
                 SessionRequest.newBuilder().setDelete(WireEncoder.delete(key, false)),
                 Effect.WRITE,
@@ -100,7 +100,7 @@ public final class Session implements AutoCloseable {
     /// Runs a transaction. The result says whether its conditions held, and what each operation
     /// returned.
     public CompletableFuture<Commit> commit(Transaction transaction) {
-        calls.refuseInTransaction("a commit in a session");
+        calls.transactor().refuseFuture("a commit in a session");
         dev.longboat.proto.v1.Transaction wire;
         try {
             wire = TransactionWire.encode(transaction);

@@ -40,6 +40,7 @@ final class TransactionWire {
                     ErrorReason.ACCESS_INVALID, "a transaction at a server has the client's user as its author");
         }
         var wire = encode(transaction, false);
+        WireEncoder.note(transaction.note(), wire::setNote);
         return wire.setBulk(wire.getConditionsCount() + wire.getThenCount() > PLAIN_STEPS_MAX
                         && !transaction.keepsPrevious()
                         && transaction.otherwise().isEmpty()

@@ -5,6 +5,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Lifetime;
+import dev.longboat.api.Note;
 import dev.longboat.api.OperationResult;
 import dev.longboat.proto.v1.LongboatGrpc;
 import dev.longboat.proto.v1.SetResponse;
@@ -68,7 +69,11 @@ final class ValueUpload {
     OperationResult.Put send(Key key, Lifetime lifetime, InputStream source, long bytesTotal) throws IOException {
         boolean answered = false;
         try {
-            if (write(head(key, lifetime, bytesTotal))) {
+            if (write(head(
+                    key,
+                    lifetime,
+                    bytesTotal,
+                    calls.transactor().changes().chain().note()))) {
                 hasRead = true;
                 sendChunks(source, bytesTotal);
                 Optional<SetStreamRequest> id = attempt.lastPart(key);
@@ -136,11 +141,12 @@ final class ValueUpload {
         return calls.failure(e, Effect.WRITE, committing && tracer.sent());
     }
 
-    private static SetStreamRequest head(Key key, Lifetime lifetime, long bytesTotal) {
+    static SetStreamRequest head(Key key, Lifetime lifetime, long bytesTotal, Note note) {
         SetStreamHead.Builder head = SetStreamHead.newBuilder()
                 .setKey(WireEncoder.key(key))
                 .setLease(lifetime.lease())
                 .setTtlMs(lifetime.ttlMs());
+        WireEncoder.note(note, head::setNote);
         if (bytesTotal >= 0) {
             head.setTotalBytes(bytesTotal);
         }

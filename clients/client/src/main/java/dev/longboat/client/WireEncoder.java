@@ -5,6 +5,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.NewValue;
+import dev.longboat.api.Note;
 import dev.longboat.api.Operation;
 import dev.longboat.api.RangeQuery;
 import dev.longboat.api.View;
@@ -62,6 +63,18 @@ final class WireEncoder {
                 .setTtlMs(set.ttlMillis())
                 .setReturnPrevious(keepsPrevious)
                 .build();
+    }
+
+    /// Sets the note of a request, unless it says nothing.
+    static void note(Note note, Consumer<dev.longboat.proto.v1.Note> field) {
+        if (!note.isEmpty()) {
+            field.accept(dev.longboat.proto.v1.Note.newBuilder()
+                    .setMessage(note.message())
+                    .setOnBehalfOf(note.onBehalfOf())
+                    .setOpens(note.change() < 0)
+                    .setChange(Math.max(0, note.change()))
+                    .build());
+        }
     }
 
     static GetRequest get(Key key, View view, boolean keysOnly) {

@@ -1,6 +1,9 @@
 package dev.longboat.quorum;
 
 import dev.longboat.api.Commit;
+import dev.longboat.api.DiffPage;
+import dev.longboat.api.DiffQuery;
+import dev.longboat.api.Difference;
 import dev.longboat.api.HistoryPage;
 import dev.longboat.api.HistoryQuery;
 import dev.longboat.api.KeptLease;
@@ -11,7 +14,10 @@ import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Lease;
 import dev.longboat.api.LeaseStatus;
+import dev.longboat.api.LogPage;
+import dev.longboat.api.LogQuery;
 import dev.longboat.api.NotLeadingException;
+import dev.longboat.api.Note;
 import dev.longboat.api.PointInTime;
 import dev.longboat.api.RangeCursor;
 import dev.longboat.api.RangeQuery;
@@ -27,6 +33,7 @@ import dev.longboat.api.View;
 import dev.longboat.api.Watch;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.api.internal.Batch;
 import dev.longboat.api.internal.SweptBatch;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
@@ -204,17 +211,9 @@ public final class Quorum extends AbstractStore {
     }
 
     @Override
-    protected long sweepAlone(KeyRange range, Sweep sweep) {
-        Caller caller = new Caller();
-        long keys = 0;
-        for (Optional<KeyRange> rest = Optional.of(range); rest.isPresent(); ) {
-            KeyRange part = rest.get();
-            SweptBatch batch =
-                    stores.await(store -> store.sweepBatchAsync(part, sweep, SweptBatch.KEYS_MAX, caller, "", _ -> {}));
-            keys += batch.keys();
-            rest = batch.rest();
-        }
-        return keys;
+    protected SweptBatch sweepBatch(KeyRange range, Sweep sweep, Note note) {
+        return stores.await(
+                store -> store.sweepBatchAsync(range, sweep, SweptBatch.KEYS_MAX, new Caller(), "", note, _ -> {}));
     }
 
     /// An exchange of the store meanwhile fails it, because the stream cannot be read again.
@@ -230,7 +229,7 @@ public final class Quorum extends AbstractStore {
     /// An exchange of the store meanwhile fails it, because a repetition could overtake others.
     @Override
     public CompletableFuture<Commit> commitAsync(Transaction transaction) {
-        transactor.refuseInTransaction("a write that returns a future");
+        transactor.refuseFuture("a write that returns a future");
         try {
             Store store = stores.open();
             return store.commitAsync(transaction)
@@ -295,13 +294,36 @@ public final class Quorum extends AbstractStore {
     }
 
     @Override
-    public Undone undo(Undo undo) {
-        return inBatches(undo, rest -> stores.call(store -> store.core().undoBatch(rest, "")));
+    protected Batch<Undone> undoBatch(Undo undo, Batch.Start start) {
+        return stores.call(store -> store.core().past().undoBatch(undo, "", start));
     }
 
     @Override
-    public Reverted revert(Revert revert) {
-        return stores.call(store -> store.revert(revert));
+    protected Batch<Reverted> revertBatch(Revert revert, Batch.Start start) {
+        return stores.call(store -> store.core().past().revertBatch(revert, "", start));
+    }
+
+    @Override
+    public LogPage log(LogQuery query) {
+        return stores.call(store -> store.log(query));
+    }
+
+    @Override
+    public DiffPage diff(DiffQuery query) {
+        return stores.call(store -> {
+            DiffPage page = store.diff(query);
+            List<Difference> lasting = page.differences().stream()
+                    .map(it -> new Difference(
+                            it.before().map(pair -> stores.lasting(store, pair)),
+                            it.after().map(pair -> stores.lasting(store, pair))))
+                    .toList();
+            return new DiffPage(lasting, page.revision(), page.next());
+        });
+    }
+
+    @Override
+    public boolean eraseMessage(long change) {
+        return stores.call(store -> store.eraseMessage(change));
     }
 
     /// Releases the locks, hands over if this member leads the others, and closes it.

@@ -13,6 +13,7 @@ import dev.longboat.api.Order;
 import dev.longboat.api.Revert;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.Transaction;
+import dev.longboat.api.Undo;
 import dev.longboat.api.internal.LeaseRights;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.Disk;
@@ -112,7 +113,7 @@ final class ForwardingTest {
                 commit(Transaction.of(put("key/a", "7x8"), put("key/a", "8x8"))),
                 commit(Transaction.of(new Operation.Delete(ALL))),
                 store -> store.revert(Revert.to(ALL, 3), "bob"),
-                store -> store.core().undo(store.revision(), "bob", _ -> {}),
+                store -> store.undo(Undo.of(store.revision()), "bob"),
                 store -> store.revert(ALL, 4),
                 store -> store.revert(ALL, 999),
                 commit(Transaction.of(

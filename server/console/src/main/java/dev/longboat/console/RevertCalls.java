@@ -130,12 +130,7 @@ record RevertCalls(CommitTimes times) {
     static Object undo(Question question) {
         question.requireNoEmptyPrefix();
         LeftOut out = LeftOut.ifAsked(question, revisions(question).first() - 1);
-        boolean isOneWhole = out.prefixes().isEmpty()
-                && !question.has("revisions")
-                && question.bytes("prefix").isEmpty();
-        Undone undone = isOneWhole
-                ? question.store().undo(revisions(question).first())
-                : question.store().undos().run(new Undo(revisions(question), question.keys(), out.prefixes()));
+        Undone undone = question.store().undos().run(new Undo(revisions(question), question.keys(), out.prefixes()));
         return new Back(
                 made(undone.revision()), undone.keys(), undone.left(), Rows.names(undone.leftKeys()), out.shown());
     }

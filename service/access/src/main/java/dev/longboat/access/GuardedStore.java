@@ -1,6 +1,8 @@
 package dev.longboat.access;
 
 import dev.longboat.api.Commit;
+import dev.longboat.api.DiffPage;
+import dev.longboat.api.DiffQuery;
 import dev.longboat.api.FileUse;
 import dev.longboat.api.Freshness;
 import dev.longboat.api.InvalidRequestException;
@@ -10,7 +12,10 @@ import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Lease;
 import dev.longboat.api.LeaseStatus;
+import dev.longboat.api.LogPage;
+import dev.longboat.api.LogQuery;
 import dev.longboat.api.NewValue;
+import dev.longboat.api.Note;
 import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
 import dev.longboat.api.PointInTime;
@@ -22,9 +27,9 @@ import dev.longboat.api.StoreSettings;
 import dev.longboat.api.StoreStatistics;
 import dev.longboat.api.Sweep;
 import dev.longboat.api.Transaction;
-import dev.longboat.api.Undone;
 import dev.longboat.api.View;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.api.internal.ChangeChain;
 import dev.longboat.api.internal.Conflict;
 import dev.longboat.api.internal.Deleted;
 import dev.longboat.api.internal.HeldKeys;
@@ -70,6 +75,9 @@ public final class GuardedStore {
     private final LeaseRights leaseRights;
     private final WriteFilter filter;
 
+    /// What the writes through this object say about themselves.
+    private final Note note;
+
     /// Notes in the audit trail what the principal did, and the details.
     private final BiConsumer<String, String> notes;
 
@@ -79,11 +87,22 @@ public final class GuardedStore {
     }
 
     GuardedStore(Store store, Principal principal, WriteFilter filter, BiConsumer<String, String> notes) {
+        this(store, principal, filter, notes, Note.NONE);
+    }
+
+    private GuardedStore(
+            Store store, Principal principal, WriteFilter filter, BiConsumer<String, String> notes, Note note) {
+        this.note = note;
         this.store = store;
         this.principal = principal;
         this.leaseRights = principal.leaseRights().sharedByKeys();
         this.filter = filter;
         this.notes = notes;
+    }
+
+    /// Returns a view whose commits, sweeps, undos and reverts carry a note.
+    public GuardedStore noting(Note other) {
+        return other.equals(note) ? this : new GuardedStore(store, principal, filter, notes, other);
     }
 
     /// Whose requests these are.
@@ -124,7 +143,8 @@ public final class GuardedStore {
                         store,
                         new Principal(principal.name(), wider.get(), principal.isProgram(), principal.since()),
                         filter,
-                        notes);
+                        notes,
+                        note);
     }
 
     /// Returns the leases as the rights to their keys let the principal use them.
@@ -196,7 +216,8 @@ public final class GuardedStore {
             Needs.of(transaction, new RightsCheck(store, this));
         }
         // Leases may change while the transaction waits, so the store asks about them again.
-        return principal.name().isEmpty() ? transaction : transaction.by(principal.name(), leaseRights);
+        Transaction noted = note.isEmpty() ? transaction : transaction.noting(note);
+        return principal.name().isEmpty() ? noted : noted.by(principal.name(), leaseRights);
     }
 
     /// Notes a refusal, unless it is that of a caller without credentials. Otherwise anybody could
@@ -317,7 +338,7 @@ public final class GuardedStore {
         require(sweep instanceof Sweep.Delete ? Right.WRITE : Right.ADMIN, range);
         filter.check(sweep.on(range));
         CompletableFuture<SweptBatch> swept =
-                store.sweepBatchAsync(range, sweep, keysMax, caller, principal.name(), holding);
+                store.sweepBatchAsync(range, sweep, keysMax, caller, principal.name(), note, holding);
         return sweep instanceof Sweep.Delete
                 ? swept
                 : swept.whenComplete((batch, failure) -> {
@@ -352,9 +373,7 @@ public final class GuardedStore {
 
     /// See [Store#revert(Revert, String)].
     public Reverted revert(Revert revert) {
-        require(Right.WRITE, revert.keys());
-        filter.check(revert.keys());
-        return store.revert(revert, principal.name());
+        return new ChangeChain(note).revert(revert, undos()::batch, _ -> {});
     }
 
     /// See [Store#foreseeRevert(Revert, Consumer)].
@@ -363,18 +382,30 @@ public final class GuardedStore {
         return store.foreseeRevert(revert, changed);
     }
 
-    /// See [Store#undo]. The principal must be allowed to write every key that the revision has
-    /// changed.
-    ///
-    /// @throws RefusedChangeException when the revision has changed what is known about users
-    public Undone undo(long revision) {
-        return new GuardedUndos(store, this, filter).undo(revision);
-    }
-
-    /// Returns the calls that take back several revisions, or some of their keys.
+    /// Returns the calls that take changes back.
     public GuardedUndos undos() {
         requireSomewhere(Right.READ);
-        return new GuardedUndos(store, this, filter);
+        return new GuardedUndos(store, this, filter, note);
+    }
+
+    /// See [Store#log]. Keys that the principal may not read are left out.
+    public LogPage log(LogQuery query) {
+        return undos().log(query);
+    }
+
+    /// See [Store#diff]. Keys that the principal may not read are left out.
+    public DiffPage diff(DiffQuery query) {
+        return undos().diff(query);
+    }
+
+    /// See [Store#eraseMessage].
+    public boolean eraseMessage(long change) {
+        requireOnAll(Right.ADMIN, "erase the message of a change");
+        boolean isErased = store.core().past().eraseMessage(change, principal.name());
+        if (isErased) {
+            notes.accept("sweep", "the message of change " + change + " was removed for good");
+        }
+        return isErased;
     }
 
     /// See `StoreCore.trimToAsync`.

@@ -1,11 +1,14 @@
 package dev.longboat.access;
 
 import dev.longboat.api.Condition;
+import dev.longboat.api.DiffQuery;
 import dev.longboat.api.Freshness;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Lease;
+import dev.longboat.api.LogQuery;
 import dev.longboat.api.NewValue;
+import dev.longboat.api.Note;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Order;
 import dev.longboat.api.Revert;
@@ -15,6 +18,7 @@ import dev.longboat.api.Transaction;
 import dev.longboat.api.Undo;
 import dev.longboat.api.View;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.api.internal.Batch;
 import dev.longboat.api.internal.HeldKeys;
 import dev.longboat.api.internal.SearchBudget;
 import dev.longboat.engine.internal.core.WriteId;
@@ -299,12 +303,23 @@ final class Matrix {
                     store -> store.foreseeRevert(
                             Revert.to(keys.keys(), store.revision()).without(leftOut), _ -> {})));
         }
+        for (Span key : KEYS) {
+            uses.add(new Use("log/1", key + "", on(Right.READ, key), store -> store.log(LogQuery.of(key.keys()))));
+            uses.add(new Use(
+                    "diff/1", key + "", on(Right.READ, key), store -> store.diff(DiffQuery.between(key.keys(), 1, 0))));
+        }
+        uses.add(new Use("eraseMessage/1", "", onAll(Right.ADMIN), store -> store.eraseMessage(2)));
         // The newest revision has put these two keys: see MatrixTest.
         Predicate<GrantedSpans> both = on(Right.WRITE, Span.key("ba")).and(on(Right.WRITE, Span.key("c")));
-        uses.add(new Use("undo/1", "two keys", both, store -> store.undo(store.revision())));
+        uses.add(new Use(
+                "noting/1",
+                "undo",
+                both,
+                store -> store.noting(Note.of("why")).undos().run(Undo.of(store.revision()))));
         Function<GuardedStore, Undo> newest = store -> Undo.of(Revisions.of(store.revision()));
         uses.add(new Use("undos/0", "run", both, store -> store.undos().run(newest.apply(store))));
-        uses.add(new Use("undos/0", "batch", both, store -> store.undos().batch(newest.apply(store))));
+        uses.add(new Use(
+                "undos/0", "batch", both, store -> store.undos().batch(newest.apply(store), Batch.Start.PLAIN)));
         uses.add(new Use(
                 "undos/0",
                 "within",

@@ -14,6 +14,7 @@ import dev.longboat.api.Revert;
 import dev.longboat.api.StoreSettings;
 import dev.longboat.api.Sweep;
 import dev.longboat.api.Transaction;
+import dev.longboat.api.Undo;
 import dev.longboat.api.internal.HeldKeys;
 import dev.longboat.api.internal.ScrubStatus;
 import dev.longboat.engine.Store;
@@ -213,7 +214,7 @@ final class MatrixTest {
         store.put("a", "2");
         long revision = guarded.revert(Revert.to(KeyRange.all(), then)).revision();
         assertThat(store.get("a").orElseThrow().version().author()).isEqualTo(USER);
-        guarded.undo(revision);
+        guarded.undos().run(Undo.of(revision));
         assertThat(store.get("a").orElseThrow())
                 .satisfies(found -> assertThat(found.value().text()).isEqualTo("2"))
                 .satisfies(found -> assertThat(found.version().author()).isEqualTo(USER));
@@ -225,7 +226,7 @@ final class MatrixTest {
         GuardedStore guarded = new GuardedStore(
                 store,
                 new Principal(USER, GrantedSpans.of(Right.WRITE, Span.key("b")).rights()));
-        assertThatThrownBy(() -> guarded.undo(store.revision()))
+        assertThatThrownBy(() -> guarded.undos().run(Undo.of(store.revision())))
                 .isInstanceOf(DeniedException.class)
                 .hasMessageNotContaining("secret");
     }
@@ -235,7 +236,8 @@ final class MatrixTest {
         Key user = AccessKeys.user("root");
         store.commit(Transaction.of(new Operation.Put(user, NewValue.of(new byte[] {5}))));
         GuardedStore guarded = new GuardedStore(store, new Principal(USER, Rights.ALL));
-        assertThatThrownBy(() -> guarded.undo(store.revision())).isInstanceOf(RefusedChangeException.class);
+        assertThatThrownBy(() -> guarded.undos().run(Undo.of(store.revision())))
+                .isInstanceOf(RefusedChangeException.class);
         assertThat(store.get(user)).isPresent();
     }
 

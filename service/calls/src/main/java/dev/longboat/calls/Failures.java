@@ -16,6 +16,7 @@ import dev.longboat.api.RevisionException;
 import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.StoreFailedException;
+import dev.longboat.api.UnfinishedChangeException;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.proto.v1.ErrorReason;
 import java.util.Base64;
@@ -96,6 +97,9 @@ public final class Failures {
                 Failure failure = Failure.of(ErrorReason.NO_LEADER, String.valueOf(reason.getMessage()));
                 yield lost.perhapsDone() ? failure.perhapsApplied() : failure;
             }
+            case UnfinishedChangeException part ->
+                Failure.of(ofRead(Objects.requireNonNull(part.getCause())).reason(), message, "change", part.change())
+                        .perhapsApplied();
             default -> incident(failed);
         };
     }

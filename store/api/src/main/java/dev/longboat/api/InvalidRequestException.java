@@ -1,10 +1,14 @@
 package dev.longboat.api;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// Thrown when a call can never succeed as it is. Nothing was done.
 public final class InvalidRequestException extends StoreException {
     private static final long serialVersionUID = 1L;
+
+    private static final int CONFLICTS_NAMED_MAX = 10;
 
     private final Reason reason;
     private final transient Optional<Key> key;
@@ -39,6 +43,21 @@ public final class InvalidRequestException extends StoreException {
                 Optional.of(key));
     }
 
+    /// Returns the refusal of an undo that has conflicts.
+    public static InvalidRequestException conflicts(LeftAlone left) {
+        List<LeftKey> named = left.named().stream()
+                .filter(LeftKey::isConflict)
+                .limit(CONFLICTS_NAMED_MAX)
+                .toList();
+        return new InvalidRequestException(
+                Reason.CONFLICT,
+                "the undo is refused; undo later changes first, or leave their keys alone by --skip-conflicts"
+                        + " (skip_conflicts in gRPC and JSON, skippingConflicts() in Java). Keys in conflict: "
+                        + left.conflicts()
+                        + named.stream().map(LeftKey::toString).collect(Collectors.joining("; ", "; ", "")),
+                named.stream().map(LeftKey::key).findFirst());
+    }
+
     /// What is wrong with the call.
     public Reason reason() {
         return reason;
@@ -60,16 +79,16 @@ public final class InvalidRequestException extends StoreException {
         VALUE_TOO_LARGE,
         /// A transaction changes a key or a lease twice.
         KEY_TWICE,
-        /// A key has changed after the revision that [Revert#unchangedSince] names, what a
+        /// A key has changed after an undone change or after [Revert#unchangedSince], what a
         /// transaction's function reads keeps changing, or the store cannot do this as it is: it
-        /// is a site.
+        /// is a site, or has nodes of an earlier release.
         CONFLICT,
         /// A transaction or a revert looks at too much, or changes too much.
         TRANSACTION_TOO_LARGE,
         /// Transactions are nested deeper than [Transaction#DEPTH_MAX].
         TRANSACTION_TOO_DEEP,
         /// A number is outside its range: a revision, the id of a lease, a limit, how many versions
-        /// to keep, or the length of an author's name.
+        /// to keep, or the length of a name or a message.
         NUMBER_OUT_OF_RANGE,
         /// There is no lease with this id.
         LEASE_NOT_FOUND,

@@ -252,7 +252,9 @@ public sealed interface Operation {
     /// transactions, are checked before anything is written.
     record Nested(Transaction transaction) implements Operation {
         public Nested {
-            Objects.requireNonNull(transaction, "transaction");
+            if (!transaction.note().isEmpty()) {
+                throw new IllegalArgumentException("a nested transaction has no note: give it to the outermost one");
+            }
         }
     }
 }

@@ -32,6 +32,11 @@ public record Revert(KeyRange keys, long revision, boolean keepsNewer, long unch
         return new Revert(keys, revision, keepsNewer, seen, leftOut);
     }
 
+    /// Returns what remains of this request from a key on.
+    public Revert from(Key next) {
+        return new Revert(keys.startingAt(next.bytes()), revision, keepsNewer, unchangedSince, leftOut);
+    }
+
     /// Returns this request without the keys under some prefixes, usually those whose retention has
     /// forgotten the revision. A transaction may then be taken back only in part.
     public Revert without(List<Key> prefixes) {

@@ -16,6 +16,8 @@ import java.util.stream.LongStream;
 public record Revisions(List<Span> spans) {
     private static final Pattern SPAN = Pattern.compile("r?(\\d{1,18})(?:-r?(\\d{1,18}))?");
 
+    private static final Comparator<Span> BY_FIRST = Comparator.comparingLong(Span::first);
+
     /// The revisions from `first` to `last`, both included.
     public record Span(long first, long last) {
         @Override
@@ -79,10 +81,19 @@ public record Revisions(List<Span> spans) {
 
     /// Returns the span that has a revision; empty if it is not in the set.
     public Optional<Span> spanOf(long revision) {
-        int found =
-                Collections.binarySearch(spans, new Span(revision, revision), Comparator.comparingLong(Span::first));
-        int index = found >= 0 ? found : -found - 2;
+        int index = indexUpTo(revision);
         return index >= 0 && revision <= spans.get(index).last() ? Optional.of(spans.get(index)) : Optional.empty();
+    }
+
+    /// Returns the newest of the revisions that is not above this one; 0 if there is none.
+    public long lastUpTo(long revision) {
+        int index = indexUpTo(revision);
+        return index < 0 ? 0 : Math.min(revision, spans.get(index).last());
+    }
+
+    private int indexUpTo(long revision) {
+        int found = Collections.binarySearch(spans, new Span(revision, revision), BY_FIRST);
+        return found >= 0 ? found : -found - 2;
     }
 
     private static RuntimeException refusal(String message) {

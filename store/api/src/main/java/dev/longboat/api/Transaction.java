@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 ///     makes names him. A nested transaction has the author of the outermost one. Half a surrogate
 ///     pair, which UTF-8 cannot express, becomes a question mark
 /// @param leaseRights what it may do to leases. A nested transaction has those of the outermost one
+/// @param note why it is committed, and for whom. A nested transaction has none
 @SuppressWarnings("exports") // The hidden members name internal types.
 public record Transaction(
         List<Condition> conditions,
@@ -30,7 +31,8 @@ public record Transaction(
         List<Operation> otherwise,
         boolean keepsPrevious,
         String author,
-        LeaseRights leaseRights) {
+        LeaseRights leaseRights,
+        Note note) {
     /// The highest number of levels to which transactions may be nested.
     public static final int DEPTH_MAX = 4;
 
@@ -59,7 +61,7 @@ public record Transaction(
             List<Operation> otherwise,
             boolean keepsPrevious,
             String author) {
-        this(conditions, then, otherwise, keepsPrevious, author, LeaseRights.ALL);
+        this(conditions, then, otherwise, keepsPrevious, author, LeaseRights.ALL, Note.NONE);
     }
 
     /// Creates a transaction that does not keep previous values, and names no author.
@@ -69,21 +71,28 @@ public record Transaction(
 
     /// Returns this transaction with an author.
     public Transaction by(String name) {
-        return new Transaction(conditions, then, otherwise, keepsPrevious, name, leaseRights);
+        return new Transaction(conditions, then, otherwise, keepsPrevious, name, leaseRights, note);
+    }
+
+    /// Returns this transaction with a note, which the log shows.
+    public Transaction noting(Note other) {
+        return other.isEmpty() && note.isEmpty()
+                ? this
+                : new Transaction(conditions, then, otherwise, keepsPrevious, author, leaseRights, other);
     }
 
     /// Returns this transaction with an author, who may do only certain things to leases.
     ///
     /// @hidden
     public Transaction by(String name, LeaseRights rights) {
-        return new Transaction(conditions, then, otherwise, keepsPrevious, name, rights);
+        return new Transaction(conditions, then, otherwise, keepsPrevious, name, rights, note);
     }
 
     /// Returns this transaction with other operations.
     ///
     /// @hidden
     public Transaction doing(List<Operation> wanted, List<Operation> instead) {
-        return new Transaction(conditions, wanted, instead, keepsPrevious, author, leaseRights);
+        return new Transaction(conditions, wanted, instead, keepsPrevious, author, leaseRights, note);
     }
 
     /// Returns this transaction for a caller who will read the values that it replaces or removes.
@@ -93,7 +102,7 @@ public record Transaction(
     /// A server takes 128 conditions and operations in such a transaction. Each delete of a range
     /// counts as three, because the client adds two reads of the range to get its pairs.
     public Transaction keepingPrevious() {
-        return new Transaction(conditions, then, otherwise, true, author, leaseRights);
+        return new Transaction(conditions, then, otherwise, true, author, leaseRights, note);
     }
 
     /// Returns a transaction of these operations, without conditions.

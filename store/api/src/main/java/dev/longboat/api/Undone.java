@@ -1,33 +1,49 @@
 package dev.longboat.api;
 
 import java.util.List;
-import java.util.stream.Stream;
 
-/// What an undo of a revision has done. Immutable.
+/// What an undo has done. Immutable.
 ///
-/// @param revision the revision of the undo; 0 when nothing changed
-/// @param keys how many keys were changed back to what they were before the revision
-/// @param unchanged how many keys of the revision had the same value before it
-/// @param left how many keys of the revision were left alone, because somebody has changed them
-///     since, because their lease has ended, or because it can no longer be told what they were
-/// @param leftKeys the first of these keys, [#KEYS_NAMED_MAX] at most, and fewer if they are long
-public record Undone(long revision, long keys, long unchanged, long left, List<Key> leftKeys) {
-    /// The highest number of keys that are named.
-    public static final int KEYS_NAMED_MAX = 100;
-
-    public Undone {
-        leftKeys = List.copyOf(leftKeys);
+/// @param change the number that takes this undo back; 0 when nothing changed
+/// @param revision its last revision, which is higher if it has taken several
+/// @param keys how many keys were changed back
+/// @param unchanged how many keys had the wanted value already
+/// @param leftAlone the keys that did not return, and why
+public record Undone(long change, long revision, long keys, long unchanged, LeftAlone leftAlone) {
+    /// Creates one of a single revision, whose keys are left alone for no known reason.
+    public Undone(long revision, long keys, long unchanged, long left, List<Key> named) {
+        this(
+                revision,
+                revision,
+                keys,
+                unchanged,
+                new LeftAlone(
+                        0,
+                        left,
+                        0,
+                        0,
+                        named.stream()
+                                .map(key -> new LeftKey(key, LeftKey.Reason.LOST))
+                                .toList()));
     }
 
-    /// Returns the sum of this and a later batch, with the revision of the last change.
+    /// How many keys did not return.
+    public long left() {
+        return leftAlone.total();
+    }
+
+    /// The first keys that did not return.
+    public List<Key> leftKeys() {
+        return leftAlone.keys();
+    }
+
+    /// Returns the sum of this and a later part.
     public Undone plus(Undone later) {
         return new Undone(
+                change == 0 ? later.change : change,
                 Math.max(revision, later.revision),
                 keys + later.keys,
                 unchanged + later.unchanged,
-                left + later.left,
-                Stream.concat(leftKeys.stream(), later.leftKeys.stream())
-                        .limit(KEYS_NAMED_MAX)
-                        .toList());
+                leftAlone.plus(later.leftAlone));
     }
 }

@@ -6,18 +6,17 @@ import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
+import dev.longboat.api.LeftAlone;
+import dev.longboat.api.LeftKey;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Order;
-import dev.longboat.api.Reverted;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
 import dev.longboat.backup.internal.MomentLostException;
 import java.time.Instant;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,11 +25,12 @@ import java.util.stream.Stream;
 /// range by range, so any number of keys fits into memory. Users, leases and the history stay as
 /// they are. Confined to one thread.
 ///
-/// A revert leaves keys alone that had a lease. Such a key comes back here if its lease still
+/// A revert leaves keys alone that had a granted lease. Such a key comes back here if its lease still
 /// exists, and is missing otherwise, as it would be in any case once the lease had ended.
 final class Rewind {
     private static final int RANGE_KEYS_MAX = 2000;
     private static final int RANGE_KEY_BYTES_MAX = 256 << 10;
+    private static final int KEYS_NAMED_MAX = 10;
     private static final int RANGES_PER_PROGRESS = 100;
 
     private final Store store;
@@ -120,22 +120,21 @@ final class Rewind {
     }
 
     private void bringBack(KeyRange range) {
-        Set<Key> missing = new HashSet<>();
         try (Snapshot then = store.snapshot(View.at(revision));
                 KeyCursor keys = then.keys(range, Order.ASCENDING)) {
             while (keys.next()) {
-                if (keys.current().version().lease() != 0 && !bringBackLeased(keys.current())) {
-                    missing.add(keys.current().key());
+                if (keys.current().version().lease() != 0) {
+                    bringBackLeased(keys.current());
                 }
             }
         }
-        Reverted reverted = store.revert(range, revision);
-        long lost = reverted.unknown() - missing.size();
-        if (lost > 0) {
-            String keys = reverted.unknownKeys().stream()
-                    .filter(key -> !missing.contains(key))
-                    .map(Key::toString)
-                    .collect(Collectors.joining(", ", " (" + lost + " in all): ", ""));
+        LeftAlone left = store.revert(range, revision).leftAlone();
+        if (left.lost() > 0) {
+            String keys = left.named().stream()
+                    .filter(LeftKey::isConflict)
+                    .limit(KEYS_NAMED_MAX)
+                    .map(key -> key.key().toString())
+                    .collect(Collectors.joining(", ", " (" + left.lost() + " in all): ", ""));
             if (hasDamage || !skipsPurged) {
                 throw new BackupException(
                         "the backup cannot tell what some keys were at that moment, because they have been purged or"
@@ -147,25 +146,21 @@ final class Rewind {
             }
             progress.accept("purged or forgotten keys stay as the backup has them" + keys);
         }
-        leftOut += missing.size();
+        leftOut += left.leased() + left.expired();
     }
 
-    /// @return whether the key exists now
-    private boolean bringBackLeased(KeyValue old) {
+    private void bringBackLeased(KeyValue old) {
         KeyVersion version = old.version();
         if (store.lease(version.lease())
                 .filter(status -> status.lease().holds(version))
                 .isEmpty()) {
             store.delete(old.key());
-            return false;
-        }
-        if (store.get(old.key())
+        } else if (store.get(old.key())
                 .filter(now -> now.version().revision() == version.revision())
                 .isEmpty()) {
             try (Upload upload = store.upload()) {
                 store.commit(Transaction.of(new Operation.Put(old.key(), upload.copy(old.value()), version.lease())));
             }
         }
-        return true;
     }
 }

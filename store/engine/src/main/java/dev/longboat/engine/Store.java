@@ -2,6 +2,8 @@ package dev.longboat.engine;
 
 import dev.longboat.api.BackupException;
 import dev.longboat.api.Commit;
+import dev.longboat.api.DiffPage;
+import dev.longboat.api.DiffQuery;
 import dev.longboat.api.FileUse;
 import dev.longboat.api.HistoryPage;
 import dev.longboat.api.HistoryQuery;
@@ -14,7 +16,10 @@ import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Lease;
 import dev.longboat.api.LeaseStatus;
+import dev.longboat.api.LogPage;
+import dev.longboat.api.LogQuery;
 import dev.longboat.api.NewValue;
+import dev.longboat.api.Note;
 import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
 import dev.longboat.api.PointInTime;
@@ -38,6 +43,7 @@ import dev.longboat.api.Undone;
 import dev.longboat.api.View;
 import dev.longboat.api.Watch;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.api.internal.Batch;
 import dev.longboat.api.internal.SweptBatch;
 import dev.longboat.backup.BackupCatalogue;
 import dev.longboat.backup.Checkpoint;
@@ -214,7 +220,7 @@ public final class Store extends AbstractStore {
 
     /// Begins a sequence, which does everything it is asked for in the order of the calls.
     public Sequence sequence() {
-        transactor.refuseInTransaction("a sequence");
+        transactor.refuseFuture("a sequence");
         return new Sequence(intake, transactor);
     }
 
@@ -245,7 +251,7 @@ public final class Store extends AbstractStore {
     public Lease grant(Duration ttl) {
         transactor.refuseInTransaction("the grant of a lease");
         Commit commit =
-                commit(Transaction.of(new Operation.Grant(core.drawLease(), TimeUnit.MILLISECONDS.convert(ttl))));
+                commitAlone(Transaction.of(new Operation.Grant(core.drawLease(), TimeUnit.MILLISECONDS.convert(ttl))));
         return ((OperationResult.Grant) commit.results().getFirst()).lease();
     }
 
@@ -274,7 +280,7 @@ public final class Store extends AbstractStore {
     @Override
     public long revoke(long lease) {
         transactor.refuseInTransaction("the revocation of a lease");
-        return Sweeping.revokeAll(this, lease);
+        return changes().apart(() -> Sweeping.revokeAll(this, lease));
     }
 
     /// Returns the state of a lease; empty when there is no such lease. Never blocks, so a replica
@@ -295,8 +301,8 @@ public final class Store extends AbstractStore {
     }
 
     @Override
-    protected long sweepAlone(KeyRange range, Sweep sweep) {
-        return Sweeping.sweepAll(this, range, sweep);
+    protected SweptBatch sweepBatch(KeyRange range, Sweep sweep, Note note) {
+        return Sweeping.sweepFirst(this, range, sweep, note);
     }
 
     /// Sweeps the first keys of a range in one transaction, and tells what is left of the range.
@@ -307,9 +313,9 @@ public final class Store extends AbstractStore {
     ///     future completes. If it throws, nothing is swept. It is told again if a batch is halved
     /// @hidden
     public CompletableFuture<SweptBatch> sweepBatchAsync(
-            KeyRange range, Sweep sweep, int keysMax, Caller caller, String author, LongConsumer holding) {
+            KeyRange range, Sweep sweep, int keysMax, Caller caller, String author, Note note, LongConsumer holding) {
         core.beginAlone("a write that returns a future");
-        return Sweeping.sweep(this, range, sweep, keysMax, batch -> {
+        return Sweeping.sweep(this, range, sweep, keysMax, note, batch -> {
             TransactionSize size = TransactionSize.of(batch);
             holding.accept(size.heapBytes() + range.heapBytes());
             return intake.commitAsync(batch.by(author), size, caller, new Copies(caller));
@@ -325,29 +331,15 @@ public final class Store extends AbstractStore {
     }
 
     @Override
-    public Reverted revert(Revert revert) {
-        return revert(revert, "");
+    protected Batch<Reverted> revertBatch(Revert revert, Batch.Start start) {
+        return core.past().revertBatch(revert, "", start);
     }
 
-    /// Brings keys back to what they were at an earlier revision, all of them in one new revision.
-    /// A key is left alone if it had a lease then, as a lock has, if it can no longer be told what
-    /// it was, or if its old value is damaged. Others may write meanwhile.
-    ///
-    /// @param author who does it, as in [Transaction#author]
-    /// @throws InvalidRequestException when a key has changed after
-    ///     [Revert#unchangedSince], or when the changes do not fit into memory. With the default
-    ///     [StoreOptions.Builder#memoryBytes] and 512 MiB of heap, 100,000 keys of 50 bytes fit
-    /// @throws ResourceExhaustedException when some of the keys were changed each time before this
-    ///     was done, or when there is no room on the disk
-    /// @throws RevisionException when one of the revisions cannot be read
+    /// Like [#revert(Revert)], with an author as in [Transaction#author]. With the default
+    /// [StoreOptions.Builder#memoryBytes] and 512 MiB of heap, 100,000 keys of 50 bytes fit into
+    /// one revision.
     public Reverted revert(Revert revert, String author) {
-        revert.keys().requireNamed();
-        if (revert.revision() < 1) {
-            throw new InvalidRequestException(
-                    InvalidRequestException.Reason.NUMBER_OUT_OF_RANGE,
-                    "a revert goes back to a revision from 1, not to " + revert.revision());
-        }
-        return parts.leader().perform(new Request.RevertRange(revert, core.afterOwn("a revert", author)), core);
+        return changes().chain().revert(revert, (rest, start) -> core.past().revertBatch(rest, author, start), _ -> {});
     }
 
     /// Returns what [#revert(KeyRange, long)] would do now. May block on disk.
@@ -365,20 +357,32 @@ public final class Store extends AbstractStore {
     }
 
     @Override
-    public Undone undo(Undo undo) {
-        return undo(undo, "");
+    protected Batch<Undone> undoBatch(Undo undo, Batch.Start start) {
+        return core.past().undoBatch(undo, "", start);
     }
 
-    /// Takes revisions back, in one new revision if the keys fit, and otherwise batch by
-    /// batch. If a batch fails, those before it have taken effect, and a second call does the rest.
-    ///
-    /// @param author who does it; empty for nobody
-    /// @throws RevisionException when the revision before the first one can no longer be read
+    /// Like [#undo(Undo)], with an author as in [Transaction#author].
     public Undone undo(Undo undo, String author) {
-        return inBatches(undo, rest -> core.undoBatch(rest, author));
+        return changes().chain().undo(undo, (rest, start) -> core.past().undoBatch(rest, author, start), _ -> {});
     }
 
-    /// Returns what [#undo(Undo)] would do now, with 0 as the revision. May block on disk.
+    @Override
+    public LogPage log(LogQuery query) {
+        return core.past().log(query, List.of(query.keys()));
+    }
+
+    @Override
+    public DiffPage diff(DiffQuery query) {
+        return core.past().diff(query, List.of(query.keys()));
+    }
+
+    @Override
+    public boolean eraseMessage(long change) {
+        return core.past().eraseMessage(change, "");
+    }
+
+    /// Returns what [#undo(Undo)] would do now, with 0 as the revision. It counts and names
+    /// conflicts in place of a refusal. May block on disk.
     ///
     /// @param changed is told each key that would change, and a revision at which it had the value
     ///     that comes back; 0 if it would be deleted

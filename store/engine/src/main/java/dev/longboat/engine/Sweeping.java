@@ -5,6 +5,7 @@ import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.Note;
 import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
 import dev.longboat.api.RevisionException;
@@ -51,24 +52,16 @@ final class Sweeping {
 
     private Sweeping() {}
 
-    /// Sweeps all keys of a range, and waits until each batch is durable.
-    ///
-    /// @return how many keys were changed
-    static long sweepAll(Store store, KeyRange range, Sweep sweep) {
+    /// Sweeps the first keys of a range, and waits until that is durable.
+    static SweptBatch sweepFirst(Store store, KeyRange range, Sweep sweep, Note note) {
         Function<Transaction, CompletableFuture<Commit>> committing = transaction -> {
             try {
-                return CompletableFuture.completedFuture(store.commit(transaction));
+                return CompletableFuture.completedFuture(store.commitAlone(transaction));
             } catch (InvalidRequestException e) {
                 return CompletableFuture.failedFuture(e);
             }
         };
-        long keys = 0;
-        for (Optional<KeyRange> rest = Optional.of(range); rest.isPresent(); ) {
-            SweptBatch batch = Threads.join(sweep(store, rest.get(), sweep, SweptBatch.KEYS_MAX, committing));
-            keys += batch.keys();
-            rest = batch.rest();
-        }
-        return keys;
+        return Threads.join(sweep(store, range, sweep, SweptBatch.KEYS_MAX, note, committing));
     }
 
     /// Sweeps the first keys of a range. Finding them may block on disk.
@@ -79,6 +72,7 @@ final class Sweeping {
             KeyRange range,
             Sweep sweep,
             int keysMax,
+            Note note,
             Function<Transaction, CompletableFuture<Commit>> committing) {
         Batch batch;
         try (Snapshot now = store.snapshot()) {
@@ -87,20 +81,24 @@ final class Sweeping {
         if (batch.keys().isEmpty()) {
             return CompletableFuture.completedFuture(new SweptBatch(0, store.revision(), Optional.empty()));
         }
-        return commit(batch, range, sweep, committing);
+        return commit(batch, range, sweep, note, committing);
     }
 
     /// Sweeps the keys of a batch, or its first half if they are too much for one transaction. What
     /// a key costs depends on its past, and is not known beforehand.
     private static CompletableFuture<SweptBatch> commit(
-            Batch batch, KeyRange range, Sweep sweep, Function<Transaction, CompletableFuture<Commit>> committing) {
+            Batch batch,
+            KeyRange range,
+            Sweep sweep,
+            Note note,
+            Function<Transaction, CompletableFuture<Commit>> committing) {
         Operation[] steps =
                 batch.keys().stream().map(key -> sweep.on(KeyRange.only(key))).toArray(Operation[]::new);
         return committing
-                .apply(Transaction.of(steps))
+                .apply(Transaction.of(steps).noting(SweptBatch.noteOf(sweep, batch.rest(), note)))
                 .thenApply(commit -> new SweptBatch(changed(commit.results()), commit.storeRevision(), batch.rest()))
                 .exceptionallyCompose(thrown -> steps.length > 1 && isTooLarge(thrown)
-                        ? commit(batch.firstHalf(range), range, sweep, committing)
+                        ? commit(batch.firstHalf(range), range, sweep, note, committing)
                         : CompletableFuture.failedFuture(thrown));
     }
 

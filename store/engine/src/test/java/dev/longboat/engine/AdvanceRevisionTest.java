@@ -65,7 +65,7 @@ final class AdvanceRevisionTest {
                         .value()
                         .text()
                         .equals("old"));
-        store.core().undo(FAR + 1, "", _ -> {});
+        store.undo(FAR + 1);
         assertThat(store.get(KEY).orElseThrow().value().text()).isEqualTo("old");
     }
 

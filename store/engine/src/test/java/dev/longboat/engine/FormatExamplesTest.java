@@ -247,8 +247,9 @@ final class FormatExamplesTest {
         sheet.encode(payload, draft.id(), 0);
         shows("sheet_v1", payload.flip());
 
-        ByteBuffer entry = ByteBuffer.allocate(EntryCodec.ADOPTION_BYTES_MAX).order(ByteOrder.LITTLE_ENDIAN);
-        EntryCodec.encodeAdoption(entry, 7, 1_767_225_600_000L, draft);
+        ByteBuffer entry =
+                ByteBuffer.allocate(EntryCodec.adoptionBytesMax(List.of())).order(ByteOrder.LITTLE_ENDIAN);
+        EntryCodec.encodeAdoption(entry, 7, 1_767_225_600_000L, draft, List.of());
         shows("entry_adopts", entry.flip());
 
         DraftSheets found = new DraftSheets();

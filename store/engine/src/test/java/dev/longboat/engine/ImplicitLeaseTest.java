@@ -185,7 +185,7 @@ final class ImplicitLeaseTest {
         assertThat(leases()).isEmpty();
         assertThat(store.revision()).isEqualTo(reverted);
 
-        store.core().undo(commit(withTtl(B)), "", _ -> {});
+        store.undo(commit(withTtl(B)));
         kill();
         assertThat(leases()).isEmpty();
         assertThat(store.revision()).isEqualTo(reverted + 2);

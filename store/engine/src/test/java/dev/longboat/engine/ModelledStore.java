@@ -10,12 +10,12 @@ import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.NewValue;
+import dev.longboat.api.Note;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Order;
 import dev.longboat.api.Revert;
 import dev.longboat.api.Reverted;
 import dev.longboat.api.RevisionException;
-import dev.longboat.api.Revisions;
 import dev.longboat.api.StoreSettings;
 import dev.longboat.api.Tally;
 import dev.longboat.api.Transaction;
@@ -25,6 +25,7 @@ import dev.longboat.api.View;
 import dev.longboat.api.internal.EventCursor;
 import dev.longboat.api.internal.Lookup;
 import dev.longboat.engine.internal.commit.RevertAttempt;
+import dev.longboat.engine.internal.lsm.NoteRow;
 import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.manifest.Totals;
 import dev.longboat.rows.Reach;
@@ -176,7 +177,7 @@ final class ModelledStore implements AutoCloseable {
                 long before = model.revision();
                 commit(history.shortTransaction(), false);
                 if (model.isChanged(range, before + 1, model.revision())) {
-                    assertThat(attempt.commit()).isEmpty();
+                    assertThat(attempt.commit(Note.NONE, NoteRow.Purpose.NONE)).isEmpty();
                 }
             }
         }
@@ -188,7 +189,7 @@ final class ModelledStore implements AutoCloseable {
         StoreModel.Outcome expected = model.revert(range, then, author, List.of(), clock.wallMillis());
         Reverted done = store.revert(Revert.to(range, then).without(leftOut), author);
         assertThat(Told.reverted(done)).isEqualTo(expected.told());
-        assertThat(foreseen.at(done.revision())).isEqualTo(done);
+        assertThat(Told.reverted(foreseen.at(done.revision()))).isEqualTo(expected.told());
         answers.update(expected.told().getBytes(StandardCharsets.UTF_8));
     }
 
@@ -197,7 +198,7 @@ final class ModelledStore implements AutoCloseable {
         long undone = model.revision() - samples.below(12);
         String author = RandomHistory.authorOf(undone);
         if (undone <= Math.max(1, model.horizon())) {
-            assertThatThrownBy(() -> store.core().undo(undone, author, _ -> {}))
+            assertThatThrownBy(() -> store.undo(Undo.of(undone), author))
                     .isInstanceOf(undone < 2 ? InvalidRequestException.class : RevisionException.class);
             return;
         } else if (new ForgottenModel(model).refusesUndo(store, undone)) {
@@ -208,19 +209,17 @@ final class ModelledStore implements AutoCloseable {
                 .map(model::revisionsOf)
                 .anyMatch(revisions -> !revisions.isEmpty() && revisions.getLast() == undone);
         StoreModel.Outcome expected = model.undo(undone, author, clock.wallMillis());
+        Undo undo = Undo.of(undone).skippingConflicts();
         Undone done;
         try {
-            done = store.core().undo(undone, author, key -> assertThat(key).isIn(model.keys()));
+            done = store.undo(undo, author);
             assertThat(needsForgottenKey).isFalse();
         } catch (RevisionException e) {
             assertThat(RuleModel.refuses(KeyRange.all(), undone - 1, model.reach(), () -> {
                         throw e;
                     }))
                     .isTrue();
-            done = store.undo(
-                    Undo.of(Revisions.of(undone))
-                            .without(store.prefixHorizons().forgottenAt(KeyRange.all(), undone - 1)),
-                    author);
+            done = store.undo(undo.without(store.prefixHorizons().forgottenAt(KeyRange.all(), undone - 1)), author);
         }
 
         assertThat(Told.undone(done.revision(), done)).isEqualTo(expected.told());

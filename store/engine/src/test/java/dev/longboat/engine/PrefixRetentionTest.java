@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.Note;
 import dev.longboat.api.Operation;
 import dev.longboat.api.PrefixHorizon;
 import dev.longboat.api.Retention;
@@ -18,6 +19,7 @@ import dev.longboat.concurrent.JobQueue;
 import dev.longboat.engine.internal.commit.RevertAttempt;
 import dev.longboat.engine.internal.commit.TrimChange;
 import dev.longboat.engine.internal.core.SiteEpochs;
+import dev.longboat.engine.internal.lsm.NoteRow;
 import dev.longboat.engine.internal.shared.Caller;
 import dev.longboat.engine.internal.shared.HistorySettings;
 import dev.longboat.engine.internal.shared.RuleWait;
@@ -282,7 +284,7 @@ final class PrefixRetentionTest {
         try (RevertAttempt attempt =
                 store.core().reverts().attempt(RevertAttempt.Plan.of(Revert.to(RULE.keys(), 2)), "")) {
             store.trimTo(RULE.prefix(), 4);
-            assertThat(attempt.commit()).isEmpty();
+            assertThat(attempt.commit(Note.NONE, NoteRow.Purpose.NONE)).isEmpty();
         }
         assertThatThrownBy(() -> store.revert(Revert.to(RULE.keys(), 4).ifUnchangedSince(2), ""))
                 .isInstanceOf(RevisionException.class);

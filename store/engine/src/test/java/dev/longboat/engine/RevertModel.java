@@ -2,6 +2,8 @@ package dev.longboat.engine;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyVersion;
+import dev.longboat.api.LeftAlone;
+import dev.longboat.api.LeftKey;
 import dev.longboat.api.Reverted;
 import dev.longboat.api.Undone;
 import dev.longboat.api.View;
@@ -25,6 +27,12 @@ final class RevertModel {
     /// Whether only some versions of a key are kept.
     private final boolean limitsVersions;
 
+    private final List<LeftKey> left = new ArrayList<>();
+    private long created;
+    private long changed;
+    private long deleted;
+    private long unchanged;
+
     RevertModel(StoreModel model, long then) {
         this.model = model;
         this.then = then;
@@ -36,7 +44,15 @@ final class RevertModel {
     ///
     /// @param unreadable those whose old values the disk does not give
     Reverted revert(List<Key> keys, List<Key> unreadable) {
-        return revert(keys.stream().filter(this::isKept).toList(), unreadable, false);
+        keys.stream().filter(this::isKept).forEach(key -> revert(key, unreadable.contains(key), false));
+        noteIfChanged();
+        return new Reverted(0, model.revision(), created, changed, deleted, unchanged, LeftAlone.of(left));
+    }
+
+    private void noteIfChanged() {
+        if (created + changed + deleted > 0) {
+            model.takingBack.add(model.revision());
+        }
     }
 
     /// Prefixes that have forgotten the revision are left out.
@@ -44,68 +60,106 @@ final class RevertModel {
         return RuleModel.along(key, model.reach()).horizon() <= then;
     }
 
-    private Reverted revert(List<Key> keys, List<Key> unreadable, boolean isUndo) {
-        long created = 0;
-        long changed = 0;
-        long deleted = 0;
-        long unchanged = 0;
-        List<Key> unknown = new ArrayList<>();
-        for (Key key : keys) {
-            Optional<Put> live = model.find(key, before, View.NEWEST);
-            Optional<Put> old = model.find(key, before, View.at(then));
-            if (unreadable.contains(key)) {
-                unknown.add(key);
-            } else if (isUndo && old.isPresent() && live.isPresent() && isEditUnderLease(old.get(), live.get())) {
-                model.add(
-                        key,
-                        model.written(
-                                key,
-                                live,
-                                old.get().version().lease(),
-                                old.get().value()));
-                changed++;
-            } else if (old.isPresent()
-                    && live.isPresent()
-                    && (live.get().version().lease() == 0)
-                            == (old.get().version().lease() == 0)
-                    && Arrays.equals(live.get().value(), old.get().value())) {
-                unchanged++;
-            } else if (old.isPresent() && old.get().version().lease() != 0) {
-                unknown.add(key);
-            } else if (old.isPresent()) {
-                model.add(key, model.written(key, live, 0, old.get().value()));
-                created += live.isPresent() ? 0 : 1;
-                changed += live.isPresent() ? 1 : 0;
-            } else if (mayHaveExisted(key)) {
-                unknown.add(key);
-            } else if (live.isPresent()) {
-                if (model.had(key, then, View.at(then), model.reach())) {
-                    throw new AssertionError(key + " existed at revision " + then + ", and was deleted");
-                }
-                model.add(key, new Delete(model.revision(), model.ordinal(key), model.stamp(key), model.author()));
-                deleted++;
+    private void revert(Key key, boolean isUnreadable, boolean isUndo) {
+        Optional<Put> live = model.find(key, before, View.NEWEST);
+        Optional<Put> old = model.find(key, before, View.at(then));
+        if (isUnreadable) {
+            left.add(new LeftKey(key, LeftKey.Reason.LOST));
+        } else if (isUndo && old.isPresent() && live.isPresent() && isEditUnderLease(old.get(), live.get())) {
+            model.add(
+                    key,
+                    model.written(
+                            key, live, old.get().version().lease(), old.get().value()));
+            changed++;
+        } else if (old.isPresent() && live.isPresent() && isSame(live.get(), old.get())) {
+            unchanged++;
+        } else if (old.isPresent() && old.get().version().lease() != 0) {
+            leaveLeased(key, old.get());
+        } else if (old.isPresent()) {
+            model.add(key, model.written(key, live, 0, old.get().value()));
+            created += live.isPresent() ? 0 : 1;
+            changed += live.isPresent() ? 1 : 0;
+        } else if (mayHaveExisted(key)) {
+            left.add(new LeftKey(key, LeftKey.Reason.LOST));
+        } else if (live.isPresent()) {
+            if (model.had(key, then, View.at(then), model.reach())) {
+                throw new AssertionError(key + " existed at revision " + then + ", and was deleted");
             }
+            model.add(key, new Delete(model.revision(), model.ordinal(key), model.stamp(key), model.author()));
+            deleted++;
         }
-        return new Reverted(model.revision(), created, changed, deleted, unchanged, unknown.size(), unknown);
     }
 
-    /// Takes back what the revision after the earlier one did, and tells what became of its keys.
+    private void leaveLeased(Key key, Put old) {
+        left.add(new LeftKey(key, hasEnded(old) ? LeftKey.Reason.EXPIRED : LeftKey.Reason.LEASED));
+    }
+
+    private static boolean isSame(ModelEvent one, ModelEvent other) {
+        return one instanceof Put put && other instanceof Put again
+                ? (put.version().lease() == 0) == (again.version().lease() == 0)
+                        && Arrays.equals(put.value(), again.value())
+                : one instanceof Delete && other instanceof Delete;
+    }
+
+    private boolean hasEnded(ModelEvent event) {
+        return event instanceof Put put
+                && put.version().lease() != 0
+                && model.leases().stream().noneMatch(lease -> lease.holds(put.version()));
+    }
+
+    /// Takes back what the revision after the earlier one did, but for the conflicts, and tells
+    /// what became of its keys.
     Undone undo() {
-        List<Key> told =
-                model.keys().stream().filter(this::isKept).filter(this::isTold).toList();
-        List<Key> taken = told.stream()
-                .filter(key -> isUndone(newest(key)) && !(newest(key) instanceof Removal))
-                .toList();
-        Reverted done = revert(taken, List.of(), true);
-        List<Key> left = told.stream()
-                .filter(key -> !taken.contains(key) || done.unknownKeys().contains(key))
-                .toList();
-        return new Undone(model.revision(), done.keys(), done.unchanged(), left.size(), left);
+        for (Key key :
+                model.keys().stream().filter(this::isKept).filter(this::isTold).toList()) {
+            Optional<Put> live = model.find(key, before, View.NEWEST);
+            Optional<Put> old = model.find(key, before, View.at(then));
+            boolean isRemoved =
+                    model.events(key).stream().anyMatch(it -> it instanceof Removal && it.revision() > then);
+            if (!isRemoved && isAsWritten(key)) {
+                revert(key, false, true);
+            } else if (old.isPresent()
+                    && old.get().version().lease() != 0
+                    && (hasEnded(old.get())
+                            || live.filter(put -> isSameLife(old.get(), put)).isEmpty())) {
+                leaveLeased(key, old.get());
+            } else if (!isRemoved
+                    && (live.isPresent()
+                            ? old.isPresent() && isSame(live.get(), old.get())
+                            : old.isEmpty() && !mayHaveExisted(key))) {
+                unchanged++;
+            } else {
+                left.add(new LeftKey(key, isUndone(newest(key)) ? LeftKey.Reason.LOST : LeftKey.Reason.CHANGED));
+            }
+        }
+        noteIfChanged();
+        return new Undone(0, model.revision(), created + changed + deleted, unchanged, LeftAlone.of(left));
+    }
+
+    /// Whether later changes have been taken back, have changed nothing, or are an expiry.
+    private boolean isAsWritten(Key key) {
+        List<ModelEvent> events =
+                model.events(key).stream().filter(it -> it.revision() > then).toList();
+        ModelEvent own = events.getFirst();
+        for (int i = events.size() - 1; i > 0; i--) {
+            if (hasEnded(own) && events.get(i) instanceof Delete && hasEnded(events.get(i - 1))) {
+                return true;
+            } else if (!isSame(events.get(i), own)
+                    || model.takingBack.contains(events.get(i).revision())) {
+                return isSame(events.get(i), own);
+            }
+        }
+        return true;
+    }
+
+    private static boolean isSameLife(Put old, Put live) {
+        return old.version().createRevision() == live.version().createRevision();
     }
 
     /// Whether a version differs from an older one whose lease still lives.
     private boolean isEditUnderLease(Put old, Put live) {
         return model.leases().stream().anyMatch(lease -> lease.holds(old.version()))
+                && isSameLife(old, live)
                 && (old.version().lease() != live.version().lease() || !Arrays.equals(old.value(), live.value()));
     }
 

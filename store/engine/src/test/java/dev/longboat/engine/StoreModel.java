@@ -33,6 +33,7 @@ import java.util.function.Function;
 ///
 /// Confined to the test's thread.
 final class StoreModel {
+    final Set<Long> takingBack = new HashSet<>();
     /// The outcome of a transaction: the answer that a store must give, or the reason why it must
     /// refuse.
     record Outcome(String told, Optional<InvalidRequestException.Reason> refusal) {}

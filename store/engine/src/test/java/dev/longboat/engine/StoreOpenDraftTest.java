@@ -50,7 +50,9 @@ final class StoreOpenDraftTest {
             }
 
             CompletableFuture<OptionalLong> adopted = new CompletableFuture<>();
-            store.parts.writer().propose(new Proposal.Adopt(draft, () -> true, new Caller(), adopted));
+            store.parts
+                    .writer()
+                    .propose(new Proposal.Adopt(draft, (_, _) -> List.of(), () -> true, new Caller(), adopted));
             assertThat(adopted).isCompletedWithValue(OptionalLong.empty());
         }
     }

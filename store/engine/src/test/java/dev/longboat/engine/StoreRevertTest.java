@@ -10,6 +10,7 @@ import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Lease;
 import dev.longboat.api.NewValue;
+import dev.longboat.api.Note;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Order;
 import dev.longboat.api.ResourceExhaustedException;
@@ -27,6 +28,7 @@ import dev.longboat.engine.internal.base.Threads;
 import dev.longboat.engine.internal.commit.RevertAttempt;
 import dev.longboat.engine.internal.core.StoreWatch;
 import dev.longboat.engine.internal.lsm.EntryLog;
+import dev.longboat.engine.internal.lsm.NoteRow;
 import dev.longboat.engine.internal.lsm.StoredValue;
 import dev.longboat.engine.internal.lsm.TransactionBudget;
 import dev.longboat.engine.internal.shared.StorePorts;
@@ -205,7 +207,7 @@ final class StoreRevertTest {
             Transaction elsewhere = Transaction.of(new Operation.Put(Key.of("elsewhere"), NewValue.of(new byte[1])));
             try (RevertAttempt attempt = attempt(store, 1, "deploy")) {
                 store.commit(elsewhere.by("somebody else"));
-                assertThat(attempt.commit()).isEmpty();
+                assertThat(attempt.commit(Note.NONE, NoteRow.Purpose.NONE)).isEmpty();
             }
         }
     }
@@ -289,8 +291,7 @@ final class StoreRevertTest {
             store.commit(Transaction.of(new Operation.Put(key(1), NewValue.of(new byte[1]), lease.id())));
             store.revoke(lease.id());
 
-            assertThat(store.core().undo(store.revision(), "", _ -> {}).leftKeys())
-                    .containsExactly(key(1));
+            assertThat(store.undo(store.revision()).leftKeys()).containsExactly(key(1));
             assertThat(store.get(key(1))).isEmpty();
         }
     }
@@ -307,7 +308,7 @@ final class StoreRevertTest {
             Reverted done = store.revert(FOLDER, then);
 
             assertThat(done.unknown()).isEqualTo(30);
-            assertThat(done.unknownKeys()).hasSize(Reverted.KEYS_NAMED_MAX).startsWith(key(0));
+            assertThat(done.unknownKeys()).hasSize(10).startsWith(key(0));
             assertThat(store.statistics().keys()).isEqualTo(15);
         }
     }
@@ -401,7 +402,7 @@ final class StoreRevertTest {
             try (RevertAttempt attempt = attempt(store, then, "")) {
                 store.put(Key.of("elsewhere"), new byte[1]);
                 fill(store, 2, 3, "worse");
-                assertThat(attempt.commit()).isEmpty();
+                assertThat(attempt.commit(Note.NONE, NoteRow.Purpose.NONE)).isEmpty();
             }
             assertThat(store.get(key(0)).orElseThrow().value().text()).isEqualTo("bad");
             assertThat(store.revert(FOLDER, then).changed()).isEqualTo(3);
@@ -503,7 +504,7 @@ final class StoreRevertTest {
             fill(store, 0, 3, "bad");
             try (RevertAttempt attempt = attempt(store, then, "")) {
                 store.trimTo(store.revision());
-                assertThat(attempt.commit()).isEmpty();
+                assertThat(attempt.commit(Note.NONE, NoteRow.Purpose.NONE)).isEmpty();
             }
             assertThatThrownBy(() -> store.revert(FOLDER, then)).isInstanceOf(RevisionException.class);
         }
@@ -570,7 +571,7 @@ final class StoreRevertTest {
                 before = log.journal().durable();
                 store.trimTo(store.revision());
                 store.put(Key.of("elsewhere"), new byte[1]);
-                assertThat(attempt.commit()).isEmpty();
+                assertThat(attempt.commit(Note.NONE, NoteRow.Purpose.NONE)).isEmpty();
             }
             store.parts.settle();
             assertThat(log.applied()).isGreaterThan(before);
@@ -587,7 +588,7 @@ final class StoreRevertTest {
             List<ThrowingCallable> calls = List.of(
                     () -> store.revert(FOLDER, then),
                     () -> store.foreseeRevert(FOLDER, then),
-                    () -> store.core().undo(then + 1, "", _ -> {}));
+                    () -> store.undo(then + 1));
             for (ThrowingCallable call : calls) {
                 Thread.currentThread().interrupt();
                 assertThatThrownBy(call).isInstanceOf(CancellationException.class);

@@ -91,7 +91,7 @@ final class StoreScript implements ScriptInterpreter, AutoCloseable {
             case "revert" -> InWords.reverted(store.revert(TransactionDraft.keys(command.word(0)), at(command)));
             case "foresee" ->
                 InWords.reverted(store.foreseeRevert(TransactionDraft.keys(command.word(0)), at(command)));
-            case "undo" -> InWords.undone(store.core().undo(at(command), "", _ -> {}));
+            case "undo" -> InWords.undone(store.undo(at(command)));
             case "commit" -> InWords.commit(store.commit(draft.take()));
             case "put", "delete", "purge", "erase", "trim" -> {
                 Commit commit = store.commit(Transaction.of(TransactionDraft.operation(command)));

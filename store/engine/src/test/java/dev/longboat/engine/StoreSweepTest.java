@@ -8,6 +8,7 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.api.NewValue;
+import dev.longboat.api.Note;
 import dev.longboat.api.Operation;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.Sweep;
@@ -141,11 +142,12 @@ final class StoreSweepTest {
     @Test
     void aBatch_saysWhatIsLeft_untilNothingIs() {
         fill(5);
-        SweptBatch first = store.sweepBatchAsync(KeyRange.all(), new Sweep.Delete(), 3, new Caller(), "", _ -> {})
+        SweptBatch first = store.sweepBatchAsync(
+                        KeyRange.all(), new Sweep.Delete(), 3, new Caller(), "", Note.NONE, _ -> {})
                 .join();
         assertThat(first.keys()).isEqualTo(3);
         SweptBatch second = store.sweepBatchAsync(
-                        first.rest().orElseThrow(), new Sweep.Delete(), 3, new Caller(), "", _ -> {})
+                        first.rest().orElseThrow(), new Sweep.Delete(), 3, new Caller(), "", Note.NONE, _ -> {})
                 .join();
         assertThat(second.keys()).isEqualTo(2);
         assertThat(second.rest()).isEqualTo(Optional.empty());
@@ -198,7 +200,8 @@ final class StoreSweepTest {
             store.sweep(KeyRange.all(), new Sweep.Delete());
         }
 
-        SweptBatch first = store.sweepBatchAsync(KeyRange.all(), new Sweep.Keep(124), 1000, new Caller(), "", _ -> {})
+        SweptBatch first = store.sweepBatchAsync(
+                        KeyRange.all(), new Sweep.Keep(124), 1000, new Caller(), "", Note.NONE, _ -> {})
                 .join();
 
         assertThat(first.rest()).contains(KeyRange.all().after(key((int) first.keys() - 1)));

@@ -7,11 +7,15 @@ import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.LeftAlone;
+import dev.longboat.api.LeftKey;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Revert;
 import dev.longboat.api.RevisionException;
+import dev.longboat.api.StoreException;
 import dev.longboat.api.Transaction;
+import dev.longboat.api.Undo;
 import dev.longboat.api.Undone;
 import dev.longboat.api.internal.Keyspace;
 import dev.longboat.disk.Disk;
@@ -40,8 +44,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What one revision did is taken back in one revision, except where somebody has changed it since
-/// (E23).
+/// What one revision did is taken back in one revision, whole or not at all (E23).
 @Timeout(value = HangTimeout.TEST_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class StoreUndoTest {
     private static final Key A = Key.of("a");
@@ -73,17 +76,21 @@ final class StoreUndoTest {
     }
 
     @Test
-    void undo_takesBackOneRevision_andLeavesWhatHasChangedSince() {
+    void undo_isRefusedForWhatHasChangedSince_unlessItSkipsThat() {
         store.commit(Transaction.of(put(A, 1), put(B, 1)));
         long undone =
                 store.commit(Transaction.of(put(A, 2), delete(B), put(C, 2))).revision();
-        store.commit(Transaction.of(put(A, 3)));
-        List<Key> heard = new ArrayList<>();
+        long later = store.commit(Transaction.of(put(A, 3)).by("bob")).revision();
 
-        Undone done = store.core().undo(undone, "ann", heard::add);
+        assertThatThrownBy(() -> store.undo(undone))
+                .isInstanceOfSatisfying(
+                        StoreException.class, e -> assertThat(e.kind()).isEqualTo(StoreException.Kind.CONFLICT))
+                .hasMessageContainingAll("a was changed by bob at revision " + later, "--skip-conflicts");
+        assertThat(store.revision()).isEqualTo(later);
+        Undone done = store.undo(Undo.of(undone).skippingConflicts(), "ann");
 
-        assertThat(done).isEqualTo(new Undone(store.revision(), 2, 0, 1, List.of(A)));
-        assertThat(heard).containsExactly(A, B, C);
+        LeftAlone left = LeftAlone.of(List.of(new LeftKey(A, LeftKey.Reason.CHANGED, later, "bob")));
+        assertThat(done).isEqualTo(new Undone(later + 1, later + 1, 2, 0, left));
         assertThat(value(A)).isEqualTo(3);
         assertThat(value(B)).isEqualTo(1);
         assertThat(store.get(C)).isEmpty();
@@ -100,8 +107,8 @@ final class StoreUndoTest {
         store.commit(Transaction.of(put(A, 1)));
         long changed = store.commit(Transaction.of(put(A, 2), put(B, 2))).revision();
 
-        long undone = store.core().undo(changed, "", _ -> {}).revision();
-        assertThat(store.core().undo(undone, "", _ -> {}).keys()).isEqualTo(2);
+        long undone = store.undo(changed).revision();
+        assertThat(store.undo(undone).keys()).isEqualTo(2);
 
         assertThat(value(A)).isEqualTo(2);
         assertThat(value(B)).isEqualTo(2);
@@ -115,11 +122,10 @@ final class StoreUndoTest {
         long same = store.commit(Transaction.of(put(A, 1))).revision();
         store.commit(Transaction.of(put(B, 2)));
 
-        Undone done = store.core().undo(same, "", _ -> {});
+        Undone done = store.undo(same);
 
-        assertThat(done).isEqualTo(new Undone(0, 0, 1, 0, List.of()));
-        assertThatThrownBy(() -> store.core().undo(done.revision(), "", _ -> {}))
-                .isInstanceOf(InvalidRequestException.class);
+        assertThat(done).isEqualTo(new Undone(0, 0, 0, 1, LeftAlone.NONE));
+        assertThatThrownBy(() -> store.undo(done.revision())).isInstanceOf(InvalidRequestException.class);
         assertThat(value(B)).isEqualTo(2);
     }
 
@@ -136,25 +142,10 @@ final class StoreUndoTest {
         long reverted = store.revert(folder, 1).revision();
         assertThat(store.statistics().keys()).isZero();
 
-        Undone done = store.core().undo(reverted, "", _ -> {});
+        Undone done = store.undo(reverted);
 
-        assertThat(done).isEqualTo(new Undone(reverted + 1, 2000, 0, 0, List.of()));
+        assertThat(done).isEqualTo(new Undone(reverted + 1, reverted + 1, 2000, 0, LeftAlone.NONE));
         assertThat(store.statistics().keys()).isEqualTo(2000);
-    }
-
-    @Test
-    void whoeverIsAsked_mayRefuse_andNothingIsDone() {
-        long changed = store.commit(Transaction.of(put(A, 1), put(B, 1))).revision();
-
-        assertThatThrownBy(() -> store.core().undo(changed, "", key -> {
-                    if (key.equals(B)) {
-                        throw new IllegalStateException("not this one");
-                    }
-                }))
-                .hasMessage("not this one");
-
-        assertThat(store.revision()).isEqualTo(changed);
-        assertThat(value(A)).isEqualTo(1);
     }
 
     /// Whoever may write little must not make the store read everything.
@@ -162,10 +153,12 @@ final class StoreUndoTest {
     void undoThatWouldHaveToReadTooMuch_isRefused() {
         long changed = store.commit(Transaction.of(put(A, 1))).revision();
         store.commit(Transaction.of(put(B, 1)));
-        assertThatThrownBy(() -> store.core().undo(changed, "", _ -> {}, 1))
+        assertThatThrownBy(() -> store.core().past().forEachKey(Undo.of(changed), 1, _ -> {}))
                 .isInstanceOf(InvalidRequestException.class)
                 .hasMessageContaining("revert its keys instead");
-        assertThat(store.core().undo(changed, "", _ -> {}, 100).keys()).isEqualTo(1);
+        List<Key> heard = new ArrayList<>();
+        store.core().past().forEachKey(Undo.of(changed), 100, heard::add);
+        assertThat(heard).containsExactly(A);
     }
 
     /// An answer of 4 MiB does not reach every client.
@@ -180,22 +173,19 @@ final class StoreUndoTest {
         keys.forEach(key -> store.commit(Transaction.of(put(key, 2))));
         long changed = store.revert(KeyRange.all(), then).revision();
         keys.forEach(key -> store.commit(Transaction.of(put(key, 3))));
-        Undone done = store.core().undo(changed, "", _ -> {});
+        Undone done = store.undo(Undo.of(changed).skippingConflicts());
         assertThat(done.left()).isEqualTo(40);
         assertThat(done.leftKeys()).hasSizeBetween(30, 39);
     }
 
-    /// Keys that do not belong to programs are told to whoever is asked, and are never changed.
+    /// Keys that do not belong to programs are never changed.
     @Test
     void keysOfAnotherKeyspace_areLeftAlone() {
         Key user = Key.of(Keyspace.ACCESS, "user");
         long changed = store.commit(Transaction.of(put(A, 1), put(user, 1))).revision();
-        List<Key> heard = new ArrayList<>();
 
-        assertThat(store.core().undo(changed, "", heard::add))
-                .isEqualTo(new Undone(changed + 1, 1, 0, 1, List.of(user)));
+        assertThat(store.undo(changed).keys()).isEqualTo(1);
 
-        assertThat(heard).containsExactly(A, user);
         assertThat(value(user)).isEqualTo(1);
     }
 
@@ -205,9 +195,9 @@ final class StoreUndoTest {
         store.commit(Transaction.of(put(B, 1)));
         store.trimTo(changed);
         for (long revision : List.of(changed, store.revision() + 1)) {
-            assertThatThrownBy(() -> store.core().undo(revision, "", _ -> {})).isInstanceOf(RevisionException.class);
+            assertThatThrownBy(() -> store.undo(revision)).isInstanceOf(RevisionException.class);
         }
-        assertThat(store.core().undo(changed + 1, "", _ -> {}).keys()).isEqualTo(1);
+        assertThat(store.undo(changed + 1).keys()).isEqualTo(1);
     }
 
     /// What was purged cannot come back, and the keys are named.
@@ -217,7 +207,8 @@ final class StoreUndoTest {
         long purged = store.commit(Transaction.of(new Operation.Purge(KeyRange.all())))
                 .revision();
 
-        assertThat(store.core().undo(purged, "", _ -> {})).isEqualTo(new Undone(0, 0, 0, 2, List.of(A, B)));
+        assertThatThrownBy(() -> store.undo(purged))
+                .hasMessageEndingWith("a has lost its old version; b has lost its old version");
     }
 
     /// The keys that are undone lie on both sides of one that is changed all the time.
@@ -234,7 +225,7 @@ final class StoreUndoTest {
                 for (int i = 0; i < 50; i++) {
                     long changed =
                             busy.commit(Transaction.of(put(A, i), put(C, i))).revision();
-                    assertThat(busy.core().undo(changed, "", _ -> {}).keys()).isEqualTo(2);
+                    assertThat(busy.undo(changed).keys()).isEqualTo(2);
                 }
             } finally {
                 isOver.set(true);
@@ -249,7 +240,7 @@ final class StoreUndoTest {
         store.commit(Transaction.of(put(A, 1)));
         store.commit(Transaction.of(new Operation.Put(A, NewValue.of(new byte[] {1}), 7, 60_000)));
 
-        Undone done = store.core().undo(store.revision(), "", _ -> {});
+        Undone done = store.undo(store.revision());
 
         assertThat(store.lease(7)).isEmpty();
         assertThat(store.get(A).orElseThrow().version().lease()).isZero();
@@ -263,7 +254,7 @@ final class StoreUndoTest {
             roomy.put("k".repeat(60_000), "");
         }
         try (Store narrow = Store.open(ports, StoreOptions.tiny())) {
-            assertThatThrownBy(() -> narrow.core().undo(2, "", _ -> {})).isInstanceOf(InvalidRequestException.class);
+            assertThatThrownBy(() -> narrow.undo(2)).isInstanceOf(InvalidRequestException.class);
 
             assertThat(narrow.put("other", "").revision()).isEqualTo(3);
         }
@@ -322,7 +313,7 @@ final class StoreUndoTest {
                 for (int i = 0; i < 5; i++) {
                     long changed = busy.commit(Transaction.of(puts)).revision();
                     busy.put("k/000", "since");
-                    Undone done = busy.core().undo(changed, "", _ -> {});
+                    Undone done = busy.undo(Undo.of(changed).skippingConflicts());
                     assertThat(done.keys()).isEqualTo(599);
                     assertThat(done.leftKeys()).containsExactly(Key.of("k/000"));
                 }
@@ -335,7 +326,7 @@ final class StoreUndoTest {
 
     /// The key is written while the undo reads its old value.
     @Test
-    void keyThatIsWrittenDuringAnUndo_isLeftAlone() {
+    void keyThatIsWrittenDuringAnUndo_refusesIt() {
         Queue<Runnable> meanwhile = new ArrayDeque<>();
         Disk disk = new DelegatingDisk(new SimDisk()) {
             @Override
@@ -355,19 +346,20 @@ final class StoreUndoTest {
             long changed = slow.commit(Transaction.of(put(A, 1), put(B, 1))).revision();
             meanwhile.add(() -> slow.put(A, new byte[2]));
 
-            assertThat(slow.core().undo(changed, "", _ -> {})).isEqualTo(new Undone(changed + 2, 1, 0, 1, List.of(A)));
+            assertThatThrownBy(() -> slow.undo(changed))
+                    .hasMessageEndingWith("a was changed at revision " + (changed + 1));
+            assertThat(slow.revision()).isEqualTo(changed + 1);
         }
     }
 
     @Test
     void undo_ofAFutureRevision_namesThatRevision() {
-        assertThatThrownBy(() -> store.core().undo(9999, "", _ -> {}))
-                .hasMessageStartingWith("revision 9999 is in the future");
+        assertThatThrownBy(() -> store.undo(9999)).hasMessageStartingWith("revision 9999 is in the future");
     }
 
     @Test
     void undo_ofTheRevisionAtWhichAStoreBegins_saysThatItIsNoChange() {
-        assertThatThrownBy(() -> store.core().undo(1, "", _ -> {}))
+        assertThatThrownBy(() -> store.undo(1))
                 .hasMessage("revision 1 cannot be undone: the first change of a store has revision 2");
     }
 }

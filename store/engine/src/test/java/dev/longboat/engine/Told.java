@@ -84,19 +84,15 @@ final class Told {
     static String reverted(Reverted done) {
         return "reverted at " + done.revision() + ": " + done.created() + " created, " + done.changed() + " changed, "
                 + done.deleted() + " deleted, " + done.unchanged() + " unchanged, " + done.unknown() + " unknown "
-                + done.unknownKeys().stream()
-                        .limit(Reverted.KEYS_NAMED_MAX)
-                        .map(Told::key)
-                        .toList();
+                + done.unknownKeys().stream().limit(10).map(Told::key).toList();
     }
 
     /// @param revision that of the undo
     static String undone(long revision, Undone done) {
         return "undone at " + revision + ": " + done.keys() + " keys, " + done.unchanged() + " unchanged, "
                 + done.left() + " left alone "
-                + done.leftKeys().stream()
-                        .limit(Undone.KEYS_NAMED_MAX)
-                        .map(Told::key)
+                + done.leftAlone().named().stream()
+                        .map(left -> key(left.key()) + " " + left.reason())
                         .toList();
     }
 

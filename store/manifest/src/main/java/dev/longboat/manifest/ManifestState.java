@@ -66,7 +66,8 @@ public record ManifestState(
     /// The feature of stores in which a prefix may have a horizon of its own.
     public static final long PREFIX_RETENTION = TrimState.PREFIX_FEATURE;
 
-    /// The feature of stores in which the time to live of a put is a deadline in real time.
+    /// The feature of stores in which the time to live of a put is a deadline in real time, and
+    /// changes may have notes.
     public static final long REAL_DEADLINES = EntryCodec.DEADLINE_FEATURE;
 
     /// All features that this build knows.

@@ -1,6 +1,8 @@
 package dev.longboat.concurrent;
 
 import dev.longboat.api.Commit;
+import dev.longboat.api.DiffPage;
+import dev.longboat.api.DiffQuery;
 import dev.longboat.api.HistoryPage;
 import dev.longboat.api.HistoryQuery;
 import dev.longboat.api.KeptLease;
@@ -11,6 +13,9 @@ import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Lease;
 import dev.longboat.api.LeaseStatus;
 import dev.longboat.api.Lifetime;
+import dev.longboat.api.LogPage;
+import dev.longboat.api.LogQuery;
+import dev.longboat.api.Note;
 import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
 import dev.longboat.api.PointInTime;
@@ -18,12 +23,12 @@ import dev.longboat.api.RangeCursor;
 import dev.longboat.api.RangeQuery;
 import dev.longboat.api.Revert;
 import dev.longboat.api.Reverted;
-import dev.longboat.api.Revisions;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.Sweep;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.Undo;
 import dev.longboat.api.Undone;
+import dev.longboat.api.UnfinishedChangeException;
 import dev.longboat.api.Value;
 import dev.longboat.api.View;
 import dev.longboat.api.Watch;
@@ -141,8 +146,8 @@ public interface TypedStore extends AutoCloseable {
     }
 
     /// Deletes, purges or trims all keys of a range, however many there are. Each batch of keys has
-    /// a revision of its own, and stays if a later one fails. Inside a transaction, it only
-    /// deletes.
+    /// a revision of its own, and stays if a later one fails. The batches of a delete are one
+    /// change. Inside a transaction, it only deletes.
     ///
     /// @return how many keys it has changed
     long sweep(KeyRange range, Sweep sweep);
@@ -339,31 +344,88 @@ public interface TypedStore extends AutoCloseable {
     /// must close the watch. It is refused inside a transaction.
     Watch watch(WatchQuery query);
 
-    /// Takes back what one revision did, in one new revision. Keys that somebody has changed since
-    /// are left alone, and the result names them. An undo can itself be undone. It is refused
-    /// inside a transaction.
-    default Undone undo(long revision) {
-        return undo(Undo.of(Revisions.of(revision)));
+    /// Returns one page of the changes of some keys, newest first. It costs one scan of the keys,
+    /// however many versions they have. It is refused inside a transaction.
+    LogPage log(LogQuery query);
+
+    /// Returns one page of the keys that differ between two revisions, or that a change has made
+    /// differ. It is refused inside a transaction.
+    ///
+    /// @throws StoreException of the kind `FORGOTTEN` if a trim or the retention has removed a
+    ///     version that it needs
+    DiffPage diff(DiffQuery query);
+
+    /// Like [#change(Note)], with a message alone.
+    default ChangeScope change(String message) {
+        return change(Note.of(message));
     }
 
-    /// Like [#undo(long)], for several revisions or some keys. If the keys do not fit into one new
-    /// revision, it goes on batch by batch, and the batches stay if a later one fails.
-    Undone undo(Undo undo);
+    /// Begins a change. Until it is closed, the calling thread's writes through this store and its
+    /// maps carry the note, and one number takes all of them back.
+    ///
+    /// ```java
+    /// try (ChangeScope change = store.change("ends the trial")) {
+    ///     flags.clear();
+    ///     number = change.number();
+    /// }
+    /// ```
+    ///
+    /// It is no transaction: each write is durable and visible when it returns. Locks, claims and
+    /// leases stay outside. A write that returns a future is refused, and so is this call inside a
+    /// transaction.
+    ChangeScope change(Note note);
 
-    /// Makes a range exactly what it was at a revision; see [#revert(Revert)].
+    /// Removes the message of a change and the name of its person for good, also from the files.
+    /// At a server this is for administrators. It is refused inside a transaction.
+    ///
+    /// @return false if the change has neither
+    boolean eraseMessage(long change);
+
+    /// Takes back a change whole; see [#undo(Undo, Consumer)].
+    ///
+    /// @param change its number, or any of its revisions
+    default Undone undo(long change) {
+        return undo(Undo.of(change));
+    }
+
+    /// Like [#undo(long)], for several changes or some keys.
+    default Undone undo(Undo undo) {
+        return undo(undo, sum -> {});
+    }
+
+    /// Takes changes back by a new one, which can itself be undone. It is refused inside a
+    /// transaction.
+    ///
+    /// A key that has the wanted value or has expired is no conflict, and neither is one whose
+    /// later changes were undone. A key that was put with a time to live returns with its deadline.
+    /// Locks, claims and other keys of granted leases do not return.
+    ///
+    /// If the keys do not fit into one revision, it checks all of them, and goes on in several.
+    ///
+    /// @param progress is told what has been done after each revision but the last
+    /// @throws StoreException of the kind `CONFLICT` if a key has changed since; nothing is written
+    /// @throws UnfinishedChangeException if it stops after some of several revisions
+    Undone undo(Undo undo, Consumer<Undone> progress);
+
+    /// Makes a range exactly what it was at a revision; see [#revert(Revert, Consumer)].
     default Reverted revert(KeyRange range, long revision) {
         return revert(Revert.to(range, revision));
     }
 
-    /// Brings keys back to what they were, all of them in one new revision, which can be undone. A
-    /// key is left alone if it had a lease then, as a lock has, or if it has been purged or erased
-    /// since. If there are too many for the store's memory, nothing is changed. It is refused
-    /// inside a transaction.
+    /// Like [#revert(KeyRange, long)], with further options.
+    default Reverted revert(Revert revert) {
+        return revert(revert, sum -> {});
+    }
+
+    /// Brings keys back to what they were, by a change that can be undone. Leases and many keys are
+    /// treated as in [#undo(Undo, Consumer)]. A key that has been purged or erased since is left
+    /// alone. It is refused inside a transaction.
     ///
     /// @throws StoreException of the kind `CONFLICT` if a key has changed after
     ///     [Revert#unchangedSince], and of the kind `FORGOTTEN` if a trim or the retention has
-    ///     removed what a key was
-    Reverted revert(Revert revert);
+    ///     removed what a key was; nothing is written
+    /// @throws UnfinishedChangeException if it stops after some of several revisions
+    Reverted revert(Revert revert, Consumer<Reverted> progress);
 
     // Maps, queues and locks
 

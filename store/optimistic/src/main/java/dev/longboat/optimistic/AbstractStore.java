@@ -7,16 +7,22 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
+import dev.longboat.api.Note;
 import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
 import dev.longboat.api.RangeCursor;
 import dev.longboat.api.RangeQuery;
+import dev.longboat.api.Revert;
+import dev.longboat.api.Reverted;
 import dev.longboat.api.Sweep;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.Undo;
 import dev.longboat.api.Undone;
 import dev.longboat.api.View;
-import dev.longboat.api.internal.UndoBatch;
+import dev.longboat.api.internal.Batch;
+import dev.longboat.api.internal.ChangeChain;
+import dev.longboat.api.internal.SweptBatch;
+import dev.longboat.concurrent.ChangeScope;
 import dev.longboat.concurrent.Codec;
 import dev.longboat.concurrent.FencedLock;
 import dev.longboat.concurrent.JobQueue;
@@ -29,7 +35,7 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// The calls of [TypedStore] that are the same for every store. Each becomes part of the calling
@@ -56,30 +62,50 @@ public abstract class AbstractStore implements TypedStore {
 
     protected abstract Commit commitAlone(Transaction transaction);
 
-    protected abstract long sweepAlone(KeyRange range, Sweep sweep);
+    /// Sweeps the first keys of a range. A delete that needs further batches opens a change.
+    protected abstract SweptBatch sweepBatch(KeyRange range, Sweep sweep, Note note);
+
+    protected abstract Batch<Undone> undoBatch(Undo undo, Batch.Start start);
+
+    protected abstract Batch<Reverted> revertBatch(Revert revert, Batch.Start start);
 
     protected OperationResult.Put putAlone(Operation.Put put) {
-        return (OperationResult.Put) commitAlone(Transaction.of(put)).results().getFirst();
+        return (OperationResult.Put) commitNoted(Transaction.of(put)).results().getFirst();
     }
 
     protected Commit putAllAlone(List<Operation.Put> puts) {
-        return commitAlone(Transaction.of(puts.toArray(Operation[]::new)));
+        return commitNoted(Transaction.of(puts.toArray(Operation[]::new)));
     }
 
     protected boolean deleteAlone(Key key) {
-        return commitAlone(Transaction.of(Operation.delete(key))).changed();
+        return commitNoted(Transaction.of(Operation.delete(key))).changed();
     }
 
-    /// Carries out an undo batch by batch, and returns the sum.
-    protected static Undone inBatches(Undo undo, Function<Undo, UndoBatch> undoing) {
-        undo.keys().requireNamed();
-        UndoBatch batch = undoing.apply(undo);
-        Undone sum = batch.undone();
-        while (batch.next().isPresent()) {
-            batch = undoing.apply(undo.from(batch.next().get()));
-            sum = sum.plus(batch.undone());
-        }
-        return sum;
+    private Commit commitNoted(Transaction transaction) {
+        return changes().commit(transaction, this::commitAlone);
+    }
+
+    /// Returns the change that each thread is making.
+    protected final OpenChanges changes() {
+        return structures().transactor().changes();
+    }
+
+    @Override
+    public final ChangeScope change(Note note) {
+        structures().transactor().refuseInTransaction("the beginning of a change");
+        return changes().begin(new ChangeChain(note.opening()));
+    }
+
+    @Override
+    public final Undone undo(Undo undo, Consumer<Undone> progress) {
+        structures().transactor().refuseInTransaction("an undo");
+        return changes().chain().undo(undo, this::undoBatch, progress);
+    }
+
+    @Override
+    public final Reverted revert(Revert revert, Consumer<Reverted> progress) {
+        structures().transactor().refuseInTransaction("a revert");
+        return changes().chain().revert(revert, this::revertBatch, progress);
     }
 
     /// Begins a call, and returns the attempt that it joins; null if it stands alone.
@@ -174,10 +200,24 @@ public abstract class AbstractStore implements TypedStore {
         return attempt == null ? sweepAlone(range, sweep) : attempt.deleteAll(Span.of(range));
     }
 
+    private long sweepAlone(KeyRange range, Sweep sweep) {
+        ChangeChain chain = changes().chain();
+        long keys = 0;
+        for (Optional<KeyRange> rest = Optional.of(range); rest.isPresent(); ) {
+            SweptBatch batch = sweepBatch(rest.get(), sweep, chain.note());
+            keys += batch.keys();
+            rest = batch.rest();
+            if (batch.keys() > 0 && SweptBatch.noteOf(sweep, rest, chain.note()).change() != 0) {
+                chain.join(batch.revision());
+            }
+        }
+        return keys;
+    }
+
     @Override
     public final Commit commit(Transaction transaction) {
         Attempt attempt = joined(View.NEWEST);
-        return attempt == null ? commitAlone(transaction) : JoinedCommit.run(attempt, transaction);
+        return attempt == null ? commitNoted(transaction) : JoinedCommit.run(attempt, transaction);
     }
 
     @Override

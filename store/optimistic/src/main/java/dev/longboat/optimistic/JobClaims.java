@@ -105,7 +105,7 @@ final class JobClaims {
         ReadSet unchanged = new ReadSet();
         unchanged.add(layout.key(OPEN, job.id()), job.revision());
         unchanged.add(layout.claimKey(job.id()), job.claimRevision());
-        return port.commit(unchanged, 0, writes, false);
+        return port.transactor().changes().apart(() -> port.commit(unchanged, 0, writes, false));
     }
 
     /// Whether the store is away or full for an ordinary put; false inside a transaction. Only a

@@ -42,6 +42,10 @@ final class JoinedCommit {
 
     /// Returns the pending result. If it throws, it has written nothing.
     static Commit run(Attempt attempt, Transaction transaction) {
+        if (!transaction.note().isEmpty()) {
+            throw new IllegalStateException("a transaction with a note cannot be part of the running transaction:"
+                    + " begin a change with that note before the outer one");
+        }
         if (!transaction.author().isEmpty() || !transaction.leaseRights().equals(LeaseRights.ALL)) {
             throw Transactor.refusal("a commit with an author of its own");
         }

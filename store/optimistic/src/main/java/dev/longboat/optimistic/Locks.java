@@ -114,8 +114,8 @@ final class Locks {
         Optional<Long> token = Optional.empty();
         try {
             overlaps.addLock(lease.id(), name);
-            token = port.commit(
-                    absent, 0, List.of(new Write.Put(key, port.holder().getBytes(UTF_8), lease.id(), 0)), true);
+            Write put = new Write.Put(key, port.holder().getBytes(UTF_8), lease.id(), 0);
+            token = port.transactor().changes().apart(() -> port.commit(absent, 0, List.of(put), true));
             return token;
         } finally {
             if (token.isEmpty()) {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.PointInTime;
+import dev.longboat.api.internal.ChangeChain;
 import dev.longboat.concurrent.Codec;
 import dev.longboat.concurrent.MapCache;
 import dev.longboat.concurrent.MapWatch;
@@ -137,12 +138,20 @@ final class PrefixMap<K, V> extends AbstractMap<K, V> implements StoreMap<K, V> 
 
     @Override
     public void putAll(Map<? extends K, ? extends V> entries) {
+        selection.port().transactor().changes().asOne(chain -> {
+            putAll(entries, chain);
+            return true;
+        });
+    }
+
+    private void putAll(Map<? extends K, ? extends V> entries, ChangeChain chain) {
         List<Write> batch = new ArrayList<>();
         long bytes = 0;
         for (Entry<? extends K, ? extends V> entry : entries.entrySet()) {
             Write.Put put = putOf(entry.getKey(), entry.getValue(), 0);
             long putBytes = (long) put.key().length + put.value().length;
             if (batch.size() == BATCH_KEYS_MAX || bytes + putBytes > BATCH_BYTES_MAX) {
+                chain.open();
                 write(batch);
                 batch.clear();
                 bytes = 0;

@@ -66,6 +66,9 @@ final class SharedCommits {
     private boolean isReading;
     private boolean changed;
 
+    /// Whether the next commit is known to be the last. Any other opens a change.
+    private boolean isEnding;
+
     /// Why a flush has failed. A callback may have caught the exception, but the call must end.
     private @Nullable RuntimeException failure;
 
@@ -84,7 +87,10 @@ final class SharedCommits {
         if (commits.isInTransaction) {
             call.accept(commits);
         } else {
-            commits.transactor.sharing(commits, () -> commits.complete(call));
+            commits.transactor.changes().asOne(chain -> {
+                commits.transactor.sharing(commits, () -> commits.complete(call));
+                return true;
+            });
         }
         return commits.changed;
     }
@@ -110,6 +116,7 @@ final class SharedCommits {
             }
             throw e;
         }
+        isEnding = true;
         flush();
     }
 
@@ -258,6 +265,7 @@ final class SharedCommits {
                 throw e;
             }
         }
+        isEnding &= changes.size() == 1;
         if (changes.size() == 1) {
             DeferredChange stale = changes.getFirst();
             stale.writes.forEach(write -> outcomes.put(write, DeferredChange.DROPPED));
@@ -270,6 +278,9 @@ final class SharedCommits {
 
     /// Commits changes as one transaction. Returns nothing after a conflict.
     private Optional<Long> commit(List<DeferredChange> changes) {
+        if (!isEnding) {
+            transactor.changes().chain().open();
+        }
         ReadSet reads = new ReadSet();
         NavigableMap<byte[], Write> writes = new TreeMap<>(Arrays::compareUnsigned);
         long oldest = 0;

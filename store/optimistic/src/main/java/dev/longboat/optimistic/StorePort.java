@@ -139,7 +139,8 @@ public interface StorePort {
     /// @return the new revision, or 0 if the writes changed nothing; empty after a conflict
     default Optional<Long> commit(ReadSet reads, long revision, Collection<Write> writes, boolean isInterruptible) {
         List<Operation> operations = writes.stream().map(Write::operation).toList();
-        Commit commit = commit(new Transaction(reads.conditions(revision), operations, List.of()), isInterruptible);
+        Transaction transaction = new Transaction(reads.conditions(revision), operations, List.of());
+        Commit commit = transactor().changes().commit(transaction, noted -> commit(noted, isInterruptible));
         return commit.succeeded() ? Optional.of(commit.changed() ? commit.revision() : 0) : Optional.empty();
     }
 

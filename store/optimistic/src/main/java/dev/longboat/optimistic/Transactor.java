@@ -30,6 +30,8 @@ public final class Transactor {
     private final Pacing pacing;
     private final ClaimQueue queue = new ClaimQueue();
 
+    private final OpenChanges changes = new OpenChanges();
+
     final Overlaps overlaps = new Overlaps();
 
     /// The attempt whose function each thread is running.
@@ -51,6 +53,10 @@ public final class Transactor {
 
     public Transactor(Pacing pacing) {
         this.pacing = pacing;
+    }
+
+    public OpenChanges changes() {
+        return changes;
     }
 
     /// Runs a function until its writes are committed. Any exception of the function or of the
@@ -113,7 +119,7 @@ public final class Transactor {
     /// a lease.
     public <T> T outside(Supplier<T> call) {
         beforeUse();
-        return apart(call);
+        return changes.apart(() -> apart(call));
     }
 
     /// Like [#outside], and leaves the changes that wait for a shared commit as they are.
@@ -154,6 +160,12 @@ public final class Transactor {
             throw refusal(call);
         }
         beforeUse();
+    }
+
+    /// Begins a write that returns a future, and so is part of no transaction and no change.
+    public void refuseFuture(String call) {
+        changes.refuseInChange(call);
+        refuseInTransaction(call);
     }
 
     static IllegalStateException refusal(String call) {

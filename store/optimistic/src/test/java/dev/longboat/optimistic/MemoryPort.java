@@ -2,6 +2,8 @@ package dev.longboat.optimistic;
 
 import dev.longboat.api.Commit;
 import dev.longboat.api.Condition;
+import dev.longboat.api.DiffPage;
+import dev.longboat.api.DiffQuery;
 import dev.longboat.api.HistoryPage;
 import dev.longboat.api.HistoryQuery;
 import dev.longboat.api.KeptLease;
@@ -11,7 +13,10 @@ import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Lease;
 import dev.longboat.api.LeaseStatus;
+import dev.longboat.api.LogPage;
+import dev.longboat.api.LogQuery;
 import dev.longboat.api.NewValue;
+import dev.longboat.api.Note;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Outcome;
 import dev.longboat.api.PointInTime;
@@ -30,6 +35,8 @@ import dev.longboat.api.Watch;
 import dev.longboat.api.WatchBatch;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.api.internal.Batch;
+import dev.longboat.api.internal.SweptBatch;
 import dev.longboat.concurrent.TypedStore;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -311,7 +318,7 @@ final class MemoryPort implements StorePort {
         }
 
         @Override
-        protected long sweepAlone(KeyRange range, Sweep sweep) {
+        protected SweptBatch sweepBatch(KeyRange range, Sweep sweep, Note note) {
             throw new UnsupportedOperationException();
         }
 
@@ -346,12 +353,27 @@ final class MemoryPort implements StorePort {
         }
 
         @Override
-        public Undone undo(Undo undo) {
+        protected Batch<Undone> undoBatch(Undo undo, Batch.Start start) {
             throw new UnsupportedOperationException();
         }
 
         @Override
-        public Reverted revert(Revert revert) {
+        public LogPage log(LogQuery query) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public DiffPage diff(DiffQuery query) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public boolean eraseMessage(long change) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        protected Batch<Reverted> revertBatch(Revert revert, Batch.Start start) {
             throw new UnsupportedOperationException();
         }
 

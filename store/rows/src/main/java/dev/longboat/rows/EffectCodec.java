@@ -4,6 +4,7 @@ import dev.longboat.table.Varint;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import org.jspecify.annotations.Nullable;
 
 /// Encodes and decodes one effect of an entry, as [EntryCodec] draws it. The numbers of an effect
 /// pass through an array, because each access to a buffer in native memory takes long to compile.
@@ -113,7 +114,7 @@ final class EffectCodec {
                         numbers.varint(),
                         numbers.varint(),
                         numbers.varint(),
-                        stored(numbers, source, payload, places));
+                        stored(numbers, source, payload, keyspace == StoredKeys.SYSTEM ? null : places));
             case RowCodec.DELETE -> new Change.Delete(at);
             case RowCodec.REMOVAL -> new Change.Removal(at, numbers.varint(), numbers.varint());
             default -> throw new IllegalArgumentException("an effect of unknown kind " + kind);
@@ -125,9 +126,12 @@ final class EffectCodec {
     }
 
     /// Reads the last numbers of a put, and moves the source behind them and behind the value.
-    private static Stored stored(ByteReader numbers, ByteBuffer source, ByteBuffer payload, EntryCodec.Places places) {
+    ///
+    /// @param places null for the store's own rows, whose values always lie in them
+    private static Stored stored(
+            ByteReader numbers, ByteBuffer source, ByteBuffer payload, EntryCodec.@Nullable Places places) {
         int where = numbers.get();
-        if (where != BYTES && where != COMPRESSED_BYTES && where != UPLOADED) {
+        if (where != BYTES && (places == null || (where != COMPRESSED_BYTES && where != UPLOADED))) {
             throw new IllegalArgumentException("a value in unknown place " + where);
         }
         int compression = where == COMPRESSED_BYTES ? Byte.toUnsignedInt(numbers.get()) : 0;
@@ -135,7 +139,11 @@ final class EffectCodec {
         long storedBytes = where == COMPRESSED_BYTES ? numbers.varint() : length;
         int offset = source.position() + numbers.position();
         source.position(offset);
-        if (where == UPLOADED) {
+        if (places == null) {
+            byte[] own = new byte[available(source, length)];
+            source.get(own);
+            return new Stored.Inline(own);
+        } else if (where == UPLOADED) {
             return places.uploaded(source.getLong(), length);
         }
         // Not a slice of the source. Java 25's C2 allocates neither of the two, and would give the

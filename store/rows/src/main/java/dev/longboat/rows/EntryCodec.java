@@ -35,7 +35,7 @@ import java.util.Optional;
 ///   + 4  the length of the name u8 · the name, when no earlier entry has brought it
 ///   0    count of effects · effects; its revision is base + 1 + its place
 ///   1    draft u64 · count of its sheets; see [Draft]. The entry has no other transaction, and
-///        this one has no author
+///        this one has no author. In version 3: count of effects · effects on own rows
 /// an effect:     kind u8 · keyspace u8 · length · key · keys + 1 · ordinal · stamp
 ///                · previousRevision · removalRevision, then
 ///   put 1        createRevision · version · lease · where u8
@@ -59,7 +59,8 @@ public final class EntryCodec {
 
     private static final int VERSION_WITH_DEADLINES = 3;
 
-    /// The feature of deadlines in real time. The head has no room for it, so the version tells it.
+    /// The feature of deadlines in real time, and of notes. The head has no room for it, so the
+    /// version tells it.
     public static final long DEADLINE_FEATURE = 0x80000;
 
     public static final int HEAD_BYTES = 24;
@@ -100,9 +101,6 @@ public final class EntryCodec {
 
     /// Added to `about` when the entry brings the name of the author.
     private static final int NAMED = 4;
-
-    /// The most bytes that an entry takes which adopts a draft.
-    public static final int ADOPTION_BYTES_MAX = HEAD_BYTES + 1 + Long.BYTES + Varint.BYTES_MAX;
 
     private EntryCodec() {}
 
@@ -216,11 +214,26 @@ public final class EntryCodec {
         return 1L + author.bytesMax() + Varint.BYTES_MAX;
     }
 
+    /// Returns the most bytes that an entry takes which adopts a draft.
+    public static int adoptionBytesMax(List<Effect> notes) {
+        long noteBytes = notes.stream().mapToLong(EffectCodec::bytesMax).sum();
+        return Math.toIntExact(HEAD_BYTES + 2 + Long.BYTES + 2 * Varint.BYTES_MAX + noteBytes);
+    }
+
     /// Encodes an entry with one transaction, whose effects are in a draft.
-    public static void encodeAdoption(ByteBuffer target, long baseRevision, long commitTime, Draft draft) {
+    ///
+    /// @param notes the effects that need the revision, which the draft does not know
+    public static void encodeAdoption(
+            ByteBuffer target, long baseRevision, long commitTime, Draft draft, List<Effect> notes) {
+        int start = target.position();
         begin(target, 0, new Head(1, baseRevision, commitTime));
+        extend(target, start, new Extension(notes.isEmpty() ? 0 : DEADLINE_FEATURE, List.of()));
         target.put((byte) ADOPTS).putLong(draft.id());
         Varint.put(target, draft.sheets().size());
+        if (!notes.isEmpty()) {
+            Varint.put(target, notes.size());
+            notes.forEach(effect -> EffectCodec.encode(target, effect));
+        }
     }
 
     /// Encodes an entry that changes nothing but the settings of the store.
@@ -330,10 +343,15 @@ public final class EntryCodec {
     ///
     /// @throws IllegalArgumentException when the payload is not an entry that this build reads
     public static boolean adopts(ByteBuffer payload) {
-        return head(payload).transactions() == 1
-                && features(payload) == 0
-                && payload.remaining() > HEAD_BYTES
-                && payload.get(payload.position() + HEAD_BYTES) == ADOPTS;
+        int about = payload.position() + HEAD_BYTES;
+        if (head(payload).transactions() != 1) {
+            return false;
+        } else if (features(payload) == DEADLINE_FEATURE && payload.limit() > about && payload.get(about) == 0) {
+            about++; // No effects stand before the transaction.
+        } else if (features(payload) != 0) {
+            return false;
+        }
+        return payload.limit() > about && payload.get(about) == ADOPTS;
     }
 
     /// Returns the settings that an entry brings, if it brings any.
@@ -376,6 +394,9 @@ public final class EntryCodec {
                 if (about == ADOPTS && adopts(payload)) {
                     places.draft(source.getLong(), Varint.take(source))
                             .forEach(revision, head.commitTime(), sink::effect);
+                    for (long left = features(payload) == 0 ? 0 : Varint.take(source); left > 0; left--) {
+                        sink.effect(requireOwn(EffectCodec.decode(source, payload, revision, 0, 0, places)));
+                    }
                 } else if (about == 0 || (about & ~NAMED) == AUTHORED) {
                     long author = about == 0 ? 0 : author(source, (about & NAMED) != 0, revision, sink);
                     long count = Varint.take(source);

@@ -130,7 +130,8 @@ final class HistoryOperations {
 
     void listHorizons(Responder responder) {
         read(responder, () -> {
-            ListHorizonsResponse.Builder response = ListHorizonsResponse.newBuilder();
+            ListHorizonsResponse.Builder response = ListHorizonsResponse.newBuilder()
+                    .setKeepsNotes(responder.store().undos().keepsNotes());
             for (PrefixHorizon horizon : responder.store().prefixHorizons().all()) {
                 response.addHorizonsBuilder()
                         .setPrefix(ByteString.copyFrom(horizon.prefix().bytes()))

@@ -15,6 +15,8 @@ import dev.longboat.grpc.method.ServiceAssembly;
 import dev.longboat.grpc.method.StreamedMethod;
 import dev.longboat.grpc.method.UnaryMethod;
 import dev.longboat.proto.v1.DeleteRequest;
+import dev.longboat.proto.v1.DiffRequest;
+import dev.longboat.proto.v1.EraseMessageRequest;
 import dev.longboat.proto.v1.EraseRequest;
 import dev.longboat.proto.v1.FindRevisionRequest;
 import dev.longboat.proto.v1.FoldersRequest;
@@ -25,6 +27,7 @@ import dev.longboat.proto.v1.HistoryRequest;
 import dev.longboat.proto.v1.LargeChangesRequest;
 import dev.longboat.proto.v1.ListHorizonsRequest;
 import dev.longboat.proto.v1.ListLeasesRequest;
+import dev.longboat.proto.v1.LogRequest;
 import dev.longboat.proto.v1.LongboatGrpc;
 import dev.longboat.proto.v1.RangeRequest;
 import dev.longboat.proto.v1.RenewLeaseRequest;
@@ -65,6 +68,7 @@ public final class LongboatService implements BindableService {
         ReaderPool looks = OneByOne.pool(resources.readers());
         RevertOperations reverts = new RevertOperations(resources, looks);
         SurveyOperations surveys = new SurveyOperations(resources, looks);
+        LogOperations logs = new LogOperations(resources, looks);
         PointOperations resolving = new PointOperations(resources, WriteMode.RESOLVE);
         return new ServiceAssembly(LongboatGrpc.getServiceDescriptor())
                 .method(LongboatGrpc.getSetMethod(), received(SetCommand::decode), unary(operations.points()::set))
@@ -123,6 +127,12 @@ public final class LongboatService implements BindableService {
                         LongboatGrpc.getUndoBatchMethod(),
                         received(UndoBatchRequest.parser()),
                         unary(reverts::undoBatch))
+                .method(LongboatGrpc.getLogMethod(), received(LogRequest.parser()), unary(logs::log))
+                .method(LongboatGrpc.getDiffMethod(), received(DiffRequest.parser()), unary(logs::diff))
+                .method(
+                        LongboatGrpc.getEraseMessageMethod(),
+                        received(EraseMessageRequest.parser()),
+                        unary(logs::eraseMessage))
                 .method(LongboatGrpc.getTimelineMethod(), received(TimelineRequest.parser()), unary(surveys::timeline))
                 .method(
                         LongboatGrpc.getLargeChangesMethod(),

@@ -47,11 +47,12 @@ final class PointOperations {
                 command.writeId(),
                 () -> {
                     Transaction set = Transaction.of(LeaseOperations.put(
-                            responder.store(),
-                            Keys.of(command.key()),
-                            NewValue.of(command.value()),
-                            command.lease(),
-                            command.ttlMs()));
+                                    responder.store(),
+                                    Keys.of(command.key()),
+                                    NewValue.of(command.value()),
+                                    command.lease(),
+                                    command.ttlMs()))
+                            .noting(LogOperations.note(command.note()));
                     return command.returnPrevious() ? set.keepingPrevious() : set;
                 },
                 commit -> {
@@ -79,7 +80,8 @@ final class PointOperations {
                 responder,
                 request.getWriteId(),
                 () -> {
-                    Transaction delete = Transaction.of(new Operation.Delete(KeyRange.only(Keys.of(request.getKey()))));
+                    Transaction delete = Transaction.of(new Operation.Delete(KeyRange.only(Keys.of(request.getKey()))))
+                            .noting(LogOperations.note(request.getNote()));
                     return request.getReturnPrevious() ? delete.keepingPrevious() : delete;
                 },
                 commit -> {

@@ -7,6 +7,7 @@ import dev.longboat.api.CompressionException;
 import dev.longboat.api.CorruptionException;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.Note;
 import dev.longboat.api.Revert;
 import dev.longboat.api.RevertPreview;
 import dev.longboat.api.Reverted;
@@ -15,7 +16,7 @@ import dev.longboat.api.Revisions;
 import dev.longboat.api.Undo;
 import dev.longboat.api.UndoPreview;
 import dev.longboat.api.Undone;
-import dev.longboat.api.internal.UndoBatch;
+import dev.longboat.api.internal.Batch;
 import dev.longboat.calls.CallResources;
 import dev.longboat.calls.Failure;
 import dev.longboat.calls.Keys;
@@ -29,6 +30,7 @@ import dev.longboat.calls.Responder;
 import dev.longboat.calls.Writing;
 import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.proto.v1.KeyValue;
+import dev.longboat.proto.v1.LeftAlone;
 import dev.longboat.proto.v1.RevertItem;
 import dev.longboat.proto.v1.RevertRequest;
 import dev.longboat.proto.v1.RevertResponse;
@@ -80,10 +82,17 @@ final class RevertOperations {
 
     private static void carryOut(RevertRequest request, Responder responder) {
         Revert revert = wish(request, responder.store());
-        Reverted reverted = responder.store().revert(revert);
-        Writing.tell(
-                responder,
-                () -> responder.done(Reply.of(response(reverted, revert).build())));
+        Note note = LogOperations.note(request.getNote());
+        RevertResponse.Builder response;
+        if (request.getInBatches()) {
+            Batch<Reverted> batch =
+                    responder.store().undos().batch(revert, new Batch.Start(note, request.getContinues()));
+            response = response(batch.done(), revert).setChange(batch.change());
+            batch.next().ifPresent(next -> response.setNext(ByteString.copyFrom(next.bytes())));
+        } else {
+            response = response(responder.store().noting(note).revert(revert), revert);
+        }
+        Writing.tell(responder, () -> responder.done(Reply.of(response.build())));
     }
 
     /// Returns the prefixes that a request leaves out.
@@ -144,7 +153,7 @@ final class RevertOperations {
     }
 
     private static RevertResponse.Builder response(Reverted reverted, Revert revert) {
-        return RevertResponse.newBuilder()
+        RevertResponse.Builder response = RevertResponse.newBuilder()
                 .setRevision(reverted.revision())
                 .setToRevision(revert.revision())
                 .setCreated(reverted.created())
@@ -152,7 +161,24 @@ final class RevertOperations {
                 .setDeleted(reverted.deleted())
                 .setUnchanged(reverted.unchanged())
                 .setUnknown(reverted.unknown())
-                .addAllUnknownKeys(Keys.bytes(reverted.unknownKeys()));
+                .addAllUnknownKeys(Keys.bytes(reverted.unknownKeys()))
+                .setChange(reverted.change());
+        return reverted.unknown() == 0 ? response : response.setLeftAlone(message(reverted.leftAlone()));
+    }
+
+    private static LeftAlone message(dev.longboat.api.LeftAlone left) {
+        LeftAlone.Builder wire = LeftAlone.newBuilder()
+                .setChanged(left.changed())
+                .setLost(left.lost())
+                .setLeased(left.leased())
+                .setExpired(left.expired());
+        left.named()
+                .forEach(key -> wire.addNamedBuilder()
+                        .setKey(ByteString.copyFrom(key.key().bytes()))
+                        .setReason(LeftAlone.Reason.valueOf(key.reason().name()))
+                        .setRevision(key.revision())
+                        .setAuthor(key.author()));
+        return wire.build();
     }
 
     private static RevertItem message(RevertPreview.Item item) {
@@ -164,7 +190,7 @@ final class RevertOperations {
 
     /// Returns a version with its value. A value that is long or cannot be read is left out, so
     /// that it does not hide the other changes.
-    private static KeyValue message(dev.longboat.api.KeyValue pair) {
+    static KeyValue message(dev.longboat.api.KeyValue pair) {
         KeyValue.Builder message = KeyValue.newBuilder().setVersion(Replies.version(pair.version()));
         if (pair.value().size() > VALUE_BYTES_MAX) {
             return message.setValueOmitted(true).build();
@@ -180,8 +206,15 @@ final class RevertOperations {
     void undo(UndoRequest request, Responder responder) {
         turns.write(responder, () -> {
             long revision = fromOne("an undo takes back a revision from 1, not ", request.getRevision());
-            Undone undone = responder.store().undo(revision);
-            Writing.tell(responder, () -> responder.done(Reply.of(undoResponse(undone))));
+            Undo undo = request.getSkipConflicts() ? Undo.of(revision).skippingConflicts() : Undo.of(revision);
+            Undone undone = responder
+                    .store()
+                    .noting(LogOperations.note(request.getNote()))
+                    .undos()
+                    .run(undo);
+            Writing.tell(
+                    responder,
+                    () -> responder.done(Reply.of(undoResponse(undone).build())));
         });
     }
 
@@ -191,8 +224,10 @@ final class RevertOperations {
             return;
         }
         turns.write(responder, () -> {
-            UndoBatch batch = responder.store().undos().batch(undoOf(request));
-            UndoBatchResponse.Builder response = UndoBatchResponse.newBuilder().setUndone(undoResponse(batch.undone()));
+            Batch.Start start = new Batch.Start(LogOperations.note(request.getNote()), request.getContinues());
+            Batch<Undone> batch = responder.store().undos().batch(undoOf(request), start);
+            UndoBatchResponse.Builder response = UndoBatchResponse.newBuilder()
+                    .setUndone(undoResponse(batch.done()).setChange(batch.change()));
             batch.next().ifPresent(next -> response.setNext(ByteString.copyFrom(next.bytes())));
             Writing.tell(responder, () -> responder.done(Reply.of(response.build())));
         });
@@ -214,16 +249,21 @@ final class RevertOperations {
         List<Revisions.Span> spans = request.getRevisionsList().stream()
                 .map(span -> new Revisions.Span(span.getFirst(), span.getLast()))
                 .toList();
-        return new Undo(new Revisions(spans), Keys.range(request.getRange()), skipped(request.getSkipPrefixesList()));
+        return new Undo(
+                new Revisions(spans),
+                Keys.range(request.getRange()),
+                skipped(request.getSkipPrefixesList()),
+                request.getSkipConflicts());
     }
 
-    private static UndoResponse undoResponse(Undone undone) {
-        return UndoResponse.newBuilder()
+    private static UndoResponse.Builder undoResponse(Undone undone) {
+        UndoResponse.Builder response = UndoResponse.newBuilder()
                 .setRevision(undone.revision())
                 .setKeys(undone.keys())
                 .setUnchanged(undone.unchanged())
                 .setLeft(undone.left())
                 .addAllLeftKeys(Keys.bytes(undone.leftKeys()))
-                .build();
+                .setChange(undone.change());
+        return undone.left() == 0 ? response : response.setLeftAlone(message(undone.leftAlone()));
     }
 }

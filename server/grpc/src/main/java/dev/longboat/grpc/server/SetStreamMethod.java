@@ -1,6 +1,7 @@
 package dev.longboat.grpc.server;
 
 import dev.longboat.api.NewValue;
+import dev.longboat.api.Note;
 import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
 import dev.longboat.api.Transaction;
@@ -67,6 +68,7 @@ final class SetStreamMethod implements ServerCallHandler<Received<UploadPart>, R
 
         private @Nullable Upload upload;
         private WriteId writeId = WriteId.getDefaultInstance();
+        private Note note = Note.NONE;
         private long bytesTotal;
         private int bytesInFlight;
 
@@ -122,6 +124,7 @@ final class SetStreamMethod implements ServerCallHandler<Received<UploadPart>, R
                 throw outOfOrder("a second head in one stream");
             }
             Numbers.notNegative("total_bytes", first.getTotalBytes());
+            note = LogOperations.note(first.getNote());
             asked = LeaseOperations.put(
                     admission.store(),
                     Keys.of(first.getKey()),
@@ -273,7 +276,7 @@ final class SetStreamMethod implements ServerCallHandler<Received<UploadPart>, R
             committing = true;
             Operation whole = new Operation.Put(put.key(), value, put.lease(), put.ttlMillis());
             var _ = WriteMode.COMMIT
-                    .begin(admission.store(), Transaction.of(whole), budget.caller(), writeId)
+                    .begin(admission.store(), Transaction.of(whole).noting(note), budget.caller(), writeId)
                     .whenComplete((commit, thrown) -> {
                         if (thrown != null) {
                             committed(Optional.empty(), thrown);

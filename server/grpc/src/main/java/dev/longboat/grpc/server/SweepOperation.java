@@ -37,6 +37,7 @@ final class SweepOperation {
                 reserved,
                 () -> responder
                         .store()
+                        .noting(LogOperations.note(request.getNote()))
                         .sweepBatchAsync(
                                 keys(request),
                                 action(request),

@@ -40,7 +40,9 @@ public final class TransactionDecoder {
     /// @throws RefusedException when the transaction is too large or too deep, or has an invalid
     ///     step
     public static Transaction decode(dev.longboat.proto.v1.Transaction transaction, LongSupplier leaseIds) {
-        return new TransactionDecoder(leaseIds, isBulk(transaction)).transaction(transaction, 1);
+        return new TransactionDecoder(leaseIds, isBulk(transaction))
+                .transaction(transaction, 1)
+                .noting(LogOperations.note(transaction.getNote()));
     }
 
     private static boolean isBulk(dev.longboat.proto.v1.Transaction transaction) {
@@ -91,6 +93,13 @@ public final class TransactionDecoder {
     }
 
     private Operation operation(dev.longboat.proto.v1.Operation operation, int depth) {
+        if (operation.getSet().hasNote()
+                || operation.getDelete().hasNote()
+                || operation.getTransaction().hasNote()) {
+            throw new RefusedException(Failure.of(
+                    ErrorReason.MESSAGE_MALFORMED,
+                    "a step of a transaction has no note: give it to the outermost one"));
+        }
         return switch (operation.getKindCase()) {
             case SET -> put(operation.getSet());
             case DELETE -> {

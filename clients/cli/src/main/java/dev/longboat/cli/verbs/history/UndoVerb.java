@@ -4,7 +4,6 @@ import dev.longboat.api.Revisions;
 import dev.longboat.api.Undo;
 import dev.longboat.api.UndoPreview;
 import dev.longboat.api.Undone;
-import dev.longboat.api.internal.UndoBatch;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.Records;
 import dev.longboat.cli.output.ShownText;
@@ -93,11 +92,7 @@ public final class UndoVerb implements Verb {
             if (dryRun) {
                 return preview(call, undo);
             }
-            Revisions asked = undo.revisions();
-            boolean isOneWhole = asked.first() == asked.last()
-                    && prefix == null
-                    && call.skipped().isEmpty();
-            return report(call, undo, isOneWhole ? call.client().undo(asked.last()) : inBatches(call, undo));
+            return report(call, undo, call.client().undo(undo.without(call.leftOut())));
         } catch (LongboatException e) {
             if (SkipOption.avoids(e)) {
                 call.say(
@@ -114,19 +109,6 @@ public final class UndoVerb implements Verb {
         RevertVerb.sayWhatIsLeftOut(call, preview.items());
         EtcdDialog.warnOfCopy(call);
         return outcome(call, undo, preview.counts());
-    }
-
-    private static Undone inBatches(Call call, Undo undo) {
-        UndoBatch batch = call.client().undoBatch(undo.without(call.leftOut()));
-        Undone sum = batch.undone();
-        while (batch.next().isPresent()) {
-            if (batch.undone().keys() > 0) {
-                call.say("too many keys for one revision; %d are back with revision %d", sum.keys(), sum.revision());
-            }
-            batch = call.client().undoBatch(undo.from(batch.next().get()).without(call.leftOut()));
-            sum = sum.plus(batch.undone());
-        }
-        return sum;
     }
 
     private static ExitCode report(Call call, Undo undo, Undone undone) throws IOException {

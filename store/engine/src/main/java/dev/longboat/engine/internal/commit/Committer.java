@@ -30,7 +30,9 @@ import dev.longboat.engine.internal.txn.Proposer;
 import dev.longboat.engine.internal.txn.Revocations;
 import dev.longboat.journal.Pointer;
 import dev.longboat.journal.Position;
+import dev.longboat.rows.Effect;
 import dev.longboat.rows.EntryCodec;
+import dev.longboat.rows.Moment;
 import dev.longboat.rows.SettingsCodec;
 import dev.longboat.rows.Stored;
 import dev.longboat.rows.TrimState;
@@ -258,8 +260,7 @@ public final class Committer {
     private void commit(CommitQueue waiting, List<Lane> lanes) throws IOException {
         OptionalLong term = replicator.term();
         TableSet set = state.hold();
-        boolean hasRealDeadlines = log.featuresInUse().containsAll(Features.REAL_DEADLINES)
-                || replicator.announcedByAll().containsAll(Features.REAL_DEADLINES);
+        boolean hasRealDeadlines = replicator.mayUse(Features.REAL_DEADLINES, log);
         try (InFlight inFlight =
                 new InFlight(state.revision(), commitTime(), log.lastIndex() + 1, uptime, hasRealDeadlines)) {
             TransactionBudget budget = new TransactionBudget(replicator::pulse);
@@ -457,14 +458,18 @@ public final class Committer {
         } else if (!log.holds(adopt.draft()) || !adopt.isCurrent().getAsBoolean()) {
             adopt.done().complete(OptionalLong.empty());
         } else {
-            revocations.clear(); // The draft may attach a key that a revocation has passed.
-            OptionalLong revision = OptionalLong.of(state.revision() + 1);
-            answers.add(new Answer(() -> adopt.done().complete(revision), adopt));
-            commit(
-                    term.getAsLong(),
-                    List.of(),
-                    EntryCodec.ADOPTION_BYTES_MAX,
-                    payload -> EntryCodec.encodeAdoption(payload, state.revision(), commitTime(), adopt.draft()));
+            Moment at = new Moment(state.revision() + 1, 0, 0, commitTime(), 0, 0);
+            List<Effect> notes = adopt.notes(state, at).orElse(null);
+            if (notes != null) {
+                revocations.clear(); // The draft may attach a key that a revocation has passed.
+                answers.add(new Answer(() -> adopt.done().complete(OptionalLong.of(at.revision())), adopt));
+                commit(
+                        term.getAsLong(),
+                        List.of(),
+                        EntryCodec.adoptionBytesMax(notes),
+                        target ->
+                                EntryCodec.encodeAdoption(target, state.revision(), at.stamp(), adopt.draft(), notes));
+            }
         }
     }
 

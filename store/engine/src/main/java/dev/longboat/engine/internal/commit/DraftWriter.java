@@ -36,7 +36,7 @@ public final class DraftWriter {
     private int count;
 
     /// @param sheetBytes the size of a sheet; one with a single row may be larger
-    /// @param memory limits the rows; empty for the draft of another node, which must be taken
+    /// @param memory limits the rows; empty if the caller does, or for the draft of another node
     public DraftWriter(ValueReader values, int sheetBytes, Optional<MemoryBudget> memory) {
         this.values = values;
         this.sheetBytes = sheetBytes;
@@ -51,7 +51,7 @@ public final class DraftWriter {
         DraftRow row = DraftRow.of(storedKey, keysDelta, valueRevision, change);
         bytes += storedKey.length + row.payload().remaining() + ROW_OVERHEAD_BYTES;
         keyBytes += storedKey.length;
-        if (memory.isPresent() && !memory.get().holdsDraft(bytes, keyBytes)) {
+        if (memory.isPresent() && exceeds(memory.get())) {
             throw new InvalidRequestException(
                     InvalidRequestException.Reason.TRANSACTION_TOO_LARGE,
                     "this would change more than " + count + " keys at once, which is all that fits into"
@@ -66,6 +66,11 @@ public final class DraftWriter {
         if (change instanceof Change.Put put) {
             refer(put.value());
         }
+    }
+
+    /// Whether the rows so far take more memory than one transaction may.
+    boolean exceeds(MemoryBudget budget) {
+        return !budget.holdsDraft(bytes, keyBytes);
     }
 
     private void refer(Stored value) throws IOException {

@@ -1,33 +1,46 @@
 package dev.longboat.engine.internal.commit;
 
 import dev.longboat.api.Key;
+import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.engine.internal.lsm.Leases;
+import dev.longboat.engine.internal.lsm.ReadState;
 import dev.longboat.engine.internal.txn.Reversal;
+import dev.longboat.rows.Author;
 import dev.longboat.rows.Change;
+import dev.longboat.rows.DeadlineRows;
 import dev.longboat.rows.Effect;
+import dev.longboat.rows.FormerLease;
 import dev.longboat.rows.LeaseRows;
 import dev.longboat.rows.Moment;
+import java.io.IOException;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
-/// The leases to which a draft attaches keys. It may be adopted only while all of them exist.
-/// Confined to one thread at a time.
+/// The leases to which a draft attaches keys. It grants those again that ended before their
+/// deadline, and may be adopted only while all others exist. Confined to one thread at a time.
 final class JoinedLeases {
+    private final ReadState read;
     private final Leases leases;
-    private final long revision;
+    private final Moment at;
     private final Set<Long> joined = new HashSet<>();
+    private final Set<Long> revived = new HashSet<>();
 
-    /// @param revision that on which the draft builds
-    JoinedLeases(Leases leases, long revision) {
-        this.leases = leases;
-        this.revision = revision;
+    /// @param read the state on which the draft builds
+    JoinedLeases(ReadState read, Author author) {
+        this.read = read;
+        this.leases = read.owner().leases();
+        this.at = Moment.NEVER.by(author.number());
     }
 
-    /// Returns a sink that passes each change on, with the row by which its lease finds the key.
+    /// Returns a sink that passes each change on, with the rows by which its lease finds the key.
     Reversal.Sink before(Reversal.Sink next) {
         return (storedKey, keysDelta, valueRevision, change) -> {
             if (change instanceof Change.Put put && put.lease() != 0) {
-                joined.add(put.lease());
+                for (Effect row : join(put.lease(), valueRevision)) {
+                    next.change(row.storedKey(), 0, 0, row.change());
+                }
                 Effect row = LeaseRows.attached(put.lease(), Key.ofStored(storedKey), Moment.NEVER);
                 next.change(row.storedKey(), 0, 0, row.change());
             }
@@ -35,10 +48,37 @@ final class JoinedLeases {
         };
     }
 
-    boolean allExist() {
-        return joined.stream()
-                .allMatch(id -> leases.find(id)
-                        .filter(lease -> lease.revision() <= revision)
-                        .isPresent());
+    /// Returns the rows that grant a lease again, if it needs them.
+    private List<Effect> join(long id, long valueRevision) throws IOException {
+        if (joined.contains(id) || revived.contains(id)) {
+            return List.of();
+        }
+        Optional<FormerLease> former =
+                LeaseRows.find(read.set(), id, read.revision()).isPresent()
+                        ? Optional.empty()
+                        : FormerLease.of(id, valueRevision, read.set());
+        if (former.isEmpty()) {
+            joined.add(id);
+            return List.of();
+        }
+        int leasesMax = read.owner().settings().leasesMax();
+        if (leases.count() + revived.size() >= leasesMax) {
+            throw ResourceExhaustedException.tooManyLeases(leasesMax, leasesMax);
+        }
+        revived.add(id);
+        return List.of(
+                former.get().withdrawn(at),
+                LeaseRows.granted(former.get().lease(), LeaseRows.Kind.EXPIRING, at),
+                DeadlineRows.deadline(
+                        id, former.get().deadlineMillis(), read.owner().index(), at));
+    }
+
+    /// Whether the leases are still as the draft needs them.
+    boolean areCurrent() {
+        return revived.stream().allMatch(id -> leases.find(id).isEmpty())
+                && joined.stream()
+                        .allMatch(id -> leases.find(id)
+                                .filter(lease -> lease.revision() <= read.revision())
+                                .isPresent());
     }
 }

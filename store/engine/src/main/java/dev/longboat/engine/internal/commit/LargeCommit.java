@@ -66,7 +66,7 @@ public record LargeCommit(List<Operation> writes, List<KeyRange> read, long seen
         List<KeyRange> watched = Stream.concat(read.stream(), writes.stream().map(LargeCommit::keys))
                 .filter(keys -> !keys.isEmpty())
                 .toList();
-        return new RevertAttempt.Plan(watched, _ -> true, seen, this::workOut);
+        return RevertAttempt.Plan.whole(watched, seen, this::workOut);
     }
 
     private void workOut(Reversal draft) throws IOException {

@@ -6,6 +6,10 @@ import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.StoreSettings;
 import dev.longboat.api.Transaction;
+import dev.longboat.engine.internal.base.Failures;
+import dev.longboat.engine.internal.lsm.AppliedState;
+import dev.longboat.engine.internal.lsm.TableSet;
+import dev.longboat.engine.internal.read.Notes;
 import dev.longboat.engine.internal.shared.Caller;
 import dev.longboat.engine.internal.shared.Slip;
 import dev.longboat.engine.internal.space.JobStep;
@@ -14,6 +18,9 @@ import dev.longboat.engine.internal.txn.LeaseUpkeep;
 import dev.longboat.journal.Pointer;
 import dev.longboat.journal.Position;
 import dev.longboat.rows.Draft;
+import dev.longboat.rows.Effect;
+import dev.longboat.rows.Moment;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -191,12 +198,32 @@ public sealed interface Proposal {
     ///
     /// @param isCurrent whether the draft still says what is to be done. Asked on the store-journal
     ///     thread when everything before the entry has been applied
-    record Adopt(Draft draft, BooleanSupplier isCurrent, Caller caller, CompletableFuture<OptionalLong> done)
+    record Adopt(
+            Draft draft, Noting noting, BooleanSupplier isCurrent, Caller caller, CompletableFuture<OptionalLong> done)
             implements Proposal {
+        /// Returns the effects that go with the draft. If there is no result, this has failed.
+        Optional<List<Effect>> notes(AppliedState state, Moment at) {
+            TableSet set = state.hold();
+            try {
+                return Optional.of(noting.effects(new Notes(set, state.reach(), state.revision()), at));
+            } catch (StoreException | IOException e) {
+                fail(e instanceof IOException read ? Failures.ofRead(read) : (StoreException) e);
+                return Optional.empty();
+            } finally {
+                state.release(set);
+            }
+        }
+
         @Override
         public void fail(StoreException e) {
             done.completeExceptionally(e);
         }
+    }
+
+    /// Works out the notes of a draft when its revision is known.
+    @FunctionalInterface
+    interface Noting {
+        List<Effect> effects(Notes applied, Moment at) throws IOException;
     }
 
     /// A piece of a large value to append to the journal.

@@ -57,6 +57,11 @@ public interface Replicator extends ReadBarrier {
         return Features.SUPPORTED;
     }
 
+    /// Whether a feature is in use, or all nodes have it.
+    default boolean mayUse(Features feature, EntryLog log) {
+        return log.featuresInUse().containsAll(feature) || announcedByAll().containsAll(feature);
+    }
+
     /// How many leases all nodes have room for, if this one has room for so many.
     default int leasesHeldMax(int hereMax) {
         return hereMax;

@@ -2,16 +2,20 @@ package dev.longboat.engine.internal.commit;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.Note;
 import dev.longboat.api.Revert;
 import dev.longboat.api.View;
 import dev.longboat.engine.internal.base.MemoryBudget;
 import dev.longboat.engine.internal.base.Threads;
 import dev.longboat.engine.internal.lsm.ChangeFeed;
+import dev.longboat.engine.internal.lsm.NoteRow;
 import dev.longboat.engine.internal.lsm.ReadState;
 import dev.longboat.engine.internal.lsm.Watcher;
+import dev.longboat.engine.internal.read.Notes;
 import dev.longboat.engine.internal.read.ReadPath;
 import dev.longboat.engine.internal.shared.Caller;
 import dev.longboat.engine.internal.txn.KnownValues;
+import dev.longboat.engine.internal.txn.NoteEvaluation;
 import dev.longboat.engine.internal.txn.Reversal;
 import dev.longboat.rows.Author;
 import dev.longboat.rows.Draft;
@@ -19,12 +23,16 @@ import dev.longboat.rows.Moment;
 import dev.longboat.rows.Reach;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -44,18 +52,38 @@ public final class RevertAttempt implements AutoCloseable {
     ///     past does not matter
     /// @param work has a [Reversal] go through the keys
     /// @param known what earlier attempts at the same plan have found out
-    public record Plan(List<KeyRange> keys, Predicate<byte[]> matters, long revision, Work work, KnownValues known) {
+    /// @param maySplit whether keys that do not fit are left for a further revision
+    public record Plan(
+            List<KeyRange> keys,
+            Predicate<byte[]> matters,
+            long revision,
+            Work work,
+            KnownValues known,
+            boolean maySplit) {
         Plan(List<KeyRange> keys, Predicate<byte[]> matters, long revision, Work work) {
-            this(List.copyOf(keys), matters, revision, work, new KnownValues());
+            this(List.copyOf(keys), matters, revision, work, new KnownValues(), true);
         }
 
-        public static Plan of(Revert revert) {
+        /// Returns a plan that takes one revision, or is refused.
+        static Plan whole(List<KeyRange> keys, long revision, Work work) {
+            return new Plan(List.copyOf(keys), _ -> true, revision, work, new KnownValues(), false);
+        }
 
+        /// Once an attempt has found where the batch ends, keys beyond that disturb none.
+        public static Plan of(Revert revert) {
+            AtomicReference<Optional<Key>> end = new AtomicReference<>(Optional.empty());
             return new Plan(
                     revert.keys().without(revert.leftOut()),
-                    _ -> true,
+                    storedKey -> end.get()
+                            .filter(key -> Arrays.compareUnsigned(storedKey, key.stored()) >= 0)
+                            .isEmpty(),
                     revert.revision(),
-                    reversal -> reversal.run(revert));
+                    reversal -> {
+                        reversal.run(
+                                revert, end.get().map(revert.keys()::before).orElse(revert.keys()));
+                        end.get().ifPresent(reversal::endBefore);
+                        end.set(reversal.next());
+                    });
         }
     }
 
@@ -68,7 +96,20 @@ public final class RevertAttempt implements AutoCloseable {
     /// The parts of a store that a revert uses. Immutable.
     ///
     /// @param extentBytes the most bytes of a draft that go into the journal in one piece
-    public record Parts(ReadPath reads, Writer writer, Lessor lessor, int extentBytes) {}
+    /// @param keepsNotes whether every node can keep notes
+    public record Parts(ReadPath reads, Writer writer, Lessor lessor, int extentBytes, BooleanSupplier keepsNotes) {
+        /// Returns a reversal that changes nothing.
+        Reversal preview(ReadState read, long revision, Reversal.Sink sink) {
+            return new Reversal(
+                    read,
+                    revision,
+                    new Reversal.Setting(
+                            reads.values(), new KnownValues(), Author.NOBODY, lessor.realMillis(), sink, () -> false));
+        }
+    }
+
+    /// A revision that has been committed, and the change to which it belongs.
+    public record Committed(long change, long revision) {}
 
     private final Parts parts;
     private final Plan plan;
@@ -127,21 +168,28 @@ public final class RevertAttempt implements AutoCloseable {
                 Thread.onSpinWait();
                 read = parts.reads().begin(View.at(plan.revision()));
             }
-            DraftWriter writer = new DraftWriter(parts.reads().values(), parts.extentBytes(), Optional.of(memory));
+            DraftWriter writer = new DraftWriter(
+                    parts.reads().values(),
+                    parts.extentBytes(),
+                    Optional.of(memory).filter(_ -> !plan.maySplit()));
             Author author = author(parts, name);
             if (author.isNew()) {
                 writer.add(author.storedKey(), 0, 0, author.row(Moment.NEVER));
             }
             LeftLeases leases = new LeftLeases(parts.reads().state(), parts.lessor(), read);
-            JoinedLeases joined = new JoinedLeases(parts.reads().state().leases(), read.revision());
+            JoinedLeases joined = new JoinedLeases(read, author);
+            Reversal.Sink sink = leases.before(
+                    joined.before(new DraftSettlements(read, parts.reads().values(), writer::add).sink()));
             Reversal reversal = new Reversal(
                     read,
-                    parts.reads().values(),
-                    plan.known(),
                     plan.revision(),
-                    author,
-                    leases.before(joined.before(
-                            new DraftSettlements(read, parts.reads().values(), writer::add).sink())));
+                    new Reversal.Setting(
+                            parts.reads().values(),
+                            plan.known(),
+                            author,
+                            parts.lessor().realMillis(),
+                            sink,
+                            () -> plan.maySplit() && writer.exceeds(memory)));
             plan.work().run(reversal);
             RevertAttempt attempt =
                     new RevertAttempt(parts, plan, author, watchers, read, writer.finish(id), reversal, leases, joined);
@@ -176,12 +224,28 @@ public final class RevertAttempt implements AutoCloseable {
         return found;
     }
 
+    /// Returns the change that an earlier call with this purpose has left unfinished, if this
+    /// attempt has met its keys and says the same; otherwise 0.
+    long unfinished(Note note, NoteRow.Purpose purpose) throws IOException {
+        Notes notes = new Notes(read.set(), read.reach(), read.revision());
+        Optional<NoteRow> last = found.restoredBy() == 0 ? Optional.empty() : notes.lastOf(found.restoredBy());
+        if (last.filter(it -> it.author() == author.number() && it.purpose().equals(purpose.unfinished(true)))
+                .isEmpty()) {
+            return 0;
+        }
+        NoteRow.Text text = new NoteRow.Text(note.message(), note.onBehalfOf());
+        return notes.of(last.get().change())
+                .filter(first -> !note.hasText() || first.text().equals(text))
+                .map(NoteRow::revision)
+                .orElse(0L);
+    }
+
     /// Commits what is to be done, and waits until it is durable.
     ///
-    /// @return its revision; empty when nothing was done, because one of the keys has changed
-    public OptionalLong commit() {
+    /// @return empty when nothing was done, because one of the keys has changed
+    public Optional<Committed> commit(Note note, NoteRow.Purpose purpose) {
         if (!isCurrent()) {
-            return OptionalLong.empty();
+            return Optional.empty();
         }
         Caller caller = new Caller();
         List<CompletableFuture<Void>> sheets = new ArrayList<>();
@@ -192,10 +256,24 @@ public final class RevertAttempt implements AutoCloseable {
         }
         sheets.forEach(Threads::join);
         CompletableFuture<OptionalLong> done = new CompletableFuture<>();
-        parts.writer().propose(new Proposal.Adopt(draft, this::isCurrent, caller, done));
+        AtomicLong change = new AtomicLong();
+        Proposal.Noting noting = (applied, at) -> {
+            if (note.isEmpty() && purpose.equals(NoteRow.Purpose.NONE)) {
+                return List.of();
+            } else if (!parts.keepsNotes().getAsBoolean()) {
+                NoteEvaluation.checkMayDrop(note);
+                return List.of();
+            }
+            NoteEvaluation rows = new NoteEvaluation(applied, Map.of(), at.by(author.number()));
+            change.set(rows.add(note, purpose, found.changedKeys()));
+            return rows.effects();
+        };
+        parts.writer().propose(new Proposal.Adopt(draft, noting, this::isCurrent, caller, done));
         OptionalLong revision = parts.writer().await(done);
         revision.ifPresent(_ -> leases.endEmpty());
-        return revision;
+        return revision.stream()
+                .mapToObj(made -> new Committed(change.get() == 0 ? made : change.get(), made))
+                .findAny();
     }
 
     /// Whether none of the keys has changed since, the old versions can still be read, and the
@@ -211,7 +289,7 @@ public final class RevertAttempt implements AutoCloseable {
         return (plan.revision() == 0 || reach.horizon() <= plan.revision())
                 && forgotten(reach).equals(forgotten(read.reach()))
                 && reach.versionsMax() == read.reach().versionsMax()
-                && joined.allExist()
+                && joined.areCurrent()
                 && author(parts, author.name()).equals(author);
     }
 

@@ -2,26 +2,27 @@ package dev.longboat.engine.internal.commit;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.Note;
 import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.api.Revert;
 import dev.longboat.api.Reverted;
 import dev.longboat.api.View;
+import dev.longboat.api.internal.Batch;
 import dev.longboat.api.internal.Deleted;
 import dev.longboat.engine.internal.base.Failures;
 import dev.longboat.engine.internal.base.MemoryBudget;
+import dev.longboat.engine.internal.lsm.NoteRow;
 import dev.longboat.engine.internal.lsm.ReadState;
 import dev.longboat.engine.internal.shared.Cancellation;
-import dev.longboat.engine.internal.txn.KnownValues;
 import dev.longboat.engine.internal.txn.Reversal;
-import dev.longboat.rows.Author;
 import java.io.IOException;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /// Brings keys back to what they were: those of a range, or those that an [Undoer] has found.
-/// It also deletes ranges that are too large for a transaction. Each time this takes one revision.
+/// It also deletes ranges that are too large for a transaction. Each call takes one revision.
 /// It is done for one caller at a time, so that memory holds one [dev.longboat.rows.Draft] at most.
 ///
 /// Safe for concurrent use.
@@ -40,24 +41,34 @@ public final class Reverts {
         this.memory = memory;
     }
 
-    /// Does what `Store.revert(Revert, String)` says.
-    public Reverted revert(Revert revert, String author) {
+    /// Does what `PastCalls.revertBatch` says.
+    public Batch<Reverted> revert(Revert revert, String author, Batch.Start start) {
         parts.writer().checkMayWait();
         checkReadable(revert.unchangedSince());
-        return carryOut(RevertAttempt.Plan.of(revert), author, Reversal::reverted);
+        return batch(
+                RevertAttempt.Plan.of(revert),
+                author,
+                start,
+                NoteRow.Purpose.reverting(revert.revision()),
+                (_, rest) -> rest.ifPresent(next -> look(revert.from(next), _ -> {})),
+                Reversal::reverted);
     }
 
     /// Does what `StoreCore.deleteAll` says.
     public Deleted deleteAll(KeyRange keys, String author) {
-        parts.writer().checkMayWait();
-        RevertAttempt.Plan plan = new RevertAttempt.Plan(List.of(keys), _ -> true, 0, all -> all.deleteAll(keys));
-        return carryOut(plan, author, Reversal::deleted);
+        RevertAttempt.Plan plan = RevertAttempt.Plan.whole(List.of(keys), 0, all -> all.deleteAll(keys));
+        return whole(plan, author, (done, _, revision) -> done.deleted(revision));
     }
 
     /// Does what `StoreCore.commitLarge` says.
     public long commit(LargeCommit commit, String author) {
+        return whole(commit.plan(), author, (_, _, revision) -> revision);
+    }
+
+    private <T> T whole(RevertAttempt.Plan plan, String author, Report<T> report) {
         parts.writer().checkMayWait();
-        return carryOut(commit.plan(), author, (_, revision) -> revision);
+        return batch(plan, author, Batch.Start.PLAIN, NoteRow.Purpose.NONE, (_, _) -> {}, report)
+                .done();
     }
 
     /// Checks that it can be told what has changed since a revision. If the revision lies in the
@@ -80,20 +91,45 @@ public final class Reverts {
     interface Report<T> {
         /// Returns the result.
         ///
-        /// @param revision that of the change; 0 when nothing has changed
-        T of(Reversal done, long revision);
+        /// @param change the number of the change; 0 like `revision` when nothing has changed
+        T of(Reversal done, long change, long revision);
     }
 
-    synchronized <T> T carryOut(RevertAttempt.Plan plan, String author, Report<T> report) {
+    /// Refuses a batch before it is written.
+    @FunctionalInterface
+    interface Check {
+        /// @param rest where the keys begin that are left for later batches, unless these are
+        ///     checked already
+        void check(Reversal found, Optional<Key> rest);
+    }
+
+    synchronized <T> Batch<T> batch(
+            RevertAttempt.Plan plan,
+            String author,
+            Batch.Start start,
+            NoteRow.Purpose purpose,
+            Check check,
+            Report<T> report) {
         for (int tries = 0; tries < TRIES_MAX; tries++) {
             Cancellation.check();
             try (RevertAttempt attempt = attempt(plan, author)) {
                 Reversal found = attempt.found();
+                Optional<Key> next = found.next();
+                check.check(found, tries == 0 && !start.isChecked() ? next : Optional.empty());
                 Cancellation.check();
-                OptionalLong revision = found.isEmpty() ? OptionalLong.of(0) : attempt.commit();
-                if (revision.isPresent()) {
-                    return report.of(found, revision.getAsLong());
+                Note note = next.isPresent() ? start.note().opening() : start.note();
+                long unfinished = note.change() > 0 ? 0 : attempt.unfinished(note, purpose);
+                note = unfinished == 0 ? note : note.continuing(unfinished);
+                if (found.isEmpty()) {
+                    return new Batch<>(report.of(found, 0, 0), Math.max(0, note.change()), next);
                 }
+                Optional<RevertAttempt.Committed> made = attempt.commit(note, purpose.unfinished(next.isPresent()));
+                if (made.isPresent()) {
+                    long change = made.get().change();
+                    return new Batch<>(report.of(found, change, made.get().revision()), change, next);
+                }
+            } catch (IOException e) {
+                throw Failures.ofRead(e);
             }
         }
         throw new ResourceExhaustedException(
@@ -116,16 +152,15 @@ public final class Reverts {
         parts.reads().barrier().awaitCurrent(); // The past is compared with the present.
         parts.reads().barrier().checkServesData();
         checkReadable(revert.unchangedSince());
+        return look(revert, changed);
+    }
+
+    private Reverted look(Revert revert, Consumer<Key> changed) {
         try (ReadState read = parts.reads().begin(View.at(revert.revision()))) {
-            Reversal reversal = new Reversal(
-                    read,
-                    parts.reads().values(),
-                    new KnownValues(),
-                    revert.revision(),
-                    Author.NOBODY,
-                    (storedKey, _, _, _) -> changed.accept(Key.ofStored(storedKey)));
-            reversal.run(revert);
-            return reversal.reverted(read.revision());
+            Reversal reversal = parts.preview(
+                    read, revert.revision(), (storedKey, _, _, _) -> changed.accept(Key.ofStored(storedKey)));
+            reversal.run(revert, revert.keys());
+            return reversal.reverted(0, read.revision());
         } catch (IOException e) {
             throw Failures.ofRead(e);
         }

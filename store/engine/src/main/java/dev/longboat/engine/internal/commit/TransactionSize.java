@@ -33,6 +33,7 @@ public final class TransactionSize {
     public static TransactionSize of(Transaction transaction) {
         TransactionSize size = new TransactionSize();
         size.add(transaction, 1);
+        size.heapBytes += (long) Character.BYTES * transaction.note().message().length();
         return size;
     }
 

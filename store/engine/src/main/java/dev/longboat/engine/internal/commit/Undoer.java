@@ -3,38 +3,31 @@ package dev.longboat.engine.internal.commit;
 import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.LeftAlone;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.Revisions;
 import dev.longboat.api.Undo;
 import dev.longboat.api.Undone;
 import dev.longboat.api.View;
-import dev.longboat.api.internal.Keyspace;
-import dev.longboat.api.internal.UndoBatch;
+import dev.longboat.api.internal.Batch;
 import dev.longboat.engine.internal.base.Failures;
+import dev.longboat.engine.internal.lsm.NoteRow;
 import dev.longboat.engine.internal.lsm.ReadState;
+import dev.longboat.engine.internal.read.Notes;
 import dev.longboat.engine.internal.read.WrittenKeys;
 import dev.longboat.engine.internal.read.WrittenKeys.Written;
-import dev.longboat.engine.internal.txn.KnownValues;
 import dev.longboat.engine.internal.txn.Reversal;
-import dev.longboat.rows.Author;
-import dev.longboat.rows.StoredKeys;
+import dev.longboat.engine.internal.txn.UndoKeys;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 
-/// Takes revisions back: finds the keys that they wrote, and has [Reverts] bring these back. Safe
-/// for concurrent use.
+/// Takes changes back: finds the keys that they wrote, and has [Reverts] bring these back. Safe for
+/// concurrent use.
 public final class Undoer {
-    /// The most ranges in which keys are watched while they are brought back. If there are more
-    /// keys, neighbours share a range.
-    private static final int RANGES_MAX = 256;
-
     /// How much memory the keys may take that are looked at together, if nothing is changed.
     private static final long PAGE_BYTES = 1 << 20;
 
@@ -48,27 +41,40 @@ public final class Undoer {
         this.bytesMax = bytesMax;
     }
 
-    /// Does what `Store.undo` says of one revision.
-    public Undone undo(long revision, String author, Consumer<Key> check, int rowsMax) {
-        parts.writer().checkMayWait();
-        List<Written> keys = checkedKeys(revision, check, rowsMax);
-        return carryOut(Revisions.of(revision), keys, author);
-    }
-
-    /// Returns the keys that a revision has changed, after `check` has been told each of them.
-    public List<Written> checkedKeys(long revision, Consumer<Key> check, int rowsMax) {
-        checkIsChange(revision);
-        List<Written> keys = new ArrayList<>();
-        for (Keyspace space : List.of(Keyspace.DATA, Keyspace.ACCESS)) {
-            forEach(Undo.of(Revisions.of(revision)).within(KeyRange.prefix(space, "")), rowsMax, keys::add);
+    /// Returns an undo with all revisions of its changes, after making sure that they can be read.
+    /// The note of a single change narrows its range.
+    public Undo whole(Undo undo) {
+        checkIsChange(undo.revisions().first());
+        try (ReadState read = parts.reads().begin(View.at(undo.revisions().last()))) {
+            Revisions all = notes(read).whole(undo.revisions());
+            all.spans()
+                    .forEach(span ->
+                            parts.reads().begin(View.at(span.first() - 1)).close());
+            Revisions numbers = notes(read).numbered(undo.revisions());
+            KeyRange keys = numbers.first() < numbers.last()
+                    ? undo.keys()
+                    : notes(read)
+                            .of(numbers.first())
+                            .map(note -> note.keys().within(undo.keys()))
+                            .orElse(undo.keys());
+            return new Undo(all, keys, undo.leftOut(), undo.skipsConflicts());
+        } catch (RevisionException e) {
+            throw e.reason() == RevisionException.Reason.TRIMMED
+                            && e.limit() > undo.revisions().last()
+                    ? RevisionException.trimmed(undo.revisions().first() - 1, e.limit())
+                    : e;
+        } catch (IOException e) {
+            throw Failures.ofRead(e);
         }
-        keys.forEach(key -> check.accept(Key.ofStored(key.storedKey())));
-        return keys;
     }
 
-    /// Shows a visitor each key that the revisions have written.
+    private static Notes notes(ReadState read) {
+        return new Notes(read.set(), read.reach(), read.revision());
+    }
+
+    /// Shows a visitor each key that the revisions of a [#whole] undo have written.
     public void forEach(Undo undo, long rowsMax, Consumer<Written> visitor) {
-        try (ReadState read = beginBefore(undo.revisions())) {
+        try (ReadState read = beginBefore(undo)) {
             WrittenKeys keys = new WrittenKeys(read, undo, rowsMax);
             for (Optional<Written> key = keys.next(); key.isPresent(); key = keys.next()) {
                 visitor.accept(key.get());
@@ -79,51 +85,58 @@ public final class Undoer {
     }
 
     /// Does what `StoreCore.undoBatch` says.
-    public UndoBatch batch(Undo undo, String author) {
+    public Batch<Undone> batch(Undo asked, String author, Batch.Start start) {
         parts.writer().checkMayWait();
-        List<Written> keys;
-        Optional<Written> next;
-        try (ReadState read = beginBefore(undo.revisions())) {
+        Undo undo = whole(asked);
+        UndoKeys keys;
+        Optional<Key> beyond;
+        NoteRow.Purpose purpose;
+        try (ReadState read = beginBefore(undo)) {
             WrittenKeys written = new WrittenKeys(read, undo, Long.MAX_VALUE);
-            keys = take(written, bytesMax);
-            next = written.next();
+            keys = new UndoKeys(take(written, bytesMax));
+            beyond = written.next().map(key -> Key.ofStored(key.storedKey()));
+            purpose = NoteRow.Purpose.undoing(notes(read).numbered(asked.revisions()));
         } catch (IOException e) {
             throw Failures.ofRead(e);
         }
-        while (true) { // Only a draft tells how much memory the old values take.
-            try {
-                return new UndoBatch(
-                        carryOut(undo.revisions(), keys, author), next.map(key -> Key.ofStored(key.storedKey())));
-            } catch (InvalidRequestException e) {
-                if (e.reason() != InvalidRequestException.Reason.TRANSACTION_TOO_LARGE || keys.size() < 2) {
-                    throw e;
-                }
-                next = Optional.of(keys.get(keys.size() / 2));
-                keys = keys.subList(0, keys.size() / 2);
+        RevertAttempt.Plan plan = new RevertAttempt.Plan(
+                keys.ranges(), keys::matters, undo.revisions().first() - 1, reversal -> {
+                    reversal.undo(undo.revisions(), keys, parts.keepsNotes().getAsBoolean());
+                    beyond.ifPresent(reversal::endBefore);
+                });
+        Reverts.Check check = (found, rest) -> {
+            LeftAlone later = rest.map(
+                            next -> look(undo.from(next), (_, _) -> {}).leftAlone())
+                    .orElse(LeftAlone.NONE);
+            LeftAlone left = found.leftAlone().plus(later);
+            if (left.conflicts() > 0 && !undo.skipsConflicts()) {
+                throw InvalidRequestException.conflicts(left);
             }
-        }
+        };
+        return reverts.batch(plan, author, start, purpose, check, Reversal::undone);
     }
 
     /// Does what `Store.foreseeUndo` says.
     public Undone foresee(Undo undo, ObjLongConsumer<Key> changed) {
         parts.reads().barrier().awaitCurrent(); // The past is compared with the present.
         parts.reads().barrier().checkServesData();
-        try (ReadState read = beginBefore(undo.revisions())) {
-            long before = undo.revisions().first() - 1;
-            Reversal reversal = new Reversal(
+        return look(whole(undo), changed);
+    }
+
+    private Undone look(Undo undo, ObjLongConsumer<Key> changed) {
+        long before = undo.revisions().first() - 1;
+        try (ReadState read = beginBefore(undo)) {
+            Reversal reversal = parts.preview(
                     read,
-                    parts.reads().values(),
-                    new KnownValues(),
                     before,
-                    Author.NOBODY,
                     (storedKey, _, old, _) ->
                             changed.accept(Key.ofStored(storedKey), old == 0 ? 0 : Math.max(old, before)));
             WrittenKeys written = new WrittenKeys(read, undo, Long.MAX_VALUE);
             for (List<Written> keys = take(written, PAGE_BYTES); !keys.isEmpty(); keys = take(written, PAGE_BYTES)) {
                 reversal.undo(
-                        undo.revisions(), keys, ofPrograms(keys), parts.lessor().realMillis());
+                        undo.revisions(), new UndoKeys(keys), parts.keepsNotes().getAsBoolean());
             }
-            return reversal.undone(0);
+            return reversal.undone(0, 0);
         } catch (IOException e) {
             throw Failures.ofRead(e);
         }
@@ -143,23 +156,6 @@ public final class Undoer {
         return keys;
     }
 
-    private Undone carryOut(Revisions revisions, List<Written> keys, String author) {
-        Set<byte[]> untouched = ofPrograms(keys);
-        RevertAttempt.Plan plan = new RevertAttempt.Plan(
-                around(List.copyOf(untouched)),
-                untouched::contains,
-                revisions.first() - 1,
-                reversal ->
-                        reversal.undo(revisions, keys, untouched, parts.lessor().realMillis()));
-        return reverts.carryOut(plan, author, Reversal::undone);
-    }
-
-    private static Set<byte[]> ofPrograms(List<Written> keys) {
-        Set<byte[]> sorted = new ConcurrentSkipListSet<>(Arrays::compareUnsigned);
-        keys.stream().map(Written::storedKey).filter(StoredKeys::isData).forEach(sorted::add);
-        return sorted;
-    }
-
     /// Refuses a revision that no change can have.
     public static void checkIsChange(long revision) {
         if (revision < 2) { // A store begins at revision 1, and View takes 0 for the newest one.
@@ -169,36 +165,7 @@ public final class Undoer {
         }
     }
 
-    /// Begins to read just before some revisions, after making sure that each span can be read. A
-    /// refusal of the future names a revision that the caller has asked for.
-    private ReadState beginBefore(Revisions revisions) {
-        checkIsChange(revisions.first());
-        try {
-            revisions
-                    .spans()
-                    .forEach(span ->
-                            parts.reads().begin(View.at(span.first() - 1)).close());
-            parts.reads().begin(View.at(revisions.last())).close();
-            return parts.reads().begin(View.at(revisions.first() - 1));
-        } catch (RevisionException e) {
-            throw e.reason() == RevisionException.Reason.FUTURE
-                    ? RevisionException.future(revisions.last(), e.limit())
-                    : e;
-        }
-    }
-
-    /// Returns ranges that hold these keys of programs, and few others.
-    ///
-    /// @param storedKeys in order
-    private static List<KeyRange> around(List<byte[]> storedKeys) {
-        int each = Math.ceilDiv(storedKeys.size(), RANGES_MAX);
-        List<KeyRange> ranges = new ArrayList<>();
-        for (int first = 0; first < storedKeys.size(); first += each) {
-            int last = Math.min(storedKeys.size(), first + each) - 1;
-            byte[] from = Key.ofStored(storedKeys.get(first)).bytes();
-            byte[] to = Key.ofStored(storedKeys.get(last)).bytes();
-            ranges.add(KeyRange.between(from, Arrays.copyOf(to, to.length + 1)));
-        }
-        return ranges;
+    private ReadState beginBefore(Undo undo) {
+        return parts.reads().begin(View.at(undo.revisions().first() - 1));
     }
 }

@@ -1,7 +1,5 @@
 package dev.longboat.engine.internal.compaction;
 
-import dev.longboat.api.Key;
-import dev.longboat.api.View;
 import dev.longboat.disk.DiskFullException;
 import dev.longboat.disk.ExhaustedException;
 import dev.longboat.engine.StoreOptions;
@@ -24,7 +22,6 @@ import dev.longboat.manifest.ManifestEdit;
 import dev.longboat.manifest.ManifestState;
 import dev.longboat.rows.PrefixTrim;
 import dev.longboat.rows.Reach;
-import dev.longboat.rows.VersionReader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -352,19 +349,6 @@ public final class Compactor implements WorkerDriver.Work {
         }
     }
 
-    /// Returns whether a key belongs to a lease. If damage hides this, it may, so the answer is
-    /// yes.
-    private static boolean holds(TableSet whole, Reach reach, long lease, Key key) throws IOException {
-        VersionReader reader = new VersionReader(whole, reach, Long.MAX_VALUE, View.NEWEST);
-        try {
-            return UnreadableException.unlessDamaged(() -> reader.find(key.stored()))
-                    .filter(put -> put.lease() == lease)
-                    .isPresent();
-        } catch (UnreadableException _) {
-            return true;
-        }
-    }
-
     private void merge(
             Compaction picked,
             UnreadableTables unreadable,
@@ -394,7 +378,7 @@ public final class Compactor implements WorkerDriver.Work {
                     new OwnRows(
                             reach,
                             compaction.bottom(),
-                            (lease, key) -> holds(whole, reach, lease, key),
+                            new OwnRows.Holding(whole, reach),
                             state.leases()::mayExist,
                             state),
                     relocation,

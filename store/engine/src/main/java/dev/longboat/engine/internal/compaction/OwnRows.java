@@ -1,16 +1,22 @@
 package dev.longboat.engine.internal.compaction;
 
 import dev.longboat.api.Key;
+import dev.longboat.api.View;
+import dev.longboat.engine.internal.base.UnreadableException;
 import dev.longboat.engine.internal.lsm.AppliedState;
 import dev.longboat.engine.internal.lsm.ClockCorrections;
 import dev.longboat.engine.internal.lsm.LargeChanges;
+import dev.longboat.engine.internal.lsm.NoteRow;
 import dev.longboat.engine.internal.lsm.TimeIndex;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.DeadlineRows;
 import dev.longboat.rows.FormerLease;
 import dev.longboat.rows.HistoryFilter;
 import dev.longboat.rows.LeaseRows;
+import dev.longboat.rows.Moment;
 import dev.longboat.rows.Reach;
+import dev.longboat.rows.RowSource;
+import dev.longboat.rows.VersionReader;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.function.LongPredicate;
@@ -19,11 +25,32 @@ import org.jspecify.annotations.Nullable;
 /// Decides which of the store's own rows outlive a merge. For users' rows, [HistoryFilter] decides
 /// this. The rows of each key come newest first. Confined to one thread.
 final class OwnRows {
-    /// Looks at the newest versions of users' keys.
-    @FunctionalInterface
-    interface Holding {
+    /// Looks at the versions of users' keys. Damage counts as a yes.
+    record Holding(RowSource whole, Reach reach) {
         /// Whether a key's newest version is attached to a lease.
-        boolean holds(long lease, Key key) throws IOException;
+        boolean holds(long lease, Key key) throws IOException {
+            return ask(() -> reader().find(key.stored())
+                    .filter(put -> put.lease() == lease)
+                    .isPresent());
+        }
+
+        /// Whether the history of a key still tells of a revision.
+        boolean tells(byte[] storedKey, long revision) throws IOException {
+            return ask(() -> reader().changes(storedKey, revision + 1, 1).stream()
+                    .anyMatch(change -> change.at().revision() == revision));
+        }
+
+        private VersionReader reader() {
+            return new VersionReader(whole, reach, Long.MAX_VALUE, View.NEWEST);
+        }
+
+        private static boolean ask(UnreadableException.Reading<Boolean> question) throws IOException {
+            try {
+                return UnreadableException.unlessDamaged(question);
+            } catch (UnreadableException _) {
+                return true;
+            }
+        }
     }
 
     private final Reach reach;
@@ -106,13 +133,23 @@ final class OwnRows {
         }
         boolean newest = !Arrays.equals(key, last);
         last = key;
-        if (LeaseRows.isLeasedKey(key)) {
+        if (NoteRow.isPartKey(key)) {
+            return NoteRow.revisionIn(key) > reach.horizon();
+        } else if (NoteRow.isKey(key)) {
+            return newest && isNeeded(NoteRow.of(key, change), change.at());
+        } else if (LeaseRows.isLeasedKey(key)) {
             return newest && holding.holds(LeaseRows.lease(key), LeaseRows.key(key));
         }
         boolean isSpent = FormerLease.isKey(key)
                 ? !FormerLease.isNeeded(change, reach, realMillis, lastCommitTime)
                 : change instanceof Change.Delete;
         return newest && !(bottom && isSpent);
+    }
+
+    private boolean isNeeded(NoteRow note, Moment stored) throws IOException {
+        return note.isAboveHorizon(reach)
+                && (!note.endsWithVersion(stored, reach, lastCommitTime)
+                        || holding.tells(note.keys().prefix(), note.revision()));
     }
 
     private boolean isCurrentDeadline(long lease) {

@@ -132,9 +132,9 @@ public final class Errand {
             case Request.Transact(var transaction, var _) ->
                 TransactionCodec.operations(transaction).anyMatch(Errand::mayAnswerLong);
             case Request.ListLeases it -> it.limit() > 1;
-            case Request.RevertRange _,
-                    Request.Undo _,
-                    Request.UndoSet _,
+            case TakeBack.RevertRange _,
+                    TakeBack.UndoOne _,
+                    TakeBack.UndoSet _,
                     Request.DeleteAll _,
                     Request.CommitLarge _,
                     Request.Trim _,

@@ -38,6 +38,7 @@ import dev.longboat.engine.internal.lsm.TableSet;
 import dev.longboat.engine.internal.lsm.UploadPins;
 import dev.longboat.engine.internal.lsm.ValueReader;
 import dev.longboat.engine.internal.read.ReadPath;
+import dev.longboat.engine.internal.shared.Features;
 import dev.longboat.engine.internal.space.SpaceGuard;
 import dev.longboat.journal.ChainedSegment;
 import dev.longboat.journal.Journal;
@@ -90,6 +91,11 @@ public record OpenStore(
         Optional<ExecutorService> readers,
         int extentBytes,
         int leasesHeldMax) {
+    /// Whether every node can keep notes, as far as this one knows.
+    public boolean keepsNotes() {
+        return replicator.mayUse(Features.NOTES, log);
+    }
+
     Lookup tryGet(Key key, View view, Freshness wanted) {
         if (reads.canAnswer(view, wanted)) {
             return reads.tryGetHere(key, view);

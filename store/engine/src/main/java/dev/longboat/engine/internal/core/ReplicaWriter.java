@@ -4,8 +4,10 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.longboat.api.Commit;
 import dev.longboat.api.Freshness;
 import dev.longboat.api.NotLeadingException;
+import dev.longboat.api.Note;
 import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.StoreException;
+import dev.longboat.api.Transaction;
 import dev.longboat.disk.ExhaustedException;
 import dev.longboat.disk.Randomness;
 import dev.longboat.engine.internal.base.Stalls;
@@ -26,6 +28,7 @@ import dev.longboat.engine.internal.shared.Caller;
 import dev.longboat.engine.internal.shared.Features;
 import dev.longboat.engine.internal.shared.Slip;
 import dev.longboat.engine.internal.shared.StorePorts;
+import dev.longboat.engine.internal.txn.NoteEvaluation;
 import dev.longboat.engine.internal.wire.TransactionCodec;
 import dev.longboat.journal.Position;
 import java.io.IOException;
@@ -216,12 +219,18 @@ public final class ReplicaWriter implements Writer, Replicator, Leader {
 
     /// What cannot travel is refused at a leader too, because the lead may end before its turn.
     void ask(Proposal.Transact proposal, Optional<WriteId> id) {
-        Optional<StoreException> refusal = TransactionCodec.refusal(proposal.transaction());
+        Transaction transaction = proposal.transaction();
+        boolean dropsNote = !transaction.note().isEmpty() && !errands.store().keepsNotes();
+        Optional<StoreException> refusal = TransactionCodec.refusal(transaction)
+                .or(() -> dropsNote ? NoteEvaluation.refusalOfDrop(transaction.note()) : Optional.empty());
         if (refusal.isPresent()) {
             wired().writeBudget().release(proposal.bytes());
             proposal.fail(refusal.get());
         } else {
-            ask(new Request.Transact(proposal.transaction(), id), proposal, proposal.done());
+            ask(
+                    new Request.Transact(dropsNote ? transaction.noting(Note.NONE) : transaction, id),
+                    proposal,
+                    proposal.done());
         }
     }
 

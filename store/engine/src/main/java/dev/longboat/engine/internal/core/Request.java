@@ -4,17 +4,13 @@ import dev.longboat.api.Commit;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.LeaseStatus;
+import dev.longboat.api.Note;
 import dev.longboat.api.RetentionRule;
-import dev.longboat.api.Revert;
-import dev.longboat.api.Reverted;
-import dev.longboat.api.Revisions;
 import dev.longboat.api.StoreSettings;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.TrimSettings;
-import dev.longboat.api.Undone;
 import dev.longboat.api.internal.Deleted;
 import dev.longboat.api.internal.LeaseRights;
-import dev.longboat.api.internal.UndoBatch;
 import dev.longboat.disk.Packer;
 import dev.longboat.disk.Unpacker;
 import dev.longboat.engine.internal.commit.LargeCommit;
@@ -63,6 +59,9 @@ public sealed interface Request<T> {
     /// Stands with a list of prefixes before a revert or an undo that leaves them out.
     byte WITHOUT = 50;
 
+    /// Stands with a note before a transaction, a revert or an undo, once all nodes keep notes.
+    byte NOTED = 51;
+
     /// Writes the kind and the fields.
     void pack(Packer target);
 
@@ -77,23 +76,23 @@ public sealed interface Request<T> {
     /// @param uploads the large values that have gone ahead of it, by their ids
     static Request<?> of(Unpacker source, Map<Long, UploadedValue> uploads) {
         byte first = source.u8();
-        List<Key> leftOut = first == WITHOUT ? source.list(() -> Key.ofStored(source.bytes())) : List.of();
-        byte kind = first == WITHOUT ? source.u8() : first;
+        Optional<Note> note = Optional.of(first)
+                .filter(it -> it == NOTED)
+                .map(_ -> new Note(source.text(), source.text(), source.u64()));
+        byte second = note.isPresent() ? source.u8() : first;
+        List<Key> leftOut = second == WITHOUT ? TakeBack.keys(source) : List.of();
+        byte kind = second == WITHOUT ? source.u8() : second;
         return switch (kind) {
-            case TRANSACT -> new Transact(TransactionCodec.unpack(source, uploads), Optional.empty());
-            case TRANSACT_WITH_ID ->
-                new Transact(TransactionCodec.unpack(source, uploads), Optional.of(WriteId.unpack(source)));
+            case TRANSACT, TRANSACT_WITH_ID -> {
+                Transaction plain = TransactionCodec.unpack(source, uploads);
+                yield new Transact(
+                        note.map(plain::noting).orElse(plain),
+                        kind == TRANSACT ? Optional.empty() : Optional.of(WriteId.unpack(source)));
+            }
             case RESOLVE -> new Resolve(WriteId.unpack(source), source.text());
             case TRIM -> new Trim(source.u64());
             case CONFIGURE -> new Configure(SettingsCodec.decode(source.view()));
-            case REVERT ->
-                new RevertRange(
-                        new Revert(TransactionCodec.range(source), source.u64(), source.flag(), source.u64(), leftOut),
-                        source.text());
-            case UNDO -> {
-                Undo one = new Undo(source.u64(), source.text());
-                yield one.revision() == 0 ? UndoSet.unpack(source, leftOut, one.author()) : one;
-            }
+            case REVERT, UNDO -> TakeBack.unpack(kind, source, leftOut, note);
             case DELETE_ALL -> new DeleteAll(TransactionCodec.range(source), source.text());
             case COMMIT_LARGE ->
                 new CommitLarge(
@@ -126,10 +125,9 @@ public sealed interface Request<T> {
         return target.put(rule.prefix().stored()).put(rule.age().toSeconds());
     }
 
-    private static void packLeftOut(List<Key> prefixes, Packer target) {
-        if (!prefixes.isEmpty()) {
-            target.put(WITHOUT).put(prefixes, prefix -> target.put(prefix.stored()));
-        }
+    /// Writes what stands before a request with a note.
+    static void pack(Note note, Packer target) {
+        target.put(NOTED).put(note.message()).put(note.onBehalfOf()).put(note.change());
     }
 
     /// A request that takes its turn in a batch.
@@ -150,7 +148,8 @@ public sealed interface Request<T> {
     }
 
     /// A request that waits for the store, and so needs a thread of its own.
-    sealed interface Work<T> extends Request<T> {
+    sealed interface Work<T> extends Request<T>
+            permits Configure, DeleteAll, CommitLarge, TakeBack.RevertRange, TakeBack.UndoSet, TakeBack.UndoOne {
         T run(StoreCore store);
     }
 
@@ -165,6 +164,9 @@ public sealed interface Request<T> {
 
         @Override
         public void pack(Packer target) {
+            if (!transaction.note().isEmpty()) {
+                Request.pack(transaction.note(), target);
+            }
             TransactionCodec.pack(transaction, target.put(id.isPresent() ? TRANSACT_WITH_ID : TRANSACT));
             id.ifPresent(it -> it.pack(target));
         }
@@ -283,118 +285,6 @@ public sealed interface Request<T> {
         @Override
         public StoreSettings unpack(Unpacker source, OpenStore here) {
             return settings;
-        }
-    }
-
-    /// Brings the keys of a range back to what they were.
-    record RevertRange(Revert revert, String author) implements Work<Reverted> {
-        @Override
-        public Reverted run(StoreCore store) {
-            return store.reverts().revert(revert, author);
-        }
-
-        @Override
-        public void pack(Packer target) {
-            packLeftOut(revert.leftOut(), target);
-            TransactionCodec.pack(revert.keys(), target.put(REVERT));
-            target.put(revert.revision())
-                    .put(revert.keepsNewer())
-                    .put(revert.unchangedSince())
-                    .put(author);
-        }
-
-        @Override
-        public void pack(Reverted result, Packer target) {
-            target.put(result.revision())
-                    .put(result.created())
-                    .put(result.changed())
-                    .put(result.deleted());
-            target.put(result.unchanged()).put(result.unknown());
-            target.put(result.unknownKeys(), key -> target.put(key.stored()));
-        }
-
-        @Override
-        public Reverted unpack(Unpacker source, OpenStore here) {
-            return new Reverted(
-                    source.u64(),
-                    source.u64(),
-                    source.u64(),
-                    source.u64(),
-                    source.u64(),
-                    source.u64(),
-                    source.list(() -> Key.ofStored(source.bytes())));
-        }
-    }
-
-    /// Takes back a revision whose keys have been checked.
-    record Undo(long revision, String author) implements Work<Undone> {
-        @Override
-        public Undone run(StoreCore store) {
-            return store.reverts().undoer().undo(revision, author, _ -> {}, Integer.MAX_VALUE);
-        }
-
-        @Override
-        public void pack(Packer target) {
-            target.put(UNDO).put(revision).put(author);
-        }
-
-        @Override
-        public void pack(Undone result, Packer target) {
-            target.put(result.revision())
-                    .put(result.keys())
-                    .put(result.unchanged())
-                    .put(result.left());
-            target.put(result.leftKeys(), key -> target.put(key.stored()));
-        }
-
-        @Override
-        public Undone unpack(Unpacker source, OpenStore here) {
-            return new Undone(
-                    source.u64(),
-                    source.u64(),
-                    source.u64(),
-                    source.u64(),
-                    source.list(() -> Key.ofStored(source.bytes())));
-        }
-    }
-
-    /// Takes back a set of revisions, for as many keys as fit. It begins like an [Undo] of revision
-    /// 0.
-    record UndoSet(dev.longboat.api.Undo undo, String author) implements Work<UndoBatch> {
-        @Override
-        public UndoBatch run(StoreCore store) {
-            return store.reverts().undoer().batch(undo, author);
-        }
-
-        private Undo header() {
-            return new Undo(0, author);
-        }
-
-        @Override
-        public void pack(Packer target) {
-            packLeftOut(undo.leftOut(), target);
-            header().pack(target);
-            target.put(
-                    undo.revisions().spans(), span -> target.put(span.first()).put(span.last()));
-            TransactionCodec.pack(undo.keys(), target);
-        }
-
-        @Override
-        public void pack(UndoBatch result, Packer target) {
-            header().pack(result.undone(), target);
-            target.put(result.next().stream().toList(), key -> target.put(key.stored()));
-        }
-
-        static UndoSet unpack(Unpacker source, List<Key> leftOut, String author) {
-            Revisions revisions = new Revisions(source.list(() -> new Revisions.Span(source.u64(), source.u64())));
-            return new UndoSet(new dev.longboat.api.Undo(revisions, TransactionCodec.range(source), leftOut), author);
-        }
-
-        @Override
-        public UndoBatch unpack(Unpacker source, OpenStore here) {
-            return new UndoBatch(
-                    header().unpack(source, here),
-                    source.list(() -> Key.ofStored(source.bytes())).stream().findFirst());
         }
     }
 

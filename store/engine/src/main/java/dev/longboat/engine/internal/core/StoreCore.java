@@ -11,15 +11,12 @@ import dev.longboat.api.Operation;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.Transaction;
-import dev.longboat.api.Undo;
-import dev.longboat.api.Undone;
 import dev.longboat.api.View;
 import dev.longboat.api.WatchQuery;
 import dev.longboat.api.internal.Deleted;
 import dev.longboat.api.internal.HeldKeys;
 import dev.longboat.api.internal.LeaseRights;
 import dev.longboat.api.internal.Lookup;
-import dev.longboat.api.internal.UndoBatch;
 import dev.longboat.backup.internal.Image;
 import dev.longboat.backup.internal.ScheduleSlot;
 import dev.longboat.engine.StoreOptions;
@@ -32,7 +29,6 @@ import dev.longboat.engine.internal.commit.LeaseDraw;
 import dev.longboat.engine.internal.commit.RevertAttempt;
 import dev.longboat.engine.internal.commit.Reverts;
 import dev.longboat.engine.internal.commit.TrimChange;
-import dev.longboat.engine.internal.commit.Undoer;
 import dev.longboat.engine.internal.lsm.ReadState;
 import dev.longboat.engine.internal.lsm.SyncTimer;
 import dev.longboat.engine.internal.read.SiteKeyHistory;
@@ -47,7 +43,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
@@ -92,7 +87,8 @@ public final class StoreCore {
         this.schedule = new ScheduleSlot(ports.disk());
         this.nextUpload = new AtomicLong(ports.randomness().nextLong());
         this.reverts = new Reverts(
-                new RevertAttempt.Parts(parts.reads(), parts.writer(), parts.lessor(), parts.extentBytes()),
+                new RevertAttempt.Parts(
+                        parts.reads(), parts.writer(), parts.lessor(), parts.extentBytes(), parts::keepsNotes),
                 this::nextUpload,
                 new MemoryBudget(options.memoryBytes()));
     }
@@ -129,7 +125,7 @@ public final class StoreCore {
     /// Commits without waiting, on behalf of a caller. Commits of one caller keep their
     /// order, and callers take turns.
     public CompletableFuture<Commit> commitAsync(Transaction transaction, Caller caller) {
-        transactor.refuseInTransaction("a write that returns a future");
+        transactor.refuseFuture("a write that returns a future");
         return intake.commitAsync(transaction, caller);
     }
 
@@ -167,7 +163,7 @@ public final class StoreCore {
     }
 
     /// Deletes the keys of a range in one revision, also if they are too many for a transaction.
-    /// It has the limits of `Store.revert`, and fails in the same ways.
+    /// It is refused if they do not fit into memory, and otherwise fails like `Store.revert`.
     public Deleted deleteAll(KeyRange keys, String author) {
         return parts.leader().perform(new Request.DeleteAll(keys, afterOwn("deleteAll", author)), this);
     }
@@ -191,39 +187,9 @@ public final class StoreCore {
         parts.log().timeSyncs(new SyncTimer(ports.clock(), nanos));
     }
 
-    /// Takes back what one revision did to the keys of programs, all of it in one new revision. A
-    /// key that has been changed again since is left alone, and so is one whose versions the
-    /// revision has removed. Otherwise this is like `Store.revert`.
-    ///
-    /// @param check is first told each key that the revision has changed, and may throw to refuse
-    /// @throws RevisionException when the revision before that one can no longer be read
-    public Undone undo(long revision, String author, Consumer<Key> check) {
-        return undo(revision, author, check, Integer.MAX_VALUE);
-    }
-
-    /// Like [#undo(long, String, Consumer)], but reads at most `rowsMax` rows to find the keys.
-    public Undone undo(long revision, String author, Consumer<Key> check, int rowsMax) {
-        String name = afterOwn("an undo", author);
-        if (!isReplica()) {
-            return reverts.undoer().undo(revision, name, check, rowsMax);
-        }
-        reverts.undoer().checkedKeys(revision, check, rowsMax);
-        return parts.leader().perform(new Request.Undo(revision, name), this);
-    }
-
-    /// Takes revisions back for as many of the first keys as fit into one new revision.
-    public UndoBatch undoBatch(Undo undo, String author) {
-        String name = afterOwn("an undo", author);
-        Undoer.checkIsChange(undo.revisions().first());
-        return parts.leader().perform(new Request.UndoSet(undo, name), this);
-    }
-
-    /// Shows a visitor each key that the revisions have written, for example to check rights.
-    ///
-    /// @throws InvalidRequestException when more than `rowsMax` rows must be read to find them
-    public void forEachUndoKey(Undo undo, long rowsMax, Consumer<Key> visitor) {
-        checkOpen();
-        reverts.undoer().forEach(undo, rowsMax, key -> visitor.accept(Key.ofStored(key.storedKey())));
+    /// Returns the calls that list changes and take them back.
+    public PastCalls past() {
+        return new PastCalls(this);
     }
 
     /// Waits for what this thread has asked for before, and returns the name as the store keeps it.

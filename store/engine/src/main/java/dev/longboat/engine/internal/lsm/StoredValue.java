@@ -6,11 +6,14 @@ import dev.longboat.api.KeyValue;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.Value;
 import dev.longboat.api.internal.ValueContent;
+import dev.longboat.engine.internal.shared.Cancellation;
 import dev.longboat.journal.Pointer;
 import dev.longboat.rows.Piece;
 import dev.longboat.rows.Stored;
+import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -22,6 +25,8 @@ import java.util.function.Function;
 /// A value that is read from where its bytes are stored. If they have been moved, its version leads
 /// to their new place. Immutable.
 public final class StoredValue implements Value {
+    private static final int COMPARED_BYTES = 64 << 10;
+
     private static final byte[] NO_KEY = {};
 
     /// Enough for a move, a repair, and the move that follows it.
@@ -261,6 +266,35 @@ public final class StoredValue implements Value {
             }
             next++; // Only now, so that a caller who tries again misses nothing.
             return bytes;
+        }
+    }
+
+    /// Whether it takes a look at their bytes to tell that two values differ.
+    public static boolean mayBeSame(Stored one, Stored other) {
+        return one.length() == other.length()
+                && !(one instanceof Stored.Framed(var here)
+                        && other instanceof Stored.Framed(var there)
+                        && here.crc32c() != there.crc32c());
+    }
+
+    /// Whether two values are the same. This seldom needs to read them.
+    public static boolean haveSameBytes(StoredValue one, StoredValue other) throws IOException {
+        if (one.stored instanceof Stored.Inline(byte[] here) && other.stored instanceof Stored.Inline(byte[] there)) {
+            return Arrays.equals(here, there);
+        } else if (one.stored.equals(other.stored) || !mayBeSame(one.stored, other.stored)) {
+            return one.stored.equals(other.stored);
+        }
+        try (InputStream here = one.open();
+                InputStream there = other.open()) {
+            byte[] next;
+            do {
+                Cancellation.check();
+                next = here.readNBytes(COMPARED_BYTES);
+                if (!Arrays.equals(next, there.readNBytes(COMPARED_BYTES))) {
+                    return false;
+                }
+            } while (next.length == COMPARED_BYTES);
+            return true;
         }
     }
 }

@@ -41,6 +41,12 @@ public final class WrittenKeys {
     private ChangeScan.Check check = ChangeScan.Check.NONE;
     private boolean hasFoundAny;
 
+    /// The revision of the newest change of the key that the scan is at; 0 if that is not known.
+    private long newestRevision;
+
+    /// For each key that is found, whether its last write is known to be its newest change.
+    private final Deque<Boolean> areNewest = new ArrayDeque<>();
+
     /// Why it cannot be said that the revisions have written nothing.
     private Optional<RevisionException> doubt = Optional.empty();
 
@@ -55,6 +61,9 @@ public final class WrittenKeys {
             if (revisions.spanOf(revision).isPresent()) {
                 boolean isKnown =
                         !found.isEmpty() && Arrays.equals(found.getLast().storedKey(), storedKey);
+                if (!isKnown) {
+                    areNewest.add(revision == newestRevision);
+                }
                 found.add(new Written(
                         storedKey, revision, isKnown ? found.removeLast().last() : revision));
             }
@@ -86,6 +95,7 @@ public final class WrittenKeys {
         Optional<Written> first = isHarmless && !forgotten.isEmpty() ? next() : Optional.empty();
         if (first.isPresent()) {
             found.addFirst(first.get());
+            areNewest.addFirst(true);
         } else { // Without any key, the revisions have probably written forgotten ones.
             parts.forEach(keys -> read.reach().checkKept(keys, before));
         }
@@ -125,7 +135,7 @@ public final class WrittenKeys {
                 step();
             } else {
                 Written key = found.removeFirst();
-                if (isTold(key.storedKey(), key.last())) {
+                if (areNewest.removeFirst() || isTold(key.storedKey(), key.last())) {
                     hasFoundAny = true;
                     return Optional.of(key);
                 }
@@ -146,7 +156,11 @@ public final class WrittenKeys {
                             + " that it takes long to find out what that did: revert its keys instead, or"
                             + " ask somebody who may write all keys");
         }
-        if (scans.getFirst().step(read.set(), (int) Math.min(rowsLeft, ROWS_AT_ONCE), sink, check)) {
+        ChangeScan.Check noting = (storedKey, newest) -> {
+            newestRevision = newest == null ? 0 : newest.at().revision();
+            check.key(storedKey, newest);
+        };
+        if (scans.getFirst().step(read.set(), (int) Math.min(rowsLeft, ROWS_AT_ONCE), sink, noting)) {
             scans.removeFirst();
         }
         rowsLeft -= ROWS_AT_ONCE;

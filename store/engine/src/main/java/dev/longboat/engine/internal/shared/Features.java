@@ -43,6 +43,9 @@ public record Features(long bits) {
     /// Leases of puts whose deadline is in real time.
     public static final Features REAL_DEADLINES = new Features(ManifestState.REAL_DEADLINES);
 
+    /// Messages, changes of several revisions, and the marks of undos. They share a bit.
+    public static final Features NOTES = REAL_DEADLINES;
+
     /// What release 1.5.0 announces, and waits to hear from the others. A node that lacks any of it
     /// is refused, so these need no check. The bits 0x100, 0x800, 0x1000 and 0x10000 are in no
     /// manifest.

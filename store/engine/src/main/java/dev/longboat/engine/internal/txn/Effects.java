@@ -1,6 +1,7 @@
 package dev.longboat.engine.internal.txn;
 
 import dev.longboat.api.InvalidRequestException;
+import dev.longboat.engine.internal.lsm.NoteRow;
 import dev.longboat.engine.internal.lsm.TransactionBudget;
 import dev.longboat.rows.Author;
 import dev.longboat.rows.Effect;
@@ -71,6 +72,15 @@ final class Effects {
     /// Returns how many effects on keys there are. This is also the place of the next one.
     int countOnKeys() {
         return onKeys.size();
+    }
+
+    /// Returns what the changed keys of programs have in common.
+    NoteRow.Keys keys() {
+        NoteRow.Keys keys = NoteRow.Keys.NONE;
+        for (Effect effect : onKeys) {
+            keys = keys.with(effect.storedKey());
+        }
+        return keys;
     }
 
     boolean isEmpty() {

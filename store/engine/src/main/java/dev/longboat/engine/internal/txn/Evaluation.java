@@ -7,6 +7,7 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.api.NewValue;
+import dev.longboat.api.Note;
 import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
 import dev.longboat.api.Order;
@@ -17,6 +18,7 @@ import dev.longboat.api.internal.LeaseRights;
 import dev.longboat.api.internal.Rank;
 import dev.longboat.api.internal.Update;
 import dev.longboat.engine.internal.lsm.CompressedValue;
+import dev.longboat.engine.internal.lsm.NoteRow;
 import dev.longboat.engine.internal.lsm.Provenance;
 import dev.longboat.engine.internal.lsm.StoredValue;
 import dev.longboat.engine.internal.lsm.UploadedValue;
@@ -67,6 +69,9 @@ final class Evaluation {
 
     /// Null until it is needed, which most transactions never do.
     private @Nullable SiteEvaluation site;
+
+    /// Null until it is needed, like the one above.
+    private @Nullable NoteEvaluation notes;
 
     /// @param author who commits the transaction
     /// @param leasesMax the most leases that the store may have
@@ -176,6 +181,7 @@ final class Evaluation {
             case Operation.Merge merge -> new OperationResult.Count(site().merge(merge) ? 1 : 0);
             case Operation.Delete delete -> new OperationResult.Delete(deleteAll(delete.keys()));
             case Operation.Purge purge -> notePurged(purge.keys(), forget(purge.keys(), false, this::oldestKept));
+            case Operation.Erase erase when erase.key().equals(NoteRow.ERASED) -> eraseMessage(erase.revision());
             case Operation.Erase erase -> notePurged(KeyRange.only(erase.key()), erase(erase));
             case Operation.Trim trim ->
                 forget(
@@ -208,6 +214,34 @@ final class Evaluation {
     /// Notes that another site has purged or erased something.
     void notePurge() {
         hasPurged = true;
+    }
+
+    private OperationResult eraseMessage(long change) throws IOException {
+        hasPurged |= notes().erase(change);
+        return new OperationResult.Removed(List.of(), notes().rows().size());
+    }
+
+    /// Adds the rows of the transaction's note, and of those that it has erased.
+    void note(Note note) throws IOException {
+        if (!note.isEmpty() && !view.inFlight().hasRealDeadlines()) {
+            NoteEvaluation.checkMayDrop(note);
+        } else if (!note.isEmpty() && !effects.isEmpty()) {
+            var _ = notes().add(note, NoteRow.Purpose.NONE, effects.keys());
+        }
+        if (notes != null) {
+            notes.effects().forEach(effects::add);
+        }
+    }
+
+    List<NoteRow> noteRows() {
+        return notes == null ? List.of() : notes.rows();
+    }
+
+    private NoteEvaluation notes() {
+        if (notes == null) {
+            notes = view.notes(new Moment(revision, 0, 0, view.inFlight().commitTime(), 0, 0).by(author.number()));
+        }
+        return notes;
     }
 
     private SiteEvaluation site() {

@@ -3,6 +3,7 @@ package dev.longboat.engine.internal.txn;
 import dev.longboat.api.Key;
 import dev.longboat.api.Lease;
 import dev.longboat.engine.internal.base.Uptime;
+import dev.longboat.engine.internal.lsm.NoteRow;
 import dev.longboat.engine.internal.lsm.SegmentPins;
 import dev.longboat.engine.internal.read.SiteKeyHistory;
 import dev.longboat.engine.internal.read.SiteKeys;
@@ -75,6 +76,9 @@ public final class InFlight implements AutoCloseable {
     /// The effects that belong to no transaction, by their stored keys.
     private final Map<ByteBuffer, Effect> ownEffects = new LinkedHashMap<>();
 
+    /// The notes that the transactions write, by their revisions.
+    private final Map<Long, NoteRow> notes = new HashMap<>();
+
     private Features features = Features.NONE;
     private boolean storesUptime;
     private long effectBytesMax;
@@ -112,7 +116,7 @@ public final class InFlight implements AutoCloseable {
         return DeadlineRows.uptime(uptimeMillis, hasRealDeadlines ? time : DeadlineRows.Reading.NONE, index, at);
     }
 
-    /// Whether the lease of a put gets a deadline in real time.
+    /// Whether the lease of a put gets a deadline in real time, and notes are kept.
     boolean hasRealDeadlines() {
         return hasRealDeadlines;
     }
@@ -261,6 +265,11 @@ public final class InFlight implements AutoCloseable {
         return mayBeEmpty;
     }
 
+    /// The notes that the transactions write, by their revisions.
+    Map<Long, NoteRow> notes() {
+        return notes;
+    }
+
     /// Adds an evaluated transaction that changes something.
     void add(Evaluation evaluation) {
         if (evaluation.hasPrelude()) {
@@ -278,6 +287,10 @@ public final class InFlight implements AutoCloseable {
                         .filter(it -> SiteKeyHistory.Epoch.of(it).number() >= UpdateTags.TRACKING_EPOCH_MIN)
                         .isPresent()) {
             features = features.union(Features.LAST_WRITES);
+        }
+        for (NoteRow note : evaluation.noteRows()) {
+            notes.put(note.revision(), note);
+            features = features.union(Features.NOTES);
         }
         add(evaluation.leases());
         evaluation

@@ -20,6 +20,7 @@ import dev.longboat.engine.internal.lsm.SortedRun;
 import dev.longboat.engine.internal.lsm.TableSet;
 import dev.longboat.engine.internal.lsm.TransactionBudget;
 import dev.longboat.engine.internal.lsm.ValueReader;
+import dev.longboat.engine.internal.read.Notes;
 import dev.longboat.engine.internal.read.RangeReader;
 import dev.longboat.engine.internal.read.SiteKeyHistory;
 import dev.longboat.engine.internal.read.SiteKeys;
@@ -432,5 +433,10 @@ public final class ProposalView {
     /// of the range may be in flight.
     KeyCursor remembered(KeyRange range) throws IOException {
         return history().remembered(base, range);
+    }
+
+    /// Returns what works out the notes of a transaction.
+    NoteEvaluation notes(Moment at) {
+        return new NoteEvaluation(new Notes(set, reach(), inFlight.baseRevision()), inFlight.notes(), at);
     }
 }

@@ -15,6 +15,7 @@ import dev.longboat.api.Value;
 import dev.longboat.api.internal.Keyspace;
 import dev.longboat.api.internal.Update;
 import dev.longboat.engine.internal.lsm.ClockCorrections;
+import dev.longboat.engine.internal.lsm.NoteRow;
 import dev.longboat.engine.internal.lsm.SegmentPins;
 import dev.longboat.engine.internal.lsm.StoredValue;
 import dev.longboat.engine.internal.lsm.TransactionBudget;
@@ -135,6 +136,7 @@ public final class Proposer {
         if (evaluation.isDeferred()) {
             return new Outcome.Deferred();
         }
+        evaluation.note(transaction.note());
         if (!effects.isEmpty()) {
             checkRoom(transaction, effects.all(), effects.bytes());
             if (inFlight.effectBytesMax() + effects.bytes() > effectBytesMax) {
@@ -232,6 +234,7 @@ public final class Proposer {
                 .anyMatch(effect -> effect.change() instanceof Change.Put
                         && !(isUrgent && isNote(effect))
                         && !isSettlement(effect)
+                        && !NoteRow.isKey(effect.storedKey())
                         && !FormerLease.isKey(effect.storedKey()))) {
             refusal = space.admit(() -> JobStep.of(effects), bytes);
         } else if (isUrgent) {

@@ -1,9 +1,10 @@
 package dev.longboat.engine.internal.txn;
 
-import dev.longboat.api.CorruptionException;
 import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.LeftAlone;
+import dev.longboat.api.LeftKey;
 import dev.longboat.api.Revert;
 import dev.longboat.api.Reverted;
 import dev.longboat.api.Revisions;
@@ -11,10 +12,8 @@ import dev.longboat.api.Undone;
 import dev.longboat.api.View;
 import dev.longboat.api.internal.Deleted;
 import dev.longboat.api.internal.Rank;
-import dev.longboat.engine.internal.base.UnreadableException;
+import dev.longboat.engine.internal.lsm.NoteRow;
 import dev.longboat.engine.internal.lsm.ReadState;
-import dev.longboat.engine.internal.lsm.StoredValue;
-import dev.longboat.engine.internal.lsm.ValueCheck;
 import dev.longboat.engine.internal.lsm.ValueReader;
 import dev.longboat.engine.internal.read.CatchUp;
 import dev.longboat.engine.internal.read.ScanCursor;
@@ -22,69 +21,69 @@ import dev.longboat.engine.internal.read.WrittenKeys;
 import dev.longboat.engine.internal.shared.Cancellation;
 import dev.longboat.rows.Author;
 import dev.longboat.rows.Change;
-import dev.longboat.rows.FormerLease;
 import dev.longboat.rows.LeaseRows;
 import dev.longboat.rows.Moment;
 import dev.longboat.rows.Stored;
+import dev.longboat.rows.StoredKeys;
 import dev.longboat.rows.VersionReader;
 import dev.longboat.table.RowCursor;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /// Finds out what must happen to some keys, so that they become what they were at an earlier
 /// revision. A key is compared as it is when the read begins with what a read of the earlier
 /// revision sees.
 ///
-/// A version that had a lease does not come back. It stood for a holder who may be long gone, as a
-/// lock or a session does, and nobody would end it. Only an undo takes back an edit of such a key,
-/// while the key exists and a lease can hold it.
-///
-/// An old value comes back only if it can be read, because it may take the place of one that is
-/// whole. So it is read from the disk once, unless it is in its row. [KnownValues] lets the next
-/// attempt do without that.
+/// [OldLeases] decides about versions that had a lease, [OldValues] about damaged ones, and
+/// [LaterChanges] about the conflicts of an undo.
 ///
 /// All of this ends by a [java.util.concurrent.CancellationException] when the thread is
 /// interrupted.
 ///
 /// Confined to one thread. Lifetime: borrows the table set, which also keeps the old values.
 public final class Reversal {
-    private static final int COMPARED_BYTES = 64 << 10;
-
-    /// How many bytes of keys that are left alone are named, so that the answer reaches every
-    /// client.
-    private static final int LEFT_KEY_BYTES_MAX = 1 << 20;
+    /// How many keys that are left alone are gathered before they are added up.
+    private static final int LEFT_KEYS_MAX = 1024;
 
     private final ReadState read;
     private final ValueReader values;
-    private final ValueCheck check;
-    private final KnownValues known;
+    private final OldValues oldValues;
+    private final OldLeases oldLeases;
     private final VersionReader now;
     private final Author author;
     private final Sink sink;
+    private final BooleanSupplier isFull;
     /// The earlier revision. In an undo, each key has its own.
     private long revision;
 
     private VersionReader then;
     private boolean isUndo;
-    private long realMillis;
     private long created;
     private long changed;
     private long deleted;
     private long unchanged;
+    private LeftAlone left = LeftAlone.NONE;
+    private final List<LeftKey> leftKeys = new ArrayList<>();
+    private NoteRow.Keys changedKeys = NoteRow.Keys.NONE;
 
-    /// How many keys are left alone.
-    private long left;
+    /// The first key that is left for a further revision.
+    private Optional<Key> next = Optional.empty();
 
-    /// The first of these keys.
-    private final List<Key> leftKeys = new ArrayList<>();
+    /// The newest revision that has given one of the keys its old value again.
+    private long restoredBy;
 
-    private int leftKeyBytes;
+    /// What a reversal needs besides the read.
+    ///
+    /// @param known what earlier attempts of the same revert have left
+    /// @param author who makes the changes
+    /// @param realMillis the time by which deadlines are judged
+    /// @param isFull whether the sink should take no further key
+    public record Setting(
+            ValueReader values, KnownValues known, Author author, long realMillis, Sink sink, BooleanSupplier isFull) {}
 
     /// Receives the changes, in the order of their keys.
     @FunctionalInterface
@@ -96,31 +95,24 @@ public final class Reversal {
     }
 
     /// @param read begun with a view of the earlier revision
-    /// @param known what earlier attempts of the same revert have left
-    /// @param author who makes the changes
-    public Reversal(ReadState read, ValueReader values, KnownValues known, long revision, Author author, Sink sink) {
+    public Reversal(ReadState read, long revision, Setting setting) {
         this.read = read;
-        this.values = values;
-        this.known = known;
-        this.check = new ValueCheck(
-                (pointer, target) -> {
-                    Cancellation.check();
-                    values.readFromDisk(pointer, target);
-                },
-                _ -> true);
+        this.values = setting.values();
+        this.oldValues = new OldValues(values, setting.known());
+        this.oldLeases = new OldLeases(read, setting.realMillis());
         this.now = new VersionReader(read.set(), read.reach(), read.revision(), View.NEWEST);
         this.then = new VersionReader(read.set(), read.reach(), read.revision(), View.at(revision));
         this.revision = revision;
-        this.author = author;
-        this.sink = sink;
-        known.beginAttempt();
+        this.author = setting.author();
+        this.sink = setting.sink();
+        this.isFull = setting.isFull();
     }
 
     /// Goes through the keys of a range, but for those under some prefixes.
     ///
     /// @throws InvalidRequestException when one has changed after [Revert#unchangedSince]
-    public void run(Revert revert) throws IOException {
-        List<KeyRange> parts = revert.keys().without(revert.leftOut());
+    public void run(Revert revert, KeyRange range) throws IOException {
+        List<KeyRange> parts = range.without(revert.leftOut());
         for (KeyRange keys : parts) {
             checkKept(keys, revision);
             checkKept(keys, revert.unchangedSince());
@@ -186,7 +178,7 @@ public final class Reversal {
         byte[] to = keys.storedTo();
         try (RowCursor rows = read.set().cursor()) {
             rows.seek(keys.storedFrom(), Long.MAX_VALUE);
-            while (rows.valid() && Arrays.compareUnsigned(rows.key(), to) < 0) {
+            while (next.isEmpty() && rows.valid() && Arrays.compareUnsigned(rows.key(), to) < 0) {
                 Cancellation.check();
                 byte[] storedKey = rows.key().clone();
                 if (rows.revision() > read.revision()) {
@@ -206,93 +198,92 @@ public final class Reversal {
         }
     }
 
-    /// Goes through keys that some revisions have written. Those that another revision has changed
-    /// since the first of these writes are left alone, and so are those that do not belong to
-    /// programs. A removal cannot be taken back.
+    /// Goes through keys that some revisions have written. A removal cannot be taken back.
     ///
-    /// @param keys in order
-    /// @param untouched the keys of programs among them that may still come back. Those that turn
-    ///     out to have changed are taken out, so that their next changes disturb no attempt
-    /// @param realMillis the time by which deadlines are judged
-    public void undo(Revisions revisions, List<WrittenKeys.Written> keys, Set<byte[]> untouched, long realMillis)
-            throws IOException {
-        this.realMillis = realMillis;
+    /// @param keepsNotes whether the store marks its undos
+    public void undo(Revisions revisions, UndoKeys keys, boolean keepsNotes) throws IOException {
         isUndo = true;
+        LaterChanges later = new LaterChanges(read, oldValues, oldLeases, revisions, keepsNotes);
+        boolean mayBeForgotten = read.reach().horizonMax() >= revisions.first();
         try (RowCursor rows = read.set().cursor()) {
-            for (WrittenKeys.Written key : keys) {
+            for (int i = 0; i < keys.all().size() && next.isEmpty(); i++) {
+                WrittenKeys.Written key = keys.all().get(i);
                 byte[] storedKey = key.storedKey();
                 Cancellation.check();
-                checkKept(KeyRange.only(Key.ofStored(storedKey)), revisions.first() - 1);
+                if (mayBeForgotten) {
+                    checkKept(KeyRange.only(Key.ofStored(storedKey)), revisions.first() - 1);
+                }
                 if (rows.valid()) {
                     CatchUp.skip(rows, storedKey, read.revision());
                 } else {
                     rows.seek(storedKey, read.revision());
                 }
-                OptionalLong before = isAt(rows, storedKey) && untouched.contains(storedKey)
-                        ? before(revisions, key, VersionReader.changeAt(rows).at())
-                        : OptionalLong.empty();
-                if (before.isPresent()) {
-                    goBackTo(before.getAsLong());
-                    look(storedKey, VersionReader.changeAt(rows), rows, false);
-                } else {
-                    untouched.remove(storedKey);
-                    if (revisions.first() < revisions.last() && isAt(rows, storedKey) && isBack(revisions, key, rows)) {
-                        unchanged++;
+                goBackTo(revisions.spanOf(key.first()).orElseThrow().first() - 1);
+                long leftBefore = left.total() + leftKeys.size();
+                if (isAt(rows, storedKey) && StoredKeys.isData(storedKey)) {
+                    Change newest = VersionReader.changeAt(rows);
+                    Optional<Moment> conflict = later.conflict(key, newest);
+                    if (conflict.isEmpty() && !keys.isGivenUp(i)) {
+                        look(storedKey, newest, rows, false);
                     } else {
-                        checkNotTrimmed(revisions, key);
-                        leave(storedKey);
+                        lookAtConflict(key, newest, conflict.orElse(newest.at()), rows);
                     }
+                } else {
+                    leave(storedKey, LeftKey.Reason.LOST);
+                }
+                if (left.total() + leftKeys.size() > leftBefore) {
+                    keys.giveUp(i);
                 }
             }
         }
     }
 
+    /// A key that has changed since is no conflict if it has the wanted value, or if its old
+    /// version would not return in any case.
+    private void lookAtConflict(WrittenKeys.Written key, Change newest, Moment other, RowCursor rows)
+            throws IOException {
+        byte[] storedKey = key.storedKey();
+        Optional<Change.Put> live = live(storedKey, newest);
+        Optional<Change.Put> old = then.seen(rows, storedKey);
+        boolean isRemoved = newest.at().removalRevision() > revision;
+        if (isRemoved) {
+            checkNotTrimmed(key);
+        }
+        if (old.isPresent() && old.get().lease() != 0 && oldLeases.leaseOf(old.get(), live) == 0) {
+            leave(storedKey, oldLeases.whyNot(old.get()));
+        } else if (!isRemoved && isBack(storedKey, newest, old)) {
+            keep(newest);
+        } else if (other.isOfRemoval() && other.revision() <= key.last()) {
+            leave(storedKey, LeftKey.Reason.LOST);
+        } else {
+            leave(new LeftKey(Key.ofStored(storedKey), LeftKey.Reason.CHANGED, other.revision(), values.author(other)));
+        }
+    }
+
     /// Refuses an undo if only a trim has come after it, which has taken the version to bring back.
-    private void checkNotTrimmed(Revisions revisions, WrittenKeys.Written key) throws IOException {
+    private void checkNotTrimmed(WrittenKeys.Written key) throws IOException {
         if (now.newestSeen(key.storedKey())
                 .filter(it -> it.at().revision() == key.last())
                 .isPresent()) {
-            goBackTo(revisions.spanOf(key.first()).orElseThrow().first() - 1);
             then.checkRemembered(key.storedKey());
         }
     }
 
     private void goBackTo(long earlier) {
-        revision = earlier;
-        then = new VersionReader(read.set(), read.reach(), read.revision(), View.at(earlier));
+        if (earlier != revision) {
+            revision = earlier;
+            then = new VersionReader(read.set(), read.reach(), read.revision(), View.at(earlier));
+        }
     }
 
-    /// Whether a key that has changed since is again what it was before the revisions. An undo that
-    /// is run again after an interruption must not name its own work as a conflict.
-    private boolean isBack(Revisions revisions, WrittenKeys.Written key, RowCursor rows) throws IOException {
-        goBackTo(revisions.spanOf(key.first()).orElseThrow().first() - 1);
-        byte[] storedKey = key.storedKey();
-        Change newest = VersionReader.changeAt(rows);
-        if (newest.at().removalRevision() > revision) {
-            return false;
-        }
-        Optional<Change.Put> old = then.seen(rows, storedKey);
+    /// Whether a key is again what it was at the earlier revision.
+    private boolean isBack(byte[] storedKey, Change newest, Optional<Change.Put> old) throws IOException {
         if (!(newest instanceof Change.Put live)) {
             return old.isEmpty() && !then.mayHaveLost(storedKey, newest);
         }
         return old.isPresent()
-                && live.lease() == old.get().lease()
-                && (live.value().equals(old.get().value())
-                        || (isReadable(storedKey, old.get()) && isSame(storedKey, live.at(), live, old.get())));
-    }
-
-    /// Returns the revision to which an undo brings a key back. It is empty if a change since then
-    /// is a removal, or is not among the revisions.
-    private OptionalLong before(Revisions revisions, WrittenKeys.Written key, Moment newest) throws IOException {
-        Optional<Revisions.Span> span = revisions.spanOf(newest.revision());
-        while (span.isPresent() && span.get().first() > key.first()) {
-            span = read.set()
-                    .find(key.storedKey(), span.get().first() - 1)
-                    .flatMap(older -> revisions.spanOf(older.at().revision()));
-        }
-        return span.isPresent() && newest.removalRevision() < span.get().first()
-                ? OptionalLong.of(span.get().first() - 1)
-                : OptionalLong.empty();
+                && (live.lease() == 0) == (old.get().lease() == 0)
+                && oldValues.isWanted(storedKey, live, old.get(), true);
     }
 
     private static boolean isAt(RowCursor rows, byte[] storedKey) {
@@ -305,22 +296,51 @@ public final class Reversal {
         Optional<Change.Put> live = live(storedKey, newest);
         Optional<Change.Put> old = newest.at().revision() <= revision ? live : then.seen(rows, storedKey);
         if (newest.at().revision() > revision && isLastRank(newest.at())) {
-            leave(storedKey);
+            leave(storedKey, LeftKey.Reason.LOST);
         } else if (old.isPresent()) {
-            bringBack(storedKey, newest.at(), live, old.get());
+            bringBack(storedKey, newest, live, old.get());
         } else if (newest.at().revision() > revision && then.mayHaveLost(storedKey, newest)) {
             then.checkRemembered(storedKey);
-            leave(storedKey);
+            leave(storedKey, LeftKey.Reason.LOST);
         } else if (live.isPresent() && keepsNewer) {
             unchanged++;
         } else if (live.isPresent()) {
             delete(storedKey, newest.at());
+        } else {
+            noteRestorer(newest);
         }
     }
 
+    private void keep(Change newest) {
+        unchanged++;
+        noteRestorer(newest);
+    }
+
+    private void noteRestorer(Change newest) {
+        restoredBy = newest.at().revision() > revision
+                ? Math.max(restoredBy, newest.at().revision())
+                : restoredBy;
+    }
+
     private void delete(byte[] storedKey, Moment last) throws IOException {
-        sink.change(storedKey, -1, 0, new Change.Delete(following(last, last.ordinal())));
-        deleted++;
+        if (hasRoomFor(storedKey)) {
+            sink.change(storedKey, -1, 0, new Change.Delete(following(last, last.ordinal())));
+            deleted++;
+        }
+    }
+
+    private boolean hasRoomFor(byte[] storedKey) {
+        if (isFull.getAsBoolean()) {
+            endBefore(Key.ofStored(storedKey));
+            return false;
+        }
+        changedKeys = changedKeys.with(storedKey);
+        return true;
+    }
+
+    /// Leaves the keys from this one on for a further revision, unless it has ended earlier.
+    public void endBefore(Key key) {
+        next = next.or(() -> Optional.of(key));
     }
 
     /// Whether no rank could name a further change. A site could not send it, nor any after it.
@@ -328,79 +348,49 @@ public final class Reversal {
         return Math.max(last.ordinal(), last.stamp()) >= Rank.NUMBER_MAX;
     }
 
-    private void bringBack(byte[] storedKey, Moment last, Optional<Change.Put> live, Change.Put old)
+    private void bringBack(byte[] storedKey, Change newest, Optional<Change.Put> live, Change.Put old)
             throws IOException {
         // A key that had no lease must not end with one that it has got since, and the reverse.
-        long lease = isUndo && live.isPresent() ? leaseAfterUndo(live.get(), old) : 0;
+        long lease = newest.at().revision() > revision ? oldLeases.leaseOf(old, live.filter(_ -> isUndo)) : 0;
         boolean mayStay = live.isPresent()
                 && (lease == 0
                         ? (live.get().lease() == 0) == (old.lease() == 0)
                         : live.get().lease() == lease);
+        // After a removal, the old version may be another one than in the attempt before.
+        boolean isAsBefore = newest.at().removalRevision() <= revision;
         if (mayStay && live.get().value().equals(old.value())) {
-            unchanged++;
-        } else if (!isReadable(storedKey, old)) {
-            leave(storedKey);
-        } else if (mayStay && isSame(storedKey, last, live.get(), old)) {
-            unchanged++;
+            keep(newest);
         } else if (old.lease() != 0 && lease == 0) {
-            leave(storedKey);
+            if (mayStay && oldValues.isWanted(storedKey, live.get(), old, isAsBefore)) {
+                keep(newest);
+            } else {
+                leave(storedKey, oldLeases.whyNot(old));
+            }
+        } else if (!oldValues.isReadable(storedKey, old)) {
+            leave(storedKey, LeftKey.Reason.LOST);
+        } else if (mayStay && oldValues.isWanted(storedKey, live.get(), old, isAsBefore)) {
+            keep(newest);
         } else {
-            put(storedKey, last, live, old, lease);
+            put(storedKey, newest.at(), live, old, lease);
         }
     }
 
-    /// Returns the lease under which an edit can be taken back; 0 for none. That is the old lease
-    /// while it lives. A put with a time to live ends the lease of the time before it, so then the
-    /// key keeps the new one, unless the deadline of the old value has passed.
-    private long leaseAfterUndo(Change.Put live, Change.Put old) throws IOException {
-        if (old.lease() == 0 || live.createRevision() != old.createRevision()) {
-            return 0;
-        }
-        if (LeaseRows.holding(read.set(), old, read.revision()).isPresent()) {
-            return old.lease();
-        }
-        LeaseRows.Kind kind = LeaseRows.find(read.set(), live.lease(), read.revision())
-                .filter(row -> row.createRevision() <= live.at().revision())
-                .map(LeaseRows.Kind::of)
-                .orElse(LeaseRows.Kind.GRANTED);
-        boolean hasOwnTime = switch (kind) {
-            case GRANTED -> false;
-            case IMPLICIT -> true;
-            case EXPIRING ->
-                FormerLease.of(old.lease(), old.at().revision(), read.set())
-                        .filter(former -> former.deadlineMillis() > realMillis)
-                        .isPresent();
-        };
-        return hasOwnTime ? live.lease() : 0;
+    private void leave(byte[] storedKey, LeftKey.Reason reason) {
+        leave(new LeftKey(Key.ofStored(storedKey), reason));
     }
 
-    private boolean isReadable(byte[] storedKey, Change.Put version) throws IOException {
-        Stored value = version.value();
-        return isReadable(value)
-                || (values.awaitRepair(storedKey, version.at().revision(), value, _ -> true) && isReadable(value));
-    }
-
-    private boolean isReadable(Stored value) throws IOException {
-        if (known.whole().answer(value).isPresent()) {
-            return true;
-        }
-        try {
-            return UnreadableException.unlessDamaged(() -> {
-                check.check(value);
-                known.whole().add(value, true);
-                return true;
-            });
-        } catch (UnreadableException _) {
-            return false;
+    private void leave(LeftKey key) {
+        leftKeys.add(key);
+        if (leftKeys.size() == LEFT_KEYS_MAX || key.key().size() > LEFT_KEYS_MAX) {
+            var _ = leftAlone();
         }
     }
 
-    private void leave(byte[] storedKey) {
-        left++;
-        if (leftKeys.size() < Undone.KEYS_NAMED_MAX && leftKeyBytes < LEFT_KEY_BYTES_MAX) {
-            leftKeys.add(Key.ofStored(storedKey));
-            leftKeyBytes += storedKey.length;
-        }
+    /// The keys that are left alone so far.
+    public LeftAlone leftAlone() {
+        left = left.plus(LeftAlone.of(leftKeys));
+        leftKeys.clear();
+        return left;
     }
 
     private Optional<Change.Put> live(byte[] storedKey, Change newest) throws IOException {
@@ -413,6 +403,9 @@ public final class Reversal {
 
     private void put(byte[] storedKey, Moment last, Optional<Change.Put> live, Change.Put old, long lease)
             throws IOException {
+        if (!hasRoomFor(storedKey)) {
+            return;
+        }
         Change.Put again = new Change.Put(
                 following(last, last.ordinal() + 1),
                 live.map(Change.Put::createRevision).orElse(0L),
@@ -431,46 +424,19 @@ public final class Reversal {
                 .by(author.number());
     }
 
-    /// Whether two versions of a key have the same value. This seldom needs to read them. The old
-    /// value is known to be readable, and a living one that is not counts as another value.
-    private boolean isSame(byte[] storedKey, Moment last, Change.Put live, Change.Put old) throws IOException {
-        boolean differs = live.value().length() != old.value().length()
-                || (live.value() instanceof Stored.Framed one
-                        && old.value() instanceof Stored.Framed other
-                        && one.pointer().crc32c() != other.pointer().crc32c());
-        if (differs) {
-            return false;
-        }
-        Optional<Boolean> answer = known.same().answer(live.value());
-        // After a removal, the old version may be another one than in the attempt before.
-        if (answer.isPresent() && last.removalRevision() <= revision) {
-            return answer.get();
-        }
-        try (InputStream here = open(storedKey, live);
-                InputStream there = open(storedKey, old)) {
-            boolean isSame = haveSameBytes(here, there);
-            known.same().add(live.value(), isSame);
-            return isSame;
-        } catch (CorruptionException _) {
-            return false;
-        }
+    /// The first key that is left for a further revision.
+    public Optional<Key> next() {
+        return next;
     }
 
-    private static boolean haveSameBytes(InputStream one, InputStream other) throws IOException {
-        while (true) {
-            Cancellation.check();
-            byte[] next = one.readNBytes(COMPARED_BYTES);
-            if (!Arrays.equals(next, other.readNBytes(COMPARED_BYTES))) {
-                return false;
-            }
-            if (next.length < COMPARED_BYTES) {
-                return true;
-            }
-        }
+    /// What the keys that change have in common.
+    public NoteRow.Keys changedKeys() {
+        return changedKeys;
     }
 
-    private InputStream open(byte[] storedKey, Change.Put version) {
-        return new StoredValue(version.value(), values, storedKey, version.at().revision()).open();
+    /// The newest revision that has given one of the keys its old value again; 0 for none.
+    public long restoredBy() {
+        return restoredBy;
     }
 
     /// How many keys get a value.
@@ -483,25 +449,18 @@ public final class Reversal {
         return created + changed + deleted == 0;
     }
 
-    /// Returns what was found.
-    ///
-    /// @param at the revision to name, as [Reverted] says
-    public Reverted reverted(long at) {
-        List<Key> named = leftKeys.subList(0, Math.min(leftKeys.size(), Reverted.KEYS_NAMED_MAX));
-        return new Reverted(at, created, changed, deleted, unchanged, left, named);
+    /// Returns what a revert has found, with the numbers that [Reverted] describes.
+    public Reverted reverted(long change, long at) {
+        return new Reverted(change, at, created, changed, deleted, unchanged, leftAlone());
     }
 
-    /// Returns what [#deleteAll] has found.
-    ///
-    /// @param at the revision to name, as [Deleted] says
+    /// Like [#reverted], for [#deleteAll].
     public Deleted deleted(long at) {
         return new Deleted(at, deleted);
     }
 
-    /// Returns what was found of the keys of a revision.
-    ///
-    /// @param at the revision to name, as [Undone] says
-    public Undone undone(long at) {
-        return new Undone(at, created + changed + deleted, unchanged, left, leftKeys);
+    /// Like [#reverted], for an undo.
+    public Undone undone(long change, long at) {
+        return new Undone(change, at, created + changed + deleted, unchanged, leftAlone());
     }
 }

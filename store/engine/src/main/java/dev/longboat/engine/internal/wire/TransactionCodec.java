@@ -5,6 +5,7 @@ import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.NewValue;
+import dev.longboat.api.Note;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Order;
 import dev.longboat.api.StoreException;
@@ -102,7 +103,13 @@ public final class TransactionCodec {
     public static Transaction unpack(Unpacker source, Map<Long, UploadedValue> uploads) {
         Transaction steps = steps(source, uploads);
         return new Transaction(
-                steps.conditions(), steps.then(), steps.otherwise(), source.flag(), source.text(), rights(source));
+                steps.conditions(),
+                steps.then(),
+                steps.otherwise(),
+                source.flag(),
+                source.text(),
+                rights(source),
+                Note.NONE);
     }
 
     private static void packSteps(Transaction transaction, Packer target) {

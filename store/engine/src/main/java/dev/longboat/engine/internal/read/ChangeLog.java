@@ -1,0 +1,183 @@
+package dev.longboat.engine.internal.read;
+
+import dev.longboat.api.KeyEvent;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.LogEntry;
+import dev.longboat.api.LogPage;
+import dev.longboat.api.LogQuery;
+import dev.longboat.api.View;
+import dev.longboat.api.internal.EventCursor;
+import dev.longboat.api.internal.SearchBudget;
+import dev.longboat.engine.internal.lsm.NoteRow;
+import dev.longboat.engine.internal.lsm.ReadState;
+import dev.longboat.engine.internal.lsm.ValueReader;
+import dev.longboat.engine.internal.shared.Cancellation;
+import dev.longboat.rows.VersionReader;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// Makes one page of the log in one scan of the keys. It keeps the newest changes so far, and of
+/// each key it reads only the versions that are newer than the oldest of these. Confined to one
+/// thread. Lifetime: borrows the read.
+public final class ChangeLog {
+    private static final int KNOWN_REVISIONS_MAX = 1 << 16;
+
+    private final ReadState read;
+    private final ValueReader values;
+    private final Notes notes;
+    private final LogQuery query;
+    private final boolean hasLongChanges;
+
+    /// The newest changes by their numbers. One more than the page has tells that there are others.
+    private final TreeMap<Long, Tally> newest = new TreeMap<>();
+
+    /// The numbers of the changes of some revisions.
+    private final Map<Long, Long> numbers = new HashMap<>();
+
+    /// No older change is among the newest.
+    private long oldest;
+
+    /// The highest revision that was met of the changes which are too old for the page.
+    private long leftOver;
+
+    /// The event before, and the change to which it belongs.
+    private @Nullable KeyEvent previous;
+
+    private long previousNumber;
+
+    private static final class Tally {
+        String author = "";
+        long revision;
+        long stamp = Long.MAX_VALUE;
+        long added;
+        long changed;
+        long deleted;
+    }
+
+    public ChangeLog(ReadState read, ValueReader values, LogQuery query) throws IOException {
+        this.read = read;
+        this.values = values;
+        this.notes = new Notes(read.set(), read.reach(), read.revision());
+        this.query = query;
+        this.hasLongChanges = notes.hasLongChanges();
+    }
+
+    /// Returns the page for some parts of the query's keys.
+    public LogPage page(List<KeyRange> parts) throws IOException {
+        long last = query.revision() > 0 ? query.revision() : query.before() > 0 ? query.before() - 1 : read.revision();
+        long horizon = read.reach().horizon();
+        for (KeyRange keys : last > horizon ? parts : List.<KeyRange>of()) {
+            View view = last < read.revision() ? View.at(last) : View.NEWEST;
+            VersionReader reader = new VersionReader(read.set(), read.reach(), read.revision(), view);
+            try (EventCursor events =
+                    new HistoryCursor(read.set(), reader, values, keys, horizon, new SearchBudget(Long.MAX_VALUE))) {
+                while (events.next()) {
+                    Cancellation.check();
+                    KeyEvent event = events.current();
+                    if (event.revision() < oldest
+                            || event.revision()
+                                    <= read.reach().of(event.key().stored()).horizon()) {
+                        events.skipKey();
+                    } else {
+                        count(event);
+                    }
+                }
+            }
+        }
+        return page();
+    }
+
+    private void count(KeyEvent event) throws IOException {
+        long number = numberOf(event.revision());
+        if (query.before() > 0 && number >= query.before()) {
+            return;
+        } else if (number < oldest) {
+            leftOver = Math.max(leftOver, event.revision());
+            return;
+        }
+        Tally tally = newest.computeIfAbsent(number, _ -> new Tally());
+        tally.revision = Math.max(tally.revision, event.revision());
+        KeyEvent later =
+                number == previousNumber && previous != null && previous.key().equals(event.key()) ? previous : null;
+        switch (event) {
+            case KeyEvent.Put(var pair) -> {
+                tally.author = pair.version().author();
+                tally.stamp = Math.min(tally.stamp, pair.version().stampMs());
+                boolean isNew = pair.version().version() == 1;
+                if (later == null) {
+                    tally.added += isNew ? 1 : 0;
+                    tally.changed += isNew ? 0 : 1;
+                } else if (isNew
+                        && later instanceof KeyEvent.Put(var kept)
+                        && kept.version().version() > 1) {
+                    tally.added++; // The change has created the key, and then written it again.
+                    tally.changed--;
+                    previous = event;
+                }
+            }
+            case KeyEvent.Deleted gone -> {
+                tally.author = gone.author();
+                tally.stamp = Math.min(tally.stamp, gone.stampMs());
+                tally.deleted += later == null ? 1 : 0;
+            }
+        }
+        if (later == null) {
+            previous = event;
+            previousNumber = number;
+        }
+        if (newest.size() > query.limit() + 1) {
+            leftOver = Math.max(leftOver, newest.pollFirstEntry().getValue().revision);
+        }
+        oldest = newest.size() > query.limit() ? newest.firstKey() : 0;
+    }
+
+    private long numberOf(long revision) throws IOException {
+        if (!hasLongChanges) {
+            return revision;
+        }
+        Long known = numbers.get(revision);
+        if (known == null) {
+            if (numbers.size() == KNOWN_REVISIONS_MAX) {
+                numbers.clear();
+            }
+            known = notes.changeOf(revision);
+            numbers.put(revision, known);
+        }
+        return known;
+    }
+
+    private LogPage page() throws IOException {
+        Optional<LogQuery> next = Optional.empty();
+        if (newest.size() > query.limit()) {
+            long reached = Math.max(leftOver, newest.pollFirstEntry().getValue().revision);
+            next = Optional.of(query.before(newest.firstKey()).at(reached < newest.firstKey() ? 0 : reached));
+        }
+        List<LogEntry> entries = new ArrayList<>();
+        for (Map.Entry<Long, Tally> each : newest.descendingMap().entrySet()) {
+            Optional<NoteRow> note = notes.of(each.getKey());
+            NoteRow.Text text = note.map(NoteRow::text).orElse(NoteRow.Text.NONE);
+            NoteRow.Purpose purpose = note.map(NoteRow::purpose).orElse(NoteRow.Purpose.NONE);
+            Tally tally = each.getValue();
+            entries.add(new LogEntry(
+                    each.getKey(),
+                    tally.revision,
+                    Instant.ofEpochMilli(tally.stamp),
+                    tally.author,
+                    text.onBehalfOf(),
+                    text.message(),
+                    purpose.undoes(),
+                    purpose.revertsTo(),
+                    tally.added,
+                    tally.changed,
+                    tally.deleted));
+        }
+        return new LogPage(entries, next);
+    }
+}

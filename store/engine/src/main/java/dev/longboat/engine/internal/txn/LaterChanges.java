@@ -1,0 +1,116 @@
+package dev.longboat.engine.internal.txn;
+
+import dev.longboat.api.Revisions;
+import dev.longboat.engine.internal.lsm.NoteRow;
+import dev.longboat.engine.internal.lsm.ReadState;
+import dev.longboat.engine.internal.read.Notes;
+import dev.longboat.engine.internal.read.WrittenKeys;
+import dev.longboat.engine.internal.shared.Cancellation;
+import dev.longboat.rows.Change;
+import dev.longboat.rows.Moment;
+import java.io.IOException;
+import java.util.Optional;
+
+/// Tells whether others have changed a key since the revisions that an undo takes back. Their
+/// changes do not count if an undo or a revert has brought back what the revisions wrote, if they
+/// only wrote the same value again, or if the key has merely expired. Confined to one thread.
+/// Lifetime: borrows the read.
+final class LaterChanges {
+    private final ReadState read;
+    private final Notes notes;
+    private final OldValues values;
+    private final OldLeases leases;
+    private final Revisions revisions;
+    private final boolean keepsNotes;
+
+    /// The last revision of which it was asked whether it takes something back, and the answer.
+    private long asked;
+
+    private boolean answer;
+
+    /// @param keepsNotes if not, any change that brings a value back counts as an undo
+    LaterChanges(ReadState read, OldValues values, OldLeases leases, Revisions revisions, boolean keepsNotes) {
+        this.read = read;
+        this.notes = new Notes(read.set(), read.reach(), read.revision());
+        this.values = values;
+        this.leases = leases;
+        this.revisions = revisions;
+        this.keepsNotes = keepsNotes;
+    }
+
+    /// Returns the newest change of a key that stands in the way. A removal always does.
+    Optional<Moment> conflict(WrittenKeys.Written key, Change newest) throws IOException {
+        byte[] storedKey = key.storedKey();
+        long first = revisions.spanOf(key.first()).orElseThrow().first();
+        if (newest.at().removalRevision() >= first) {
+            return Optional.of(newest.at());
+        }
+        for (Change change = newest; ; ) {
+            Optional<Change> own = ownUpTo(storedKey, change);
+            if (own.isEmpty() || (!own.get().equals(change) && !isAsWritten(storedKey, change, own.get()))) {
+                return Optional.of(change.at());
+            }
+            long begin =
+                    revisions.spanOf(own.get().at().revision()).orElseThrow().first();
+            Optional<Change> older =
+                    begin == first ? Optional.empty() : read.set().find(storedKey, begin - 1);
+            if (older.isEmpty()) {
+                return begin == first ? Optional.empty() : Optional.of(change.at());
+            }
+            change = older.get();
+        }
+    }
+
+    /// Returns the newest change of the revisions that is not newer than a given change.
+    private Optional<Change> ownUpTo(byte[] storedKey, Change change) throws IOException {
+        Optional<Change> found = Optional.of(change);
+        while (found.isPresent()
+                && revisions.spanOf(found.get().at().revision()).isEmpty()) {
+            long last = revisions.lastUpTo(found.get().at().revision());
+            found = last == 0 ? Optional.empty() : read.set().find(storedKey, last);
+        }
+        return found;
+    }
+
+    /// Whether the changes of others up to `later` have left a key as `own` has written it.
+    private boolean isAsWritten(byte[] storedKey, Change later, Change own) throws IOException {
+        boolean hasRunOut = own instanceof Change.Put put && leases.hasEnded(put);
+        for (Change change = later; change.at().revision() > own.at().revision(); ) {
+            Cancellation.check();
+            Optional<Change> previous = read.set().find(storedKey, change.at().revision() - 1);
+            boolean isExpiry = hasRunOut
+                    && change instanceof Change.Delete
+                    && previous.orElse(null) instanceof Change.Put ended
+                    && leases.hasEnded(ended);
+            if (isExpiry) {
+                return true;
+            } else if (!isSame(storedKey, change, own)) {
+                return false;
+            } else if (takesBack(change.at().revision())) {
+                return true;
+            } else if (previous.isEmpty()
+                    || previous.get().at().revision() != change.at().previousRevision()) {
+                return false; // The retention has forgotten what lay between.
+            }
+            change = previous.get();
+        }
+        return true;
+    }
+
+    private boolean isSame(byte[] storedKey, Change one, Change other) throws IOException {
+        return one instanceof Change.Put put && other instanceof Change.Put written
+                ? (put.lease() == 0) == (written.lease() == 0) && values.isSame(storedKey, put, written)
+                : one instanceof Change.Delete && other instanceof Change.Delete;
+    }
+
+    private boolean takesBack(long revision) throws IOException {
+        if (revision != asked) {
+            asked = revision;
+            answer = !keepsNotes
+                    || notes.of(revision)
+                            .filter(note -> !note.purpose().equals(NoteRow.Purpose.NONE))
+                            .isPresent();
+        }
+        return answer;
+    }
+}
