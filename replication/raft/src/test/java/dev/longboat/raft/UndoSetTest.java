@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.LeftAlone;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Revisions;
@@ -13,7 +14,6 @@ import dev.longboat.api.Undone;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import java.io.IOException;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// Shows that a follower has the leader take back several revisions, for a range and with a lease.
@@ -30,7 +30,7 @@ final class UndoSetTest {
 
             Undone done = follower.undo(Undo.of(Revisions.between(first, last)).within(KeyRange.prefix("a")));
 
-            assertThat(done).isEqualTo(new Undone(last + 1, 1, 0, 0, List.of()));
+            assertThat(done).isEqualTo(new Undone(last + 1, last + 1, 1, 0, LeftAlone.NONE));
             assertThat(trio.followers())
                     .allSatisfy(id -> assertThat(trio.store(id)
                                     .get("a")

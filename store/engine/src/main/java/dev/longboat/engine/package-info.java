@@ -50,7 +50,7 @@
 /// - E20. While a store is open, a clock that is wrong for less than a minute spoils no stamp.
 /// - E21. Damaged data is refused and reported, and everything else continues to work.
 /// - E22. Commits of a `Caller` keep their order, and delay other callers by one turn at most.
-/// - E23. A revert changes all of its keys at one revision, or none. It deletes no key by mistake.
+/// - E23. An undo or a revert checks all of its keys before it writes. It deletes none by mistake.
 /// - E24. Sites that have merged the same updates have the same versions, in any order of arrival.
 /// - E25. While the index of live keys holds a range, reading its present costs what is alive.
 /// - E26. A site's last put of a key wins or is a conflict, until somebody who saw it settles it.

@@ -9,6 +9,8 @@ import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Lease;
+import dev.longboat.api.LeftAlone;
+import dev.longboat.api.LeftKey;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Note;
 import dev.longboat.api.Operation;
@@ -96,6 +98,11 @@ final class StoreRevertTest {
         }
     }
 
+    private static LeftAlone left(LeftKey.Reason reason, int... keys) {
+        return LeftAlone.of(
+                IntStream.of(keys).mapToObj(i -> new LeftKey(key(i), reason)).toList());
+    }
+
     @Test
     void valueThatHasRottedSince_isBroughtBack() {
         try (Store store = open(StoreOptions.tiny())) {
@@ -166,8 +173,10 @@ final class StoreRevertTest {
 
             Reverted done = store.revert(FOLDER, then);
 
-            assertThat(done).isEqualTo(new Reverted(store.revision(), 0, 2, 0, 0, 1, List.of(key(1))));
-            assertThat(foreseen.at(done.revision())).isEqualTo(done);
+            assertThat(done)
+                    .isEqualTo(
+                            new Reverted(store.revision(), store.revision(), 0, 2, 0, 0, left(LeftKey.Reason.LOST, 1)));
+            assertThat(Told.reverted(foreseen.at(done.revision()))).isEqualTo(Told.reverted(done));
             assertThat(store.get(key(1)).orElseThrow().value().text()).isEqualTo("bad");
         }
     }
@@ -230,7 +239,8 @@ final class StoreRevertTest {
                 done = store.revert(FOLDER, good);
 
                 assertThat(done)
-                        .isEqualTo(new Reverted(before + 1, MANY / 4, MANY / 2, MANY / 4, MANY / 4, 0, List.of()));
+                        .isEqualTo(new Reverted(
+                                before + 1, before + 1, MANY / 4, MANY / 2, MANY / 4, MANY / 4, LeftAlone.NONE));
                 assertThat(store.revision()).isEqualTo(before + 1);
                 try (PinnedBatch batch = watch.poll()) {
                     assertThat(batch.events()).hasSize(MANY).allMatch(event -> event.revision() == before + 1);
@@ -241,22 +251,7 @@ final class StoreRevertTest {
             assertThat(store.revision()).isEqualTo(done.revision());
             assertThat(store.statistics().keys()).isEqualTo(MANY);
             assertThat(store.foreseeRevert(FOLDER, good))
-                    .isEqualTo(new Reverted(done.revision(), 0, 0, 0, MANY, 0, List.of()));
-        }
-    }
-
-    @Test
-    void tooManyKeys_areRefused_andNothingIsDone() {
-        try (Store store = open(StoreOptions.defaults().withMemoryBytes(8 << 20))) {
-            fill(store, 0, 20_000, "junk");
-            long before = store.revision();
-            assertThatThrownBy(() -> store.revert(FOLDER, 1))
-                    .isInstanceOfSatisfying(
-                            InvalidRequestException.class,
-                            e -> assertThat(e.reason()).isEqualTo(InvalidRequestException.Reason.TRANSACTION_TOO_LARGE))
-                    .hasMessageContaining("take a smaller range");
-            assertThat(store.revision()).isEqualTo(before);
-            assertThat(store.foreseeRevert(FOLDER, 1).deleted()).isEqualTo(20_000);
+                    .isEqualTo(new Reverted(0, done.revision(), 0, 0, 0, MANY, LeftAlone.NONE));
         }
     }
 
@@ -277,8 +272,10 @@ final class StoreRevertTest {
             Reverted foreseen = store.foreseeRevert(FOLDER, then);
             Reverted done = store.revert(FOLDER, then);
 
-            assertThat(done).isEqualTo(new Reverted(store.revision(), 1, 0, 0, 1, 3, List.of(key(1), key(2), key(3))));
-            assertThat(foreseen.at(done.revision())).isEqualTo(done);
+            assertThat(done)
+                    .isEqualTo(new Reverted(
+                            store.revision(), store.revision(), 1, 0, 0, 1, left(LeftKey.Reason.LEASED, 1, 2, 3)));
+            assertThat(Told.reverted(foreseen.at(done.revision()))).isEqualTo(Told.reverted(done));
             assertThat(store.get(key(1))).isEmpty();
             assertThat(store.revoke(lease.id())).isEqualTo(2);
         }
@@ -325,8 +322,8 @@ final class StoreRevertTest {
             Reverted foreseen = store.foreseeRevert(new Revert(FOLDER, then, true, 0), changing::add);
             Reverted done = store.revert(new Revert(FOLDER, then, true, 0), "");
 
-            assertThat(done).isEqualTo(new Reverted(store.revision(), 1, 1, 0, 2, 0, List.of()));
-            assertThat(foreseen.at(done.revision())).isEqualTo(done);
+            assertThat(done).isEqualTo(new Reverted(store.revision(), store.revision(), 1, 1, 0, 2, LeftAlone.NONE));
+            assertThat(Told.reverted(foreseen.at(done.revision()))).isEqualTo(Told.reverted(done));
             assertThat(changing).containsExactly(key(0), key(1));
             assertThat(contents(store, done.revision()))
                     .containsExactly(key(0) + "=good", key(1) + "=good", key(2) + "=later", key(3) + "=later");
@@ -366,7 +363,7 @@ final class StoreRevertTest {
 
             Reverted done = store.revert(asSeen, "");
 
-            assertThat(done).isEqualTo(foreseen.at(foreseen.revision() + 2));
+            assertThat(Told.reverted(foreseen.at(done.revision()))).isEqualTo(Told.reverted(done));
             assertThatThrownBy(() -> store.revert(asSeen, "")).isInstanceOf(InvalidRequestException.class);
         }
     }
@@ -389,7 +386,7 @@ final class StoreRevertTest {
             fill(store, 0, 3, "good");
             long then = store.revision();
             store.put(Key.of("elsewhere"), new byte[1]);
-            assertThat(store.revert(FOLDER, then)).isEqualTo(new Reverted(0, 0, 0, 0, 3, 0, List.of()));
+            assertThat(store.revert(FOLDER, then)).isEqualTo(new Reverted(0, 0, 0, 0, 0, 3, LeftAlone.NONE));
         }
     }
 

@@ -9,6 +9,7 @@ import dev.longboat.api.Order;
 import dev.longboat.api.Retention;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.Transaction;
+import dev.longboat.api.Undo;
 import dev.longboat.api.View;
 import dev.longboat.engine.internal.lsm.TableSet;
 import dev.longboat.engine.internal.shared.StorePorts;
@@ -91,6 +92,8 @@ final class StoreScript implements ScriptInterpreter, AutoCloseable {
             case "revert" -> InWords.reverted(store.revert(TransactionDraft.keys(command.word(0)), at(command)));
             case "foresee" ->
                 InWords.reverted(store.foreseeRevert(TransactionDraft.keys(command.word(0)), at(command)));
+            case "undo-skipping" ->
+                InWords.undone(store.undo(Undo.of(at(command)).skippingConflicts()));
             case "undo" -> InWords.undone(store.undo(at(command)));
             case "commit" -> InWords.commit(store.commit(draft.take()));
             case "put", "delete", "purge", "erase", "trim" -> {

@@ -312,10 +312,10 @@ final class StoreUndoTest {
             try {
                 for (int i = 0; i < 5; i++) {
                     long changed = busy.commit(Transaction.of(puts)).revision();
-                    busy.put("k/000", "since");
+                    busy.put("k/000", "since " + i);
                     Undone done = busy.undo(Undo.of(changed).skippingConflicts());
                     assertThat(done.keys()).isEqualTo(599);
-                    assertThat(done.leftKeys()).containsExactly(Key.of("k/000"));
+                    assertThat(done.left() + done.unchanged()).isOne();
                 }
             } finally {
                 isOver.set(true);

@@ -86,13 +86,17 @@ final class UndosTest {
             long before = store.revision();
 
             Undone foreseen = store.foreseeUndo(Undo.of(chosen), (_, _) -> {});
-            Undone done = store.undo(Undo.of(chosen));
+            if (!left.isEmpty()) {
+                assertThatThrownBy(() -> store.undo(Undo.of(chosen))).hasMessageContaining("conflict: " + left.size());
+            }
+            Undone done = store.undo(Undo.of(chosen).skippingConflicts());
 
             expected.forEach((key, value) -> assertThat(value(key)).isEqualTo(value));
             assertThat(done.leftKeys()).isEqualTo(left).isEqualTo(foreseen.leftKeys());
             assertThat(done.keys()).isEqualTo(foreseen.keys());
             assertThat(store.revision()).isEqualTo(before + Math.min(1, done.keys()));
-            assertThat(store.undo(Undo.of(chosen)).leftKeys()).isEqualTo(left);
+            assertThat(store.undo(Undo.of(chosen).skippingConflicts()).leftKeys())
+                    .isEqualTo(left);
         }
     }
 
@@ -101,7 +105,7 @@ final class UndosTest {
         Optional<String> before = value(key);
         Operation change = before.isPresent() && random.nextInt(3) == 0
                 ? Operation.delete(key)
-                : Operation.put(key, "v" + random.nextInt(4));
+                : Operation.put(key, "v" + store.revision());
         return new Write(store.commit(Transaction.of(change)).revision(), key, before);
     }
 
@@ -137,13 +141,14 @@ final class UndosTest {
     }
 
     @Test
-    void edit_withANewTimeToLive_isUndoneUnderThatTime() {
+    void edit_withANewTimeToLive_isUndoneUnderTheOldOne() {
         put("good", 7, 60_000);
 
         undo(put("bad", 8, 60_000));
 
         assertThat(value("k")).contains("good");
-        store.revoke(8);
+        assertThat(store.lease(8)).isEmpty();
+        store.revoke(7);
         assertThat(value("k")).isEmpty();
     }
 

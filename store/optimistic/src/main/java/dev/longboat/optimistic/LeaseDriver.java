@@ -31,7 +31,7 @@ final class LeaseDriver {
     }
 
     Held grant(Duration ttl) {
-        Held lease = new Held(port.keepLease(ttl), ttl);
+        Held lease = new Held(port.transactor().changes().apart(() -> port.keepLease(ttl)), ttl);
         open.add(lease);
         var unused = lease.kept.lost().thenAccept(reason -> {
             lease.lose(reason);

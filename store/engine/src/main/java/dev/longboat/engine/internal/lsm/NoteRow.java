@@ -134,7 +134,7 @@ public record NoteRow(long revision, long change, long author, Text text, Purpos
 
     /// Returns the effect by which a change finds this later revision.
     public Effect listed(Moment at) {
-        return new Effect(partKey(change, revision), new Change.Delete(at), 0);
+        return new Effect(partKey(change, revision), new Change.Put(at, 0, 0, 0, new Stored.Inline(new byte[0])), 0);
     }
 
     /// Reads a row.

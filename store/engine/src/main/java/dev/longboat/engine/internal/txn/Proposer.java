@@ -235,6 +235,7 @@ public final class Proposer {
                         && !(isUrgent && isNote(effect))
                         && !isSettlement(effect)
                         && !NoteRow.isKey(effect.storedKey())
+                        && !NoteRow.isPartKey(effect.storedKey())
                         && !FormerLease.isKey(effect.storedKey()))) {
             refusal = space.admit(() -> JobStep.of(effects), bytes);
         } else if (isUrgent) {

@@ -219,7 +219,7 @@ public final class Reversal {
                     rows.seek(storedKey, read.revision());
                 }
                 goBackTo(revisions.spanOf(key.first()).orElseThrow().first() - 1);
-                long leftBefore = left.total() + leftKeys.size();
+                long written = created + changed + deleted;
                 if (isAt(rows, storedKey) && StoredKeys.isData(storedKey)) {
                     Change newest = VersionReader.changeAt(rows);
                     Optional<Moment> conflict = later.conflict(key, newest);
@@ -231,7 +231,7 @@ public final class Reversal {
                 } else {
                     leave(storedKey, LeftKey.Reason.LOST);
                 }
-                if (left.total() + leftKeys.size() > leftBefore) {
+                if (created + changed + deleted == written && next.isEmpty()) {
                     keys.giveUp(i);
                 }
             }

@@ -10,7 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 
-/// The keys of one batch of an undo, in order. Those that are left alone are given up, so that
+/// The keys of one batch of an undo, in order. Those that need no write are given up, so that
 /// their next changes disturb no attempt. Safe for concurrent use.
 public final class UndoKeys {
     /// The most ranges in which keys are watched while they are brought back. If there are more
