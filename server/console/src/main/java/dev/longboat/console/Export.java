@@ -105,7 +105,10 @@ record Export(
                         .filter(pair -> !format.isConfiguration()
                                 || !Pair.isFolderEntry(prefix, pair.value().size()))
                         .isPresent()) {
-            throw Json.malformed("a key is equal to the prefix, and has no name without it; keep the prefix");
+            throw FileProblem.of(
+                            "KEY_IS_PREFIX",
+                            "a key is equal to the prefix, and has no name without it; keep the prefix")
+                    .malformed();
         }
         return ExportSize.of(snapshot, parts(), version -> endElsewhere(version).isPresent());
     }

@@ -50,15 +50,19 @@ final class HeldExport implements AutoCloseable {
                 long bytes = name.length + pair.version().valueBytes();
                 bytesTotal += bytes;
                 if (++keys > Limits.BULK_PUTS_MAX || bytesTotal > ImportFile.BYTES_MAX) {
-                    throw Json.malformed("over HTTP this format holds at most " + Limits.BULK_PUTS_MAX + " keys and "
-                            + (ImportFile.BYTES_MAX >> 20) + " MiB; use ndjson, or lbclient export");
+                    throw FileProblem.of(
+                                    "HELD_TOO_LARGE",
+                                    "over HTTP this format holds at most %d keys and %d MiB; use ndjson, or lbclient export",
+                                    Limits.BULK_PUTS_MAX,
+                                    ImportFile.BYTES_MAX >> 20)
+                            .malformed();
                 }
                 reserve(Character.BYTES * bytes + PAIR_OVERHEAD_BYTES);
                 writer.write(name, pair.value().bytes(), expiresMillis.applyAsLong(pair.version()));
             }
             return writer;
         } catch (FormatException e) {
-            throw Json.malformed(ImportFile.withParameters(e.problem().sentence(), e.arguments()));
+            throw FileProblem.of(e).malformed();
         } catch (IOException e) {
             throw Json.malformed(String.valueOf(e.getMessage()));
         }

@@ -8,14 +8,13 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.Transaction;
-import dev.longboat.calls.Failure;
-import dev.longboat.calls.RefusedException;
 import dev.longboat.formats.ImportPlan;
 import dev.longboat.formats.ImportPlan.Effect;
 import dev.longboat.formats.ImportPlan.Step;
 import dev.longboat.proto.v1.ErrorReason;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +42,7 @@ final class ImportCalls {
             Optional<Long> deleted,
             Optional<List<KeyName>> leftOver,
             Optional<List<String>> warnings,
+            Optional<List<Map<String, String>>> warningDetails,
             Rows items) {}
 
     /// A key, with the beginning of its value if the file has it.
@@ -73,7 +73,8 @@ final class ImportCalls {
                     difference.count(Effect.UNCHANGED),
                     replaced.map(_ -> difference.count(Effect.DELETED)),
                     replaced.isPresent() ? Optional.empty() : leftOver(question, difference, snapshot),
-                    file.warnings(),
+                    file.warnings(FileProblem::message),
+                    file.warnings(FileProblem::details),
                     items);
         }
     }
@@ -113,7 +114,7 @@ final class ImportCalls {
                     file.pairs().size(),
                     file.summary().format().toString(),
                     deleted,
-                    file.warnings());
+                    file.warnings(FileProblem::message));
         }
     }
 
@@ -131,8 +132,8 @@ final class ImportCalls {
         });
         Commit commit = question.commit(new Transaction(conditions, file.puts(), List.of()));
         if (!commit.succeeded()) {
-            throw new RefusedException(Failure.of(
-                    ErrorReason.CONFLICT, "nothing was imported, because a key of the file was written meanwhile"));
+            throw FileProblem.of("KEY_WRITTEN", "nothing was imported, because a key of the file was written meanwhile")
+                    .refusal(ErrorReason.CONFLICT);
         }
         return Imported.of(file, commit, Optional.empty());
     }
@@ -163,8 +164,8 @@ final class ImportCalls {
         Commit commit =
                 question.commit(ImportDifference.replacing(difference, question.keys(), seen, file.nowMillis()));
         if (!commit.succeeded()) {
-            throw new RefusedException(
-                    Failure.of(ErrorReason.CONFLICT, "nothing was imported, because the folder was written meanwhile"));
+            throw FileProblem.of("FOLDER_WRITTEN", "nothing was imported, because the folder was written meanwhile")
+                    .refusal(ErrorReason.CONFLICT);
         }
         return Imported.of(file, commit, Optional.of(difference.count(Effect.DELETED)));
     }

@@ -11,7 +11,6 @@ import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Order;
 import dev.longboat.api.Transaction;
-import dev.longboat.calls.Failure;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.formats.ImportPlan;
 import dev.longboat.formats.Pair;
@@ -41,10 +40,13 @@ final class ImportDifference {
             return plan.fitsOneRevision();
         }));
         if (!plan.fitsOneRevision()) {
-            throw new RefusedException(Failure.of(
-                    ErrorReason.TRANSACTION_TOO_LARGE,
-                    "a replacement is one revision of at most " + ImportPlan.KEYS_MAX + " keys and "
-                            + (ImportPlan.BYTES_MAX >> 20) + " MiB, deletes included; replace smaller folders"));
+            throw FileProblem.of(
+                            "REPLACEMENT_TOO_LARGE",
+                            "a replacement is one revision of at most %d keys and %d MiB, deletes included;"
+                                    + " replace smaller folders",
+                            ImportPlan.KEYS_MAX,
+                            ImportPlan.BYTES_MAX >> 20)
+                    .refusal(ErrorReason.TRANSACTION_TOO_LARGE);
         }
         return plan;
     }

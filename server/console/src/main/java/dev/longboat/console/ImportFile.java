@@ -3,7 +3,6 @@ package dev.longboat.console;
 import dev.longboat.api.Key;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
-import dev.longboat.calls.Failure;
 import dev.longboat.calls.Limits;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.formats.DistinctKeys;
@@ -24,9 +23,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// The pairs in the body of a request, all of them checked, and few enough for one revision.
@@ -38,7 +36,6 @@ record ImportFile(PairReader.Summary summary, List<Pair> pairs, long nowMillis) 
     static final int BYTES_MAX = ImportPlan.BYTES_MAX;
 
     private static final int MEMORY_BYTES_MAX = 32 << 20;
-    private static final Pattern OPTION = Pattern.compile("--(columns|encoding|document|profile) ");
 
     /// @throws RefusedException at the first bad line, or when the file has too much
     static ImportFile read(Question question) {
@@ -46,7 +43,8 @@ record ImportFile(PairReader.Summary summary, List<Pair> pairs, long nowMillis) 
                 .map(names -> List.of(names.split(",", -1)))
                 .orElse(List.of());
         if (!columns.isEmpty() && columns.size() != 2) {
-            throw Json.malformed("columns names the column of keys and that of values, as in sku,price");
+            throw FileProblem.of("TWO_COLUMNS", "columns names the column of keys and that of values, as in sku,price")
+                    .malformed();
         }
         PairReader reader = new PairReader(
                 question.format(List.of(Format.values())),
@@ -68,8 +66,7 @@ record ImportFile(PairReader.Summary summary, List<Pair> pairs, long nowMillis) 
                     List.copyOf(collector.pairs),
                     nowMillis);
         } catch (FormatException e) {
-            throw Json.malformed((e.line() > 0 ? "line " + e.line() + ": " : "")
-                    + withParameters(e.problem().sentence(), e.arguments()));
+            throw FileProblem.of(e).malformed();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -80,16 +77,21 @@ record ImportFile(PairReader.Summary summary, List<Pair> pairs, long nowMillis) 
         try {
             encoding = question.text("encoding").map(Charset::forName);
         } catch (IllegalArgumentException _) {
-            throw Json.malformed("the encoding is unknown; usual ones are windows-1252, iso-8859-1 and utf-16le");
+            throw FileProblem.of(
+                            "ENCODING_UNKNOWN",
+                            "the encoding is unknown; usual ones are windows-1252, iso-8859-1 and utf-16le")
+                    .malformed();
         }
         int document = (int) question.number("document", 0, 0, Integer.MAX_VALUE);
         List<String> profiles = question.text("profile")
                 .map(names -> List.of(names.split(",", -1)))
                 .orElse(List.of());
         if (document > 0 && !profiles.isEmpty()) {
-            throw Json.malformed("give document or profile, not both");
+            throw FileProblem.of("DOCUMENT_OR_PROFILE", "give document or profile, not both")
+                    .malformed();
         } else if (question.flag("lists") && (question.flag("last_wins") || !profiles.isEmpty())) {
-            throw Json.malformed("lists does not go with last_wins or profile");
+            throw FileProblem.of("LISTS_ALONE", "lists does not go with last_wins or profile")
+                    .malformed();
         }
         return new ReadOptions(
                 encoding,
@@ -101,21 +103,11 @@ record ImportFile(PairReader.Summary summary, List<Pair> pairs, long nowMillis) 
                 MEMORY_BYTES_MAX);
     }
 
-    /// Fills a sentence in. It may name options of `lbclient`, which are parameters here.
-    static String withParameters(String sentence, List<Object> arguments) {
-        String ours = OPTION.matcher(sentence)
-                .replaceAll("$1=")
-                .replace("--format", "the parameter format")
-                .replace("--without-ttl", "without_ttl=true")
-                .replace("--lists", "lists=true")
-                .replace("--last-wins", "last_wins=true")
-                .replace("--allow-partial", "allow_partial=true");
-        return String.format(Locale.ROOT, ours, arguments.toArray());
-    }
-
-    Optional<List<String>> warnings() {
+    /// Returns something of each warning; empty if there are none.
+    <T> Optional<List<T>> warnings(Function<FileProblem, T> part) {
         return Optional.of(summary.warnings().stream()
-                        .map(warning -> withParameters(warning.kind().sentence(), warning.arguments()))
+                        .map(FileProblem::of)
+                        .map(part)
                         .toList())
                 .filter(all -> !all.isEmpty());
     }
@@ -130,10 +122,13 @@ record ImportFile(PairReader.Summary summary, List<Pair> pairs, long nowMillis) 
         public void accept(Pair pair) throws FormatException {
             bytes += pair.key().length + pair.value().length;
             if (pairs.size() == Limits.BULK_PUTS_MAX || bytes > BYTES_MAX) {
-                throw new RefusedException(Failure.of(
-                        ErrorReason.TRANSACTION_TOO_LARGE,
-                        "an import over HTTP has at most " + Limits.BULK_PUTS_MAX + " keys and " + (BYTES_MAX >> 20)
-                                + " MiB of keys and values; lbclient import takes any number"));
+                throw FileProblem.of(
+                                "IMPORT_TOO_LARGE",
+                                "an import over HTTP has at most %d keys and %d MiB of keys and values;"
+                                        + " lbclient import takes any number",
+                                Limits.BULK_PUTS_MAX,
+                                BYTES_MAX >> 20)
+                        .refusal(ErrorReason.TRANSACTION_TOO_LARGE);
             }
             distinct.accept(pair);
             pairs.add(pair);

@@ -1065,6 +1065,12 @@ components:
           type: string
           description: Whether a write was done nevertheless.
           enum: ['no', unknown, 'yes']
+        details: {$ref: '#/components/schemas/FileProblem'}
+
+    FileProblem:
+      type: object
+      description: What is wrong with a file, for other languages. It has `problem`, `line`, and the arguments `1`, `2`, …
+      additionalProperties: {type: string}
 
     IfRevision:
       type: integer
@@ -1350,6 +1356,7 @@ components:
           description: The first keys of the prefix that the file lacks and that would stay.
           items: {$ref: '#/components/schemas/KeyName'}
         warnings: {type: array, items: {type: string}, description: What was assumed or skipped in the file.}
+        warning_details: {type: array, items: {$ref: '#/components/schemas/FileProblem'}}
         items:
           type: array
           items:

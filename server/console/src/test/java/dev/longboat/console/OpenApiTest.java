@@ -69,6 +69,7 @@ final class OpenApiTest {
             "Access/properties/more",
             "Audit/properties/next",
             "Revocation/properties/more",
+            "Refusal/properties/details",
             "Refusal/properties/applied");
 
     private final ApiSchema schema = ApiSchema.read();

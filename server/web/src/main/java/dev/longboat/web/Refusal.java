@@ -99,13 +99,24 @@ public final class Refusal {
 
     /// Returns the document that describes a failure, in one line.
     static byte[] document(Failure failure) {
-        return document(
-                failure.reason().name(), failure.message(), failure.metadata().getOrDefault("applied", ""));
+        Map<String, String> metadata = failure.metadata();
+        String details = metadata.keySet().stream()
+                .filter(name -> metadata.containsKey("problem") && !name.equals("applied"))
+                .sorted()
+                .map(name -> quoted(name) + ": " + quoted(metadata.getOrDefault(name, "")))
+                .collect(Collectors.joining(", "));
+        return document(failure.reason().name(), failure.message(), metadata.getOrDefault("applied", ""), details);
     }
 
     private static byte[] document(String reason, String message, String applied) {
+        return document(reason, message, applied, "");
+    }
+
+    /// @param details the fields from which a page makes a sentence of its own
+    private static byte[] document(String reason, String message, String applied, String details) {
         String text = "{\"reason\": " + quoted(reason) + ", \"message\": " + quoted(message)
-                + (applied.isEmpty() ? "" : ", \"applied\": " + quoted(applied)) + "}";
+                + (applied.isEmpty() ? "" : ", \"applied\": " + quoted(applied))
+                + (details.isEmpty() ? "" : ", \"details\": {" + details + "}") + "}";
         return text.getBytes(StandardCharsets.UTF_8);
     }
 

@@ -16,7 +16,7 @@ import java.util.Map;
 /// Parsers gather a value in memory, however long it is. So the text fails when too much of it has
 /// been read without a pair.
 final class Input extends Reader {
-    private static final int HEAD_CHARS = 512 << 10;
+    static final int HEAD_CHARS = 512 << 10;
 
     /// Allows the longest value with each of its characters escaped by one more.
     private static final long PENDING_CHARS_MAX = 2L * (Pair.VALUE_BYTES_MAX + HEAD_CHARS);

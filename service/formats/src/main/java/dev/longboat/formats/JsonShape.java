@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -23,6 +24,9 @@ final class JsonShape {
             .split(" "));
 
     private static final Set<String> ETCD_REPLY = Set.of("header", "kvs", "more", "count");
+
+    /// Matches a name whose first letter is needlessly escaped, which marks an export of nested names.
+    private static final Pattern NESTED_MARK = Pattern.compile("(?m)^ ++\"\\\\u00[4-7]\\p{XDigit}[^\"\\n]*+\": ");
 
     /// The fields in lower case.
     private final Set<String> names = new TreeSet<>();
@@ -89,7 +93,9 @@ final class JsonShape {
 
     static Format formatOf(String head, List<Warning> warnings) {
         JsonShape shape = new JsonShape(head);
-        if (shape.isEtcd()) {
+        if (NESTED_MARK.matcher(head).find()) {
+            return Format.JSON_TREE;
+        } else if (shape.isEtcd()) {
             return Format.ETCD;
         } else if (shape.isRecord()) {
             return shape.names.contains("flags") ? Format.CONSUL : Format.NDJSON;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,10 @@ import java.util.stream.IntStream;
 /// Writes YAML or JSON whose names are the parts of the keys between slashes. A folder with exactly
 /// the names 0, 1, … is a list. A value is a quoted string, with the escapes that JSON and all
 /// versions of YAML share, or in a typed export perhaps a literal. Confined to one thread.
+///
+/// JSON with names such as `key` and `value` would be imported as a record or a dump. The first
+/// letter of one name is then written as an escape. That changes nothing for other readers of JSON,
+/// and tells [JsonShape] that the names are nested.
 final class NestedExport extends ConfigurationExport {
     private static final String INDENT = "  ";
 
@@ -37,6 +42,8 @@ final class NestedExport extends ConfigurationExport {
 
     private final boolean isYaml;
     private final boolean isTyped;
+    private Appendable to = out;
+    private boolean needsMark;
 
     NestedExport(OutputStream out, boolean isYaml, boolean isTyped) {
         super(out);
@@ -86,9 +93,19 @@ final class NestedExport extends ConfigurationExport {
         } else if (isYaml) {
             yaml("", "\n");
         } else {
+            needsMark = JsonShape.formatOf(jsonHead(), new ArrayList<>()) != Format.JSON_TREE;
             json("", "\n");
         }
         out.append('\n');
+    }
+
+    /// Returns the beginning of the JSON, from which an import tells its kind.
+    private String jsonHead() throws IOException {
+        StringBuilder head = new StringBuilder();
+        to = head;
+        json("", "\n");
+        to = out;
+        return head.substring(0, Math.min(head.length(), Input.HEAD_CHARS));
     }
 
     /// The names in a folder, in the order in which they are written.
@@ -112,11 +129,16 @@ final class NestedExport extends ConfigurationExport {
         Children children = children(folder);
         String separator = children.isList() ? "[" : "{";
         for (String name : children.names()) {
-            out.append(separator).append(newLine).append(INDENT);
+            if (to instanceof StringBuilder head && head.length() > Input.HEAD_CHARS) {
+                return;
+            }
+            to.append(separator).append(newLine).append(INDENT);
             separator = ",";
             if (!children.isList()) {
-                quoted(name);
-                out.append(": ");
+                boolean isMarked = needsMark && name.matches("[a-zA-Z]\\w*");
+                needsMark &= !isMarked;
+                quoted(name, isMarked);
+                to.append(": ");
             }
             String value = pairs.get(folder + name);
             if (value == null) {
@@ -125,21 +147,21 @@ final class NestedExport extends ConfigurationExport {
                 scalar(value);
             }
         }
-        out.append(newLine).append(children.isList() ? ']' : '}');
+        to.append(newLine).append(children.isList() ? ']' : '}');
     }
 
     private void yaml(String folder, String newLine) throws IOException {
         Children children = children(folder);
         String separator = "";
         for (String name : children.names()) {
-            out.append(separator);
+            to.append(separator);
             separator = newLine;
             String value = pairs.get(folder + name);
             if (children.isList()) {
-                out.append("- ");
+                to.append("- ");
             } else {
                 yamlName(name, newLine);
-                out.append(value == null ? newLine + INDENT : " ");
+                to.append(value == null ? newLine + INDENT : " ");
             }
             if (value == null) {
                 yaml(folder + name + "/", newLine + INDENT);
@@ -151,36 +173,38 @@ final class NestedExport extends ConfigurationExport {
 
     private void yamlName(String name, String newLine) throws IOException {
         boolean isLong = name.length() > SIMPLE_NAME_CHARS_MAX;
-        out.append(isLong ? "? " : "");
+        to.append(isLong ? "? " : "");
         if (PLAIN.matcher(name).matches()) {
-            out.append(name);
+            to.append(name);
         } else {
-            quoted(name);
+            quoted(name, false);
         }
-        out.append(isLong ? newLine : "").append(':');
+        to.append(isLong ? newLine : "").append(':');
     }
 
     private void scalar(String value) throws IOException {
         if (isTyped && isLiteral(value)) {
-            out.append(value);
+            to.append(value);
         } else {
-            quoted(value);
+            quoted(value, false);
         }
     }
 
-    private void quoted(String text) throws IOException {
-        out.append('"');
+    private void quoted(String text, boolean isMarked) throws IOException {
+        to.append('"');
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             int escape = "\n\r\t\"\\".indexOf(c);
             if (escape >= 0) {
-                out.append('\\').append("nrt\"\\".charAt(escape));
-            } else if (Character.isISOControl(c) || "\u2028\u2029\ufeff\ufffe\uffff".indexOf(c) >= 0) {
-                out.append("\\u").append(HexFormat.of().toHexDigits(c));
+                to.append('\\').append("nrt\"\\".charAt(escape));
+            } else if ((isMarked && i == 0)
+                    || Character.isISOControl(c)
+                    || "\u2028\u2029\ufeff\ufffe\uffff".indexOf(c) >= 0) {
+                to.append("\\u").append(HexFormat.of().toHexDigits(c));
             } else {
-                out.append(c);
+                to.append(c);
             }
         }
-        out.append('"');
+        to.append('"');
     }
 }

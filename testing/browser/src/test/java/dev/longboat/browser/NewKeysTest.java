@@ -2,6 +2,7 @@ package dev.longboat.browser;
 
 import static dev.longboat.browser.ConsolePage.soon;
 import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.client.LongboatClient;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -141,12 +143,7 @@ final class NewKeysTest {
         page.open("browse?prefix=conf/");
         page.click("Import");
         page.choose(Files.writeString(directory.resolve("a.yml"), "db: {port: 80}\n---\ndb: {port: 81}\n"));
-        page.sees("dialog .refused", "a second document");
-        workplace
-                .browser()
-                .driver()
-                .findElement(By.cssSelector("dialog summary"))
-                .click();
+        page.sees("dialog .refused", "a second document begins; choose by “Document number”");
         page.type("[name=document]", "2");
         page.sees(".plan-items", "stay, such as conf/old");
         workplace.browser().driver().findElement(By.name("replace")).click();
@@ -160,6 +157,38 @@ final class NewKeysTest {
         page.click("Export");
         page.click(".env");
         page.sees("dialog .refused", "is no name of a variable");
+    }
+
+    @Test
+    void fileThatIsChosenAgain_isReadAgain_andItsProblemsNameTheFieldsOfThePage() throws IOException {
+        page.open("browse?prefix=again/");
+        page.click("Import");
+        Path file = Files.writeString(directory.resolve("again.env"), "A=1\nA=2\n");
+        page.choose(file);
+        page.sees("dialog .refused", "line 2: the key “again/A” is in line 1 too; tick “A key that comes twice");
+        page.choose(Files.writeString(file, "A=first\n"));
+        page.sees(".plan-item", "first");
+        page.choose(Files.writeString(file, "A=second\n"));
+        page.sees(".plan-item", "second");
+
+        page.click("Import 1 key");
+
+        page.sees(".receipt", "Imported 1 key");
+        assertThat(valueOf("again/A")).isEqualTo("second");
+    }
+
+    @Test
+    void diffOfJson_marksOnlyWhatChanged_whateverTheLengthAndTheOrder() {
+        String middle =
+                IntStream.range(0, 700).mapToObj(i -> "\"m" + i + "\":" + i).collect(joining(","));
+        client.put("doc", "{\"a\":\"one red ship two\",\"b\":true," + middle + ",\"y\":1}");
+        client.put("doc", "{\"a\": \"six red ship ten\", " + middle + ", \"y\": 1, \"b\": true, \"z\": 2}");
+
+        page.open("history?key=doc");
+
+        soon(() -> assertThat(page.texts(".line.added")).containsExactly("\"a\": \"six red ship ten\",", "\"z\": 2"));
+        assertThat(page.texts(".line.removed")).hasSize(1);
+        assertThat(page.texts(".added mark")).containsExactly("six", "ten");
     }
 
     @Test

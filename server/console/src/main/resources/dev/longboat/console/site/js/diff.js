@@ -7,23 +7,60 @@ export const linesMax = 5000;
 
 const depthMax = 100; // of JSON; what is nested more deeply is shown as it is
 const pairsMax = 250_000; // of lines that are compared with each other
+const editsMax = 2000; // beyond which two lists count as wholly different
+
+/**
+ * Two versions side by side, as `compareLines` has them. Of two JSON documents only the content counts: neither the
+ * comma behind a member nor the order of members is a change, unless nothing else is.
+ */
+export function compare(before, after, as) {
+  const [left, right] = [before, after].map((version) => readable(version, as));
+  if (left.type !== 'json' || right.type !== 'json') {
+    const isMixed = left.lines && right.lines && (left.type === 'json' || right.type === 'json');
+    return isMixed && ![left.type, right.type].includes('hex') ? compare(before, after, 'text') : compareLines(left.lines, right.lines);
+  }
+  const withoutComma = (line) => line.replace(/,$/, '');
+  const changes = (rows) => rows.filter(({ changed }) => changed).length;
+  const asWritten = compareLines(left.lines, right.lines, withoutComma);
+  if (changes(asWritten) === 0) return before.value === after.value ? asWritten : compare(before, after, 'text');
+  if (asWritten.length > linesMax) return asWritten;
+  const byName = compareLines(sortedMembers(left.lines), sortedMembers(right.lines), withoutComma);
+  return changes(byName) > 0 && changes(byName) < changes(asWritten) ? byName : asWritten;
+}
+
+/** The lines of a JSON value, with the members of each object in the order of their names. */
+function sortedMembers(lines) {
+  let at = 0;
+  const value = () => {
+    const first = lines[at++].replace(/,$/, '');
+    if (!/[[{]$/.test(first)) return [first];
+    const members = [];
+    while (!/^\s*[\]}]/.test(lines[at])) members.push(value());
+    if (first.endsWith('{')) members.sort(([one], [other]) => (one < other ? -1 : Number(one > other)));
+    members.slice(0, -1).forEach((member) => member.push(`${member.pop()},`));
+    return [first, ...members.flat(), lines[at++].replace(/,$/, '')];
+  };
+  return value();
+}
 
 /**
  * Lines side by side: [{ left, right, changed, alike }], where a side is { number, text } or missing.
  * Lines that are alike stand in one row, so that the words that differ can be marked.
  */
-export function compareLines(left = [], right = []) {
+function compareLines(left = [], right = [], essence = (line) => line) {
   const line = (lines, index, end) => (index < end ? { number: index + 1, text: lines[index] } : undefined);
+  const [one, other] = [left.map(essence), right.map(essence)];
   const rows = [];
   let [i, j] = [0, 0];
-  for (const [leftEnd, rightEnd] of [...align(left, right), [left.length, right.length]]) {
+  for (const [leftEnd, rightEnd] of [...align(one, other), [left.length, right.length]]) {
     for (; i < leftEnd || j < rightEnd; i += 1, j += 1) {
-      rows.push({ changed: true, left: line(left, i, leftEnd), right: line(right, j, rightEnd) });
+      const changed = i >= leftEnd || j >= rightEnd || one[i] !== other[j];
+      rows.push({ changed, left: line(left, i, leftEnd), right: line(right, j, rightEnd) });
     }
     [i, j] = [leftEnd, rightEnd];
     if (i === left.length && j === right.length) break;
     rows.push({
-      changed: left[i] !== right[j],
+      changed: one[i] !== other[j],
       alike: true,
       left: line(left, i, left.length),
       right: line(right, j, right.length),
@@ -34,15 +71,38 @@ export function compareLines(left = [], right = []) {
   return rows;
 }
 
-/** Pairs of lines that belong together, in order. Only between those that are shared at the ends is there to search. */
+/** Pairs of lines that belong together, in order: the equal ones, and between them the similar ones. */
 function align(left, right) {
+  let [i, j] = [0, 0];
+  return [...equalPairs(left, right), [left.length, right.length]].flatMap((pair) => {
+    const similar = alignDifferent(left.slice(i, pair[0]), right.slice(j, pair[1])).map(([a, b]) => [i + a, j + b]);
+    [i, j] = [pair[0] + 1, pair[1] + 1];
+    return [...similar, pair];
+  }).slice(0, -1);
+}
+
+/** The places of a longest common subsequence of two lists, by the algorithm of Myers. */
+function equalPairs(left, right) {
   const [start, end] = sharedEnds(left, right);
-  const between = alignDifferent(left.slice(start, left.length - end), right.slice(start, right.length - end));
-  return [
-    ...Array.from({ length: start }, (_, index) => [index, index]),
-    ...between.map(([i, j]) => [start + i, start + j]),
-    ...Array.from({ length: end }, (_, index) => [left.length - end + index, right.length - end + index]),
-  ];
+  const [n, m] = [left.length - end, right.length - end];
+  const run = (i, j, length) => Array.from({ length }, (_, index) => [i + index, j + index]);
+  const paths = new Map([[1, { x: start }]]); // the furthest on each diagonal x - y
+  for (let edits = 0; edits <= editsMax; edits += 1) {
+    for (let k = -edits; k <= edits; k += 2) {
+      const isInsert = k === -edits || (k !== edits && paths.get(k - 1).x < paths.get(k + 1).x);
+      const before = paths.get(isInsert ? k + 1 : k - 1);
+      const from = isInsert ? before.x : before.x + 1;
+      let x = from;
+      while (x < n && x - k < m && left[x] === right[x - k]) x += 1;
+      paths.set(k, { x, runs: x > from ? { at: [from, from - k, x - from], earlier: before.runs } : before.runs });
+      if (x >= n && x - k >= m) {
+        const runs = [];
+        for (let each = paths.get(k).runs; each; each = each.earlier) runs.unshift(run(...each.at));
+        return [...run(0, 0, start), ...runs.flat(), ...run(n, m, end)];
+      }
+    }
+  }
+  return [...run(0, 0, start), ...run(n, m, end)];
 }
 
 /** Pairs lines in their order. Equal lines count most, and similar ones less. */
@@ -64,8 +124,10 @@ function alignDifferent(left, right) {
   return pairs;
 }
 
-/** How much of two lines is shared at their ends, from 0 to 1. */
+/** How much of two lines is shared at their ends, from 0 to 1. Lines that give a value to the same name are alike. */
 function likeness(one, other) {
+  const name = one.match(/^[^:=]+[:=]/)?.[0];
+  if (name && other.startsWith(name)) return 1;
   const [start, end] = sharedEnds(one.trim(), other.trim());
   return (start + end) / Math.max(one.trim().length, other.trim().length);
 }
@@ -80,16 +142,20 @@ function sharedEnds(one, other) {
   return [start, end];
 }
 
-/** Cuts two lines into what they share in front, what differs, and what they share behind. */
+/** Cuts each of two lines into parts, of which the first is shared, the second differs, and so on in turn. */
 export function compareWords(one, other) {
-  let [start, end] = sharedEnds(one, other);
-  if (/[\ud800-\udbff]/.test(one.charAt(start - 1))) start -= 1; // never within a character
-  if (/[\udc00-\udfff]/.test(one.charAt(one.length - end))) end -= 1;
-  return [one, other].map((text) => [
-    text.slice(0, start),
-    text.slice(start, text.length - end),
-    text.slice(text.length - end),
-  ]);
+  const words = [one, other].map((line) => line.match(/[\p{L}\p{N}_]+|\s+|./gsu) ?? []);
+  const pairs = equalPairs(...words);
+  return words.map((list, side) => {
+    const shared = new Set(pairs.map((pair) => pair[side]));
+    const parts = [''];
+    list.forEach((word, index) => {
+      const isShared = shared.has(index) || (word === ',' && index === list.length - 1 && index > 0);
+      if (isShared !== (parts.length % 2 === 1)) parts.push('');
+      parts[parts.length - 1] += word;
+    });
+    return parts;
+  });
 }
 
 /** What a value is, and its lines as they should be shown: up to one more than `linesMax`, or none. */

@@ -52,7 +52,8 @@ export const CheckField = ({ label, onCheck, ...rest }) => html`
   </label>`;
 
 /**
- * Lets somebody choose a file. It is read at once, so what is sent later is what was checked.
+ * Lets somebody choose a file. It is read at once, so what is sent later is what was checked. The field then holds
+ * that copy, because a browser reports no change if the file that a field holds is chosen again.
  * @param {{ label: string, onChoose: (file?: ChosenFile) => void, onFail: (failure: Failure) => void }} props
  */
 export function FileField({ label, onChoose, onFail }) {
@@ -64,8 +65,13 @@ export function FileField({ label, onChoose, onFail }) {
     try {
       if (file.size > fileMax) throw { reason: 'VALUE_TOO_LARGE', message: text.create.fileMax(format.bytes(fileMax)) };
       const body = new Blob([await file.arrayBuffer()]);
-      if (input.files?.[0] === file) onChoose({ name: file.name, body });
+      if (input.files?.[0] !== file) return;
+      const copy = new DataTransfer();
+      copy.items.add(new File([body], file.name));
+      input.files = copy.files;
+      onChoose({ name: file.name, body });
     } catch (failure) {
+      input.value = '';
       onFail(failure instanceof Error ? { reason: 'MESSAGE_MALFORMED', message: failure.message } : Object(failure));
     }
   };

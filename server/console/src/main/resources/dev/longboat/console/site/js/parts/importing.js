@@ -1,6 +1,7 @@
-import { classes, html, useEffect, useState } from '../view.js';
+import { classes, html, useEffect, useRef, useState } from '../view.js';
 import { post } from '../api.js';
 import { brief } from '../bytes.js';
+import { inOwnWords, sentenceOf } from '../problems.js';
 import { text } from '../strings.js';
 import * as format from '../format.js';
 import { Button, Dialog, KeyName, Waiting } from './basics.js';
@@ -13,13 +14,15 @@ import { preview } from './value.js';
 /** @import { Failure, FieldEvent, Place } from './form.js' */
 /** @typedef {'created' | 'changed' | 'unchanged' | 'deleted'} Kind */
 /** @typedef {{ key: string, kind: Kind, value: string, now?: { value: string, deleted: boolean } }} Item */
-/** @typedef {{ warnings?: string[], left_over?: { key: string }[] }} Remarks */
+/** @typedef {{ warnings?: string[], warning_details?: Record<string, string>[], left_over?: { key: string }[] }} Remarks */
 /** @typedef {Record<Kind, number> & Remarks & { format: string, lines_skipped?: number, at_revision: number, items: Item[] }} Plan */
 /** @typedef {{ prefix: string, name?: string, format?: string, columns?: string, body?: Blob }} Wish */
 
 const formats = ['env', 'properties', 'csv', 'yaml', 'toml', 'ini', 'json', 'json-tree', 'ndjson', 'consul', 'etcd'];
 const signs = { created: '+', changed: '~', unchanged: '=', deleted: '−' };
 const kinds = /** @type {Kind[]} */ (Object.keys(signs));
+/** The problems that one of the folded options solves. */
+const optional = ['ENCODING', 'KEY_TWICE', 'SEVERAL_DOCUMENTS', 'DUMP_PARTIAL', 'DUMP_WITHOUT_VALUES', 'LEASE_WITHOUT_END'];
 const typingPause = 250; // milliseconds without a change before the file is sent again
 
 /** @param {Plan} plan */
@@ -113,13 +116,13 @@ export function Import({ address, moment }) {
         <${TextField} label=${text.importing.columns} name="columns" placeholder="key,value" value=${columns}
           onType=${setColumns} />
       </div>
-      <${ReadOptions} options=${options} onChange=${setOptions} />
+      <${ReadOptions} options=${options} isNeeded=${optional.includes(Object(refusal).details?.problem)} onChange=${setOptions} />
       <${CheckField} label=${text.importing.replace} name="replace" checked=${replace} onCheck=${setReplace} />
       ${plan ? html`<${Changes} plan=${plan} />` : file && !refusal && html`<${Waiting} />`}
       ${isRisky && html`
         <${CheckField} label=${text.importing.confirm(deleted, count === 0)} name="yes" checked=${confirmed === plan}
           onCheck=${(/** @type {boolean} */ checked) => setConfirmed(checked ? plan : undefined)} />`}
-      <${Footer} error=${refusal ?? error} note=${text.revert.promise}>
+      <${Footer} error=${inOwnWords(refusal ?? error)} note=${text.revert.promise}>
         <${Button} kind="main" disabled=${isBusy || writes === 0 || (isRisky && confirmed !== plan)} onClick=${store}>
           ${plan ? text.importing.act(count) : text.importing.open}${deleted > 0 && text.importing.andDelete(deleted)}
         </>
@@ -129,9 +132,13 @@ export function Import({ address, moment }) {
 
 /**
  * The settings that few files need, by the names of their parameters.
- * @param {{ options: Record<string, string | boolean>, onChange: (options: object) => void }} props
+ * @param {{ options: Record<string, string | boolean>, isNeeded: boolean, onChange: (options: object) => void }} props
  */
-function ReadOptions({ options, onChange }) {
+function ReadOptions({ options, isNeeded, onChange }) {
+  const details = useRef();
+  useEffect(() => {
+    details.current.open ||= isNeeded;
+  }, [isNeeded]);
   const set = (/** @type {string} */ name) => (/** @type {unknown} */ value) => onChange({ ...options, [name]: value });
   /** @type {(name: string, label: string, example: string) => unknown} */
   const field = (name, label, example) => html`
@@ -140,7 +147,7 @@ function ReadOptions({ options, onChange }) {
   const check = (name, label) => html`
     <${CheckField} label=${label} name=${name} checked=${Boolean(options[name])} onCheck=${set(name)} />`;
   return html`
-    <details class="read-options">
+    <details class="read-options" ref=${details}>
       <summary>${text.importing.options}</summary>
       <div class="fields">
         ${field('encoding', text.importing.encoding, 'utf-8')}
@@ -150,6 +157,7 @@ function ReadOptions({ options, onChange }) {
       ${check('lists', text.importing.lists)}
       ${check('last_wins', text.importing.lastWins)}
       ${check('allow_partial', text.importing.allowPartial)}
+      ${check('without_ttl', text.importing.withoutTtl)}
     </details>`;
 }
 
@@ -163,7 +171,8 @@ const Changes = ({ plan }) => html`
   </div>
   <div class="plan-items" role="group" tabindex="0" aria-label=${text.revert.filter}>
     <p class="quiet">${text.importing.read(plan.format, plan.lines_skipped)}</p>
-    ${plan.warnings?.map((warning) => html`<p class="notice">${warning}</p>`)}
+    ${plan.warnings?.map((warning, index) => html`
+      <p class="notice">${sentenceOf(plan.warning_details?.[index], warning)}</p>`)}
     ${plan.left_over && html`<p class="quiet">${text.importing.leftOver(plan.left_over.map(({ key }) => brief(key, 60)).join(', '))}</p>`}
     ${plan.items.map((item) => html`
       <div class=${classes('plan-item', 'imported', item.kind)}>

@@ -1,7 +1,7 @@
 import { classes, html, useMemo } from '../view.js';
 import { rawAddress, useAnswer } from '../api.js';
 import { brief } from '../bytes.js';
-import { compareLines, compareWords, linesMax, readable } from '../diff.js';
+import { compare, compareWords, linesMax, readable } from '../diff.js';
 import { nameStart } from '../paths.js';
 import { text } from '../strings.js';
 import * as format from '../format.js';
@@ -63,10 +63,7 @@ function useWhole(version) {
 /** Two versions side by side; on a narrow page one below the other. */
 export function Diff({ before, after, titles, as }) {
   const [left, right, above] = useYaml(useWhole(before), useWhole(after), as);
-  const rows = useMemo(
-    () => compareLines(readable(left, as).lines, readable(right, as).lines),
-    [left?.value, right?.value, as],
-  );
+  const rows = useMemo(() => compare(left, right, as), [left?.value, right?.value, as]);
   if (left?.isAwaited || right?.isAwaited) return html`<div class="diff" />`;
   if (left?.value_omitted || right?.value_omitted || rows.length > linesMax) {
     return html`<${Empty} title=${text.value.tooLargeToCompare}>${[left, right].map(sizeOf).join(' → ')}</>`;
@@ -90,7 +87,7 @@ function Line({ row, side }) {
   if (!line) return html`<span class="line gap">${'\n'}</span>`;
   if (!row.changed) return html`<span class="line" data-number=${line.number}>${line.text}${'\n'}</span>`;
   const [removed, added] = row.alike ? compareWords(row.left.text, row.right.text) : [[line.text], [line.text]];
-  const [start, middle, end] = side === 'left' ? removed : added;
-  const words = [start, middle && html`<mark>${middle}</mark>`, end, '\n'];
+  const parts = side === 'left' ? removed : added;
+  const words = [...parts.map((part, index) => (index % 2 ? html`<mark>${part}</mark>` : part)), '\n'];
   return html`<span class=${`line ${side === 'left' ? 'removed' : 'added'}`} data-number=${line.number}>${words}</span>`;
 }

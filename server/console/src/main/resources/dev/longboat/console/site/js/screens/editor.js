@@ -96,7 +96,7 @@ export function Editor({ version: found, onDone }) {
     </div>
     ${theirs && html`
       <p class="notice since changed" role="alert">${text.value.conflict(theirs)}</p>
-      <${Diff} before=${theirs} after=${{ value: mine }} titles=${[text.value.theirs, text.value.yours]} as="text" />`}
+      <${Diff} before=${theirs} after=${{ value: mine }} titles=${[text.value.theirs, text.value.yours]} />`}
     <textarea class="value" aria-label=${text.value.of(brief(key))} spellcheck=${false} readOnly=${isBusy}
       value=${value} onInput=${type} />`;
 }

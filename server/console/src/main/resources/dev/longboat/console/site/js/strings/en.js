@@ -350,6 +350,7 @@ export default {
     document: 'Document number',
     lists: 'A key that comes twice becomes a list',
     lastWins: 'Of a key that comes twice, the last wins',
+    withoutTtl: 'Make keys that expire permanent',
     allowPartial: 'Allow a partial dump of etcd',
     replace: 'Replace the folder: delete the keys that the file lacks',
     leftOver: (/** @type {string} */ names) => `Keys that the file lacks stay, such as ${names}.`,

@@ -356,6 +356,7 @@ export default {
     document: 'Número de documento',
     lists: 'Una clave repetida se convierte en lista',
     lastWins: 'Si una clave se repite, gana la última',
+    withoutTtl: 'Hacer permanentes las claves que caducan',
     allowPartial: 'Permitir un volcado parcial de etcd',
     replace: 'Reemplazar la carpeta: borrar las claves que faltan en el archivo',
     leftOver: (/** @type {string} */ names) => `Se quedan las claves que faltan en el archivo, como ${names}.`,

@@ -356,6 +356,7 @@ export default {
     document: 'Número do documento',
     lists: 'Uma chave repetida vira uma lista',
     lastWins: 'Se uma chave se repete, vale a última',
+    withoutTtl: 'Tornar permanentes as chaves que expiram',
     allowPartial: 'Permitir um dump parcial do etcd',
     replace: 'Substituir a pasta: apagar as chaves que faltam no arquivo',
     leftOver: (/** @type {string} */ names) => `Ficam as chaves que faltam no arquivo, como ${names}.`,
