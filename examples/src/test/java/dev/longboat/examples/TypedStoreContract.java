@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// What every [TypedStore] does, by its documentation (X3). Each superclass has one topic, and each
 /// subclass runs all of them on one kind of store.
-abstract class TypedStoreContract extends MapCacheContract {
+abstract class TypedStoreContract extends UndoModelContract {
     @BeforeAll
     void newStore_isAtRevisionOne() {
         assertThat(store().revision()).isOne();

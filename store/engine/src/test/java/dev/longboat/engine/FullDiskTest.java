@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.longboat.api.Condition;
+import dev.longboat.api.HistoryQuery;
 import dev.longboat.api.Key;
+import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
@@ -119,6 +121,23 @@ final class FullDiskTest {
                     .describedAs("tables, flushed and merged while the disk was full")
                     .isNotEqualTo(tables);
             assertThat(store.failure()).isNotDone();
+        }
+    }
+
+    /// The first expiry also stores the name of its author.
+    @Test
+    void fullDisk_letsAKeyExpire() {
+        disk.capacityBytes(CAPACITY);
+        SimClock clock = new SimClock(ModelledStore.EPOCH_MILLIS);
+        try (Store store = Store.open(new StorePorts(disk, clock, new SimRandomness(7), false), OPTIONS)) {
+            store.put("session", "", Duration.ofSeconds(1));
+            fill(store);
+            clock.advance(Duration.ofSeconds(2));
+            store.core().parts().lessor().step();
+
+            KeyEvent end = store.history(HistoryQuery.of("session")).events().getFirst();
+            assertThat(end instanceof KeyEvent.Deleted deleted && deleted.isExpiry())
+                    .isTrue();
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.longboat.concurrent;
 
+import dev.longboat.api.LogEntry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -19,8 +20,8 @@ import java.util.stream.Stream;
 ///   transaction of the calling thread. So it does inside the function of `compute`.
 /// - **A call that changes many keys shares its commits.** Outside a transaction, `putAll`,
 ///   `clear`, `replaceAll`, and `removeIf`, `removeAll` and `retainAll` of the views commit in
-///   batches, whose keys share a revision. A callback sees the call's earlier changes, and these
-///   stay if it throws. Other threads see each batch when it is committed.
+///   batches, which form one change. A callback sees the call's earlier writes, and these stay if
+///   it throws. Other threads see each batch when it is committed.
 /// - **Iterators read in pages and need no closing.** Each page shows the store as it is then;
 ///   iterate a [#snapshot] to see one moment. `size` counts the keys at each call.
 /// - **Values are copies.** To store a change of one, put it again. Two values are the same if
@@ -130,6 +131,20 @@ public interface StoreMap<K, V> extends ConcurrentMap<K, V> {
     /// pages as it goes, and needs no closing.
     Stream<Event<K, V>> history(K key);
 
+    /// Returns the changes of this map up to [#revision], newest first, with their messages. The
+    /// stream reads pages as it goes, and needs no closing. It is refused inside a transaction.
+    Stream<LogEntry> log();
+
+    /// Like [#log()], for one key.
+    Stream<LogEntry> log(K key);
+
+    /// Returns the keys whose values differ between two revisions, in ascending order. The stream
+    /// is read as that of [#log()] is.
+    Stream<Difference<K, V>> diff(long from, long to);
+
+    /// Like [#diff(long, long)], for what one change did, without what others wrote meanwhile.
+    Stream<Difference<K, V>> diff(LogEntry change);
+
     /// Watches the changes after [#revision]. So the watch of a [#snapshot] reports exactly what
     /// that lacks. The caller must close it. It is refused inside a transaction.
     MapWatch<K, V> watch();
@@ -145,6 +160,12 @@ public interface StoreMap<K, V> extends ConcurrentMap<K, V> {
     ///
     /// @param value the new value; empty if the key has ended
     /// @param isExpiry whether the key has ended because its time to live or its lease ran out
-    /// @param author the user who did it; empty if the store has no users
+    /// @param author the user who did it; empty if it is not known
     record Event<K, V>(K key, Optional<V> value, boolean isExpiry, long revision, Instant time, String author) {}
+
+    /// A key that has other values at two moments. Immutable.
+    ///
+    /// @param before empty if the key was added
+    /// @param after empty if the key was deleted
+    record Difference<K, V>(K key, Optional<V> before, Optional<V> after) {}
 }

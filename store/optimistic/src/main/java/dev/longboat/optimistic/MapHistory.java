@@ -1,8 +1,14 @@
 package dev.longboat.optimistic;
 
+import dev.longboat.api.DiffPage;
+import dev.longboat.api.DiffQuery;
 import dev.longboat.api.HistoryPage;
 import dev.longboat.api.HistoryQuery;
 import dev.longboat.api.Key;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.LogEntry;
+import dev.longboat.api.LogPage;
+import dev.longboat.api.LogQuery;
 import dev.longboat.api.View;
 import dev.longboat.api.WatchQuery;
 import dev.longboat.concurrent.MapWatch;
@@ -35,6 +41,26 @@ record MapHistory<K, V>(MapLayout<K, V> layout, Selection selection) {
                                                 query.before(page.events().getLast())))
                                 : Optional.empty())
                 .map(layout::event);
+    }
+
+    Stream<LogEntry> log() {
+        LogPage newest = store().log(LogQuery.of(selection.keys()).at(selection.revision()));
+        return paged(newest, LogPage::entries, page -> page.next().map(store()::log));
+    }
+
+    Stream<StoreMap.Difference<K, V>> diff(DiffQuery query) {
+        return paged(
+                        store().diff(query),
+                        DiffPage::differences,
+                        page -> page.next().map(store()::diff))
+                .map(each -> new StoreMap.Difference<>(
+                        layout.decodeKey(each.key().stored()),
+                        each.before().map(this::value),
+                        each.after().map(this::value)));
+    }
+
+    private V value(KeyValue pair) {
+        return layout.decodeValue(pair.key().stored(), pair.value().bytes());
     }
 
     MapWatch<K, V> watch(UnaryOperator<WatchQuery> start) {

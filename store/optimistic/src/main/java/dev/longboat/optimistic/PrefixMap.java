@@ -2,8 +2,10 @@ package dev.longboat.optimistic;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.longboat.api.DiffQuery;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyValue;
+import dev.longboat.api.LogEntry;
 import dev.longboat.api.PointInTime;
 import dev.longboat.api.internal.ChangeChain;
 import dev.longboat.concurrent.Codec;
@@ -492,10 +494,14 @@ final class PrefixMap<K, V> extends AbstractMap<K, V> implements StoreMap<K, V> 
 
     @Override
     public StoreMap<K, V> asOf(long revision) {
+        requireRevision(revision);
+        return new PrefixMap<>(waiters, layout, selection.at(revision));
+    }
+
+    private static void requireRevision(long revision) {
         if (revision < 1) {
             throw new IllegalArgumentException("revisions begin at 1, not at " + revision);
         }
-        return new PrefixMap<>(waiters, layout, selection.at(revision));
     }
 
     @Override
@@ -522,6 +528,29 @@ final class PrefixMap<K, V> extends AbstractMap<K, V> implements StoreMap<K, V> 
     @Override
     public Stream<Event<K, V>> history(K key) {
         return new MapHistory<>(layout, selection).of(key);
+    }
+
+    @Override
+    public Stream<LogEntry> log() {
+        return new MapHistory<>(layout, selection).log();
+    }
+
+    @Override
+    public Stream<LogEntry> log(K key) {
+        Span only = Span.only(layout.encodeKey(key));
+        return showing(selection.within(selection.span().startingAt(only.from()).endingBefore(only.to()), false))
+                .log();
+    }
+
+    @Override
+    public Stream<Difference<K, V>> diff(long from, long to) {
+        requireRevision(Math.min(from, to));
+        return new MapHistory<>(layout, selection).diff(DiffQuery.between(selection.keys(), from, to));
+    }
+
+    @Override
+    public Stream<Difference<K, V>> diff(LogEntry change) {
+        return new MapHistory<>(layout, selection).diff(DiffQuery.ofChange(selection.keys(), change.change()));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.longboat.engine.internal.read;
 
+import dev.longboat.api.Key;
 import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.LogEntry;
@@ -47,11 +48,6 @@ public final class ChangeLog {
     /// The highest revision that was met of the changes which are too old for the page.
     private long leftOver;
 
-    /// The event before, and the change to which it belongs.
-    private @Nullable KeyEvent previous;
-
-    private long previousNumber;
-
     private static final class Tally {
         String author = "";
         long revision;
@@ -59,6 +55,42 @@ public final class ChangeLog {
         long added;
         long changed;
         long deleted;
+
+        /// The key of the last event, whether the change has deleted it in the end, and whether it
+        /// counts as added so far.
+        private @Nullable Key key;
+
+        private boolean isDeleted;
+        private boolean isAdded;
+
+        /// Counts each key once, also if others have written it between the change's revisions.
+        /// The events of a key come newest first.
+        void count(KeyEvent event) {
+            if (!event.key().equals(key)) {
+                key = event.key();
+                isDeleted = event instanceof KeyEvent.Deleted;
+                isAdded = false;
+                deleted += isDeleted ? 1 : 0;
+                changed += isDeleted ? 0 : 1;
+            }
+            boolean creates = false;
+            switch (event) {
+                case KeyEvent.Put(var pair) -> {
+                    author = pair.version().author();
+                    stamp = Math.min(stamp, pair.version().stampMs());
+                    creates = !isDeleted && pair.version().version() == 1;
+                }
+                case KeyEvent.Deleted gone -> {
+                    author = gone.author();
+                    stamp = Math.min(stamp, gone.stampMs());
+                }
+            }
+            if (creates != isAdded) {
+                isAdded = creates;
+                added += creates ? 1 : -1;
+                changed -= creates ? 1 : -1;
+            }
+        }
     }
 
     public ChangeLog(ReadState read, ValueReader values, LogQuery query) throws IOException {
@@ -104,34 +136,7 @@ public final class ChangeLog {
         }
         Tally tally = newest.computeIfAbsent(number, _ -> new Tally());
         tally.revision = Math.max(tally.revision, event.revision());
-        KeyEvent later =
-                number == previousNumber && previous != null && previous.key().equals(event.key()) ? previous : null;
-        switch (event) {
-            case KeyEvent.Put(var pair) -> {
-                tally.author = pair.version().author();
-                tally.stamp = Math.min(tally.stamp, pair.version().stampMs());
-                boolean isNew = pair.version().version() == 1;
-                if (later == null) {
-                    tally.added += isNew ? 1 : 0;
-                    tally.changed += isNew ? 0 : 1;
-                } else if (isNew
-                        && later instanceof KeyEvent.Put(var kept)
-                        && kept.version().version() > 1) {
-                    tally.added++; // The change has created the key, and then written it again.
-                    tally.changed--;
-                    previous = event;
-                }
-            }
-            case KeyEvent.Deleted gone -> {
-                tally.author = gone.author();
-                tally.stamp = Math.min(tally.stamp, gone.stampMs());
-                tally.deleted += later == null ? 1 : 0;
-            }
-        }
-        if (later == null) {
-            previous = event;
-            previousNumber = number;
-        }
+        tally.count(event);
         if (newest.size() > query.limit() + 1) {
             leftOver = Math.max(leftOver, newest.pollFirstEntry().getValue().revision);
         }
