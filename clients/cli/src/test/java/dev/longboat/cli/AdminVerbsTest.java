@@ -6,6 +6,8 @@ import dev.longboat.api.Key;
 import dev.longboat.api.Retention;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.schedule.BackupPlan;
+import dev.longboat.schedule.ScheduledBackups;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -15,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -179,6 +182,34 @@ final class AdminVerbsTest {
         assertThat(served.lbclient("backups", path("kept"), key, "--delete-line", "manual", "--yes"))
                 .isZero();
         assertThat(directory.resolve("kept/pieces")).isEmptyDirectory();
+    }
+
+    /// It takes until the owner renews its lease.
+    @Test
+    @Tag("ci")
+    void lineOfARunningOwner_isListedWithItsAddress_andIsDeletedOnlyAfterItsStop() {
+        BackupPlan plan = BackupPlan.to(directory.resolve("kept"));
+        ScheduledBackups.init(plan);
+        String line;
+        try (Store owner = Store.open(directory.resolve("owner"), StoreOptions.tiny())) {
+            owner.put("k", "v");
+            ScheduledBackups backups = ScheduledBackups.start(owner, plan);
+            while (backups.age().isEmpty()) {
+                LockSupport.parkNanos(20_000_000);
+            }
+            assertThat(served.lbclient("backups", path("kept"))).isZero();
+            assertThat(served.out()).contains(":" + path("owner"));
+            line = served.out().replaceAll("(?s).*(server-[0-9a-f]+).*", "$1");
+
+            assertThat(served.lbclient("backups", path("kept"), "--delete-line", line, "--yes"))
+                    .isEqualTo(4);
+
+            assertThat(served.err()).contains(path("owner") + " writes this line; stop it first");
+            assertThat(directory.resolve("kept/backups")).isNotEmptyDirectory();
+        }
+        assertThat(served.lbclient("backups", path("kept"), "--delete-line", line, "--yes"))
+                .isZero();
+        assertThat(served.out()).doesNotContain(path("owner"));
     }
 
     @Test

@@ -124,9 +124,9 @@ final class FollowEtcdTest {
         assertThat(source.revision()).isEqualTo(revision);
 
         target.put("shop/a", "in use");
-        assertThat(start("--replace").exitCode()).isEqualTo(4);
-        assertThat(served.lbclient(command("--replace"))).isEqualTo(4);
-        assertThat(finish("--replace")).isZero();
+        assertThat(start("--replace", "--all").exitCode()).isEqualTo(4);
+        assertThat(served.lbclient(command("--replace", "--all"))).isEqualTo(4);
+        assertThat(finish("--replace", "--all")).isZero();
         assertThat(value("shop/a")).isEqualTo("in use");
         source.delete("many/1");
         assertThat(finish()).isEqualTo(4);
@@ -218,7 +218,7 @@ final class FollowEtcdTest {
         assertThat(finish("--dry-run")).isEqualTo(4);
         assertThat(served.err()).contains("differ from etcd's: 1, such as 'other'");
 
-        start("--replace").until(() -> value("other").equals("two"));
+        start("--replace", "--all").until(() -> value("other").equals("two"));
     }
 
     @Test

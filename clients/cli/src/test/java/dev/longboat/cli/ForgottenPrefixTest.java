@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
 import dev.longboat.api.Operation;
 import dev.longboat.api.RetentionRule;
+import dev.longboat.api.Sweep;
 import dev.longboat.api.Transaction;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.engine.Store;
@@ -62,6 +64,20 @@ final class ForgottenPrefixTest {
         assertThat(server.run(4, line)).contains(JOBS, SKIP.strip());
         assertThat(server.run(0, line + SKIP)).contains("'app/jobs/' is left out");
         return server.served.out();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"getprefix shop/", "export shop/", "export shop/ --backup BACKUP"})
+    void listAcrossATrimmedKey_namesTheOptionThatLeavesItOut(String line) {
+        store.put("shop/kept", "kept");
+        String moment = " --rev " + store.put("shop/price", "10").revision();
+        store.put("shop/price", "20");
+        store.sweep(KeyRange.prefix("shop/"), new Sweep.Keep(1));
+        server.backUp();
+
+        assertThat(server.run(4, line + moment)).contains("--skip-forgotten leaves out the keys");
+        var _ = server.run(0, line + moment + SKIP);
+        assertThat(server.served.out()).contains("kept").doesNotContain("price");
     }
 
     @ParameterizedTest

@@ -131,6 +131,8 @@ final class ImportEtcdTest {
         assertThat(served.err()).contains("'shop/a'", "--replace");
         assertThat(target.revision()).isEqualTo(4);
 
+        assertThat(importing("--replace")).isEqualTo(2);
+        assertThat(served.err()).contains("name their --prefix, or give --all");
         assertThat(importing("--prefix", "shop/", "--replace")).isZero();
         assertThat(List.of(value("mine"), value("shop/a"))).containsExactly("kept", "second");
         assertThat(target.get("shop/gone")).isEmpty();

@@ -4,7 +4,6 @@ import dev.longboat.api.HistoryPage;
 import dev.longboat.api.HistoryQuery;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyEvent;
-import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Note;
 import dev.longboat.api.PointInTime;
@@ -114,7 +113,7 @@ final class HistoryCalls {
         SweepRequest.Builder request = SweepRequest.newBuilder()
                 .setFrom(WireEncoder.key(from))
                 .setDryRun(query.dryRun())
-                .setAll(query.keys().equals(KeyRange.all()));
+                .setAll(query.keys().first().length == 0);
         WireEncoder.select(query.keys(), request::setPrefix, request::setRange);
         WireEncoder.note(note, request::setNote);
         switch (query.sweep()) {

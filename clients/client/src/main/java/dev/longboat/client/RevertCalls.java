@@ -1,6 +1,5 @@
 package dev.longboat.client;
 
-import dev.longboat.api.KeyRange;
 import dev.longboat.api.LeftAlone;
 import dev.longboat.api.LeftKey;
 import dev.longboat.api.Revert;
@@ -47,7 +46,7 @@ final class RevertCalls {
     private static RevertRequest.Builder request(Revert revert) {
         RevertRequest.Builder request = RevertRequest.newBuilder()
                 .setRevision(revert.revision())
-                .setAll(revert.keys().equals(KeyRange.all()))
+                .setAll(revert.keys().first().length == 0)
                 .setKeepNewer(revert.keepsNewer())
                 .setUnchangedSince(revert.unchangedSince())
                 .addAllSkipPrefixes(WireEncoder.keys(revert.leftOut()));

@@ -115,7 +115,7 @@ final class TransactionWire {
                     steps.get().setRange(WireEncoder.range(keys, View.NEWEST));
                 }
                 DeleteRangeRequest.Builder delete =
-                        steps.get().getDeleteRangeBuilder().setAll(keys.equals(KeyRange.all()));
+                        steps.get().getDeleteRangeBuilder().setAll(keys.first().length == 0);
                 WireEncoder.select(keys, delete::setPrefix, delete::setRange);
             }
             case Operation.Get(Key key) -> steps.get().setGet(WireEncoder.get(key, View.NEWEST, false));

@@ -219,6 +219,9 @@ record Question(Request request, Map<String, String> parameters) {
                 throw Json.malformed("give " + name + " or " + name + BASE64 + ", not both");
             }
         }
+        if (has("at") && text("at").isEmpty()) {
+            throw Json.malformed("at is empty; name a revision or a time, or leave it out");
+        }
         if (bytes("prefix").isPresent() && bytes("key").isPresent()) {
             throw Json.malformed("name a key or a prefix, not both");
         }

@@ -35,10 +35,11 @@ final class QuestionTest {
     }
 
     @Test
-    void emptyParameter_countsAsMissing() {
+    void emptyParameter_countsAsMissing_butAnEmptyMomentIsRefused() {
         console.store.put("a", "1");
-        assertThat(page.get("/entries", "at", "", "from", "", "exact", "").at("/rows/0/key"))
+        assertThat(page.get("/entries", "from", "", "exact", "").at("/rows/0/key"))
                 .isEqualTo("a");
+        assertThatThrownBy(() -> page.get("/value", "key", "a", "at", "")).hasMessageStartingWith("at is empty");
     }
 
     @Test

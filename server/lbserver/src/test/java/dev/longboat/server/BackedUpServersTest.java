@@ -160,6 +160,20 @@ final class BackedUpServersTest {
         assertThat(debts).containsExactly(true, true, false, false);
     }
 
+    @Test
+    void serverThatIsRestoredFromScheduledBackups_owesABackup() throws Exception {
+        try (RunningServer first = servers.start(settings)) {
+            first.store().put("order", "oar");
+        }
+
+        RunningServer moved =
+                servers.start(Map.of(Setting.FOUND_FROM, kept.toString(), Setting.DATA, folder + "/moved"));
+        moved.store().put("order", "sail");
+        moved.close();
+
+        assertThat(moved.backupDebt().orElseThrow()).contains(kept.toString(), "--backup-to off");
+    }
+
     /// Opening a named pipe blocks, as on a mount that hangs.
     @Test
     void stop_withAPlaceThatHangs_namesTheRevisions_andExitsWithAnError() throws Exception {

@@ -277,6 +277,9 @@ final class FollowTest {
         settings.put(Setting.FOLLOW_CERTS, folder.toString());
         assertThatThrownBy(() -> servers.start(settings)).hasMessageContaining("has none of healthcheck-client.crt");
         settings.remove(Setting.FOLLOW_CERTS);
+        settings.put(Setting.FOLLOW_PROTECT, "false");
+        assertThatThrownBy(() -> servers.start(settings)).hasMessageContaining("cannot be false");
+        settings.put(Setting.FOLLOW_PROTECT, "true");
         caughtUp().close();
         settings.put(Setting.FOLLOW_WRITE, "true");
         assertThatThrownBy(() -> servers.start(settings)).hasMessageContaining("anybody could become an administrator");

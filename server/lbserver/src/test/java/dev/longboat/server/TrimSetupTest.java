@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.longboat.api.Retention;
 import dev.longboat.api.RetentionRule;
+import dev.longboat.api.StoreException;
 import dev.longboat.api.TrimSettings;
 import dev.longboat.client.ClusterCalls;
 import dev.longboat.client.LongboatClient;
@@ -98,7 +99,10 @@ final class TrimSetupTest {
                     Map.of("retention", "10d", "retention-for", "=1h"),
                     Map.of("retention", "10d", "etcd-history", "soon"),
                     Map.of("retension", "1h"))) {
-                assertThatThrownBy(() -> calls.configureRetention(wrong)).isInstanceOf(LongboatException.class);
+                assertThatThrownBy(() -> calls.configureRetention(wrong))
+                        .isInstanceOfSatisfying(
+                                LongboatException.class,
+                                e -> assertThat(e.kind()).isEqualTo(StoreException.Kind.INVALID));
                 assertThat(calls.retention()).isEqualTo(stored);
             }
 

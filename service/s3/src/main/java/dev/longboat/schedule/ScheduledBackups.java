@@ -64,6 +64,7 @@ public final class ScheduledBackups implements AutoCloseable {
 
     /// Starts the backups of a store. They end when it is closed, with a last one that has all its
     /// writes. This does not wait for the destination: [#failure()] says if that cannot be used.
+    /// The store remembers that it is backed up, until [#turnOff].
     ///
     /// @throws IllegalArgumentException for a store in memory or of a cluster, and when the
     ///     destination or the key file lies within the store's directory
@@ -85,7 +86,20 @@ public final class ScheduledBackups implements AutoCloseable {
         }
         plan.key.ifPresent(BackupKey::read);
         plan.policy.warning("keep").ifPresent(warning -> BackupLog.LOGGER.log(Level.WARNING, warning));
-        return new ScheduledBackups(slot, slot.start(() -> new Run(store, data, plan)));
+        return new ScheduledBackups(slot, slot.start(plan.location().toString(), () -> new Run(store, data, plan)));
+    }
+
+    /// Lets a store forget that it has had scheduled backups, or was restored from them. Until
+    /// then, its `close` throws if it has taken writes without a call of [#start].
+    ///
+    /// @throws IllegalStateException when its backups run
+    /// @throws BackupException when its directory cannot be written
+    public static void turnOff(Store store) {
+        try {
+            new StoreImages(store.core()).unwrap(ScheduleSlot.class).turnOff();
+        } catch (IOException e) {
+            throw new BackupException("the backups are not turned off: " + FileErrors.describe(e), e);
+        }
     }
 
     private static void checkOutside(BackupPlan plan, Path data) {

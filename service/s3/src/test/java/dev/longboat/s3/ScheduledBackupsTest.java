@@ -13,6 +13,7 @@ import dev.longboat.api.Transaction;
 import dev.longboat.concurrent.Codec;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.engine.StoreRecovery;
 import dev.longboat.s3.schedule.BackupLog;
 import dev.longboat.schedule.BackupPlan;
 import dev.longboat.schedule.ScheduledBackups;
@@ -36,6 +37,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// An embedded store comes back from its scheduled backups, and its program learns when they fail.
 @Tag("ci")
@@ -102,6 +105,40 @@ final class ScheduledBackupsTest {
     @Test
     void store_comesBackFromADirectory() throws IOException {
         liveThreeLives(plan);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"reopened", "restored", "salvaged"})
+    void writeWithoutTheFormerSchedule_failsTheClose_untilBackupsAreTurnedOff(String how) {
+        try (Store store = open()) {
+            ScheduledBackups.start(store, plan);
+            store.put("order/1", "oar");
+            assertThatThrownBy(() -> ScheduledBackups.turnOff(store)).isInstanceOf(IllegalStateException.class);
+        }
+        Path next = how.equals("reopened") ? data : directory.resolve(how);
+        if (how.equals("restored")) {
+            ScheduledBackups.restore(plan, next);
+        } else if (how.equals("salvaged")) {
+            StoreRecovery.salvage(data, next, _ -> {}, _ -> {});
+        }
+        StoreOptions options = StoreOptions.builder().ballastBytes(0).build();
+        try (Store reading = Store.open(next, options)) {
+            assertThat(reading.get("order/1")).isPresent();
+        }
+
+        Store forgetful = Store.open(next, options);
+        forgetful.put("order/2", "sail");
+        assertThatThrownBy(forgetful::close)
+                .isInstanceOf(BackupException.class)
+                .hasMessageContainingAll(place.toString(), "ScheduledBackups.turnOff");
+
+        try (Store store = Store.open(next, options)) {
+            ScheduledBackups.turnOff(store);
+        }
+        try (Store store = Store.open(next, options)) {
+            store.put("order/3", "mast");
+            assertThat(store.get("order/2")).isPresent();
+        }
     }
 
     @Test

@@ -48,7 +48,7 @@ public final class DataDirectory implements Closeable {
     /// The name of the file by which a store knows its own backups.
     public static final String RUNS = "RUNS";
 
-    /// The name of the file by which a server remembers that it takes backups.
+    /// The name of the file by which a store remembers that it has scheduled backups.
     public static final String BACKUP_TO = "BACKUP_TO";
 
     /// The name of the file that says how far the journal was synced.

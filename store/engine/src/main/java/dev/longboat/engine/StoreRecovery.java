@@ -1,6 +1,7 @@
 package dev.longboat.engine;
 
 import dev.longboat.api.BackupException;
+import dev.longboat.backup.internal.DestinationFile;
 import dev.longboat.backup.internal.StagedDirectory;
 import dev.longboat.backup.internal.UrlPaths;
 import dev.longboat.disk.Clock;
@@ -135,6 +136,7 @@ public final class StoreRecovery {
                 if (recovered.index() == 0) {
                     throw new ForeignFormatException(node + " belongs to a node that has not received any data");
                 }
+                DestinationFile.write(staged.disk(), DestinationFile.read(node));
                 staged.finish();
                 return recovered;
             }

@@ -9,6 +9,7 @@ import dev.longboat.api.StoreException;
 import dev.longboat.api.StoreFormatException;
 import dev.longboat.backup.BackupCatalogue;
 import dev.longboat.backup.Restored;
+import dev.longboat.backup.internal.DestinationFile;
 import dev.longboat.backup.internal.FinishedBackup;
 import dev.longboat.backup.internal.StagedDirectory;
 import dev.longboat.backup.internal.UrlPaths;
@@ -315,6 +316,7 @@ public final class StoreRestore {
                 revision = store.revision();
             }
         }
+        DestinationFile.write(staged.disk(), backup.scheduledTo());
         staged.finish();
         Restored restored = new Restored(
                 catalogue.store(),

@@ -1,6 +1,7 @@
 package dev.longboat.engine;
 
 import dev.longboat.api.Finding;
+import dev.longboat.backup.internal.DestinationFile;
 import dev.longboat.backup.internal.StagedDirectory;
 import dev.longboat.disk.DataDirectory;
 import dev.longboat.disk.Disk;
@@ -60,6 +61,7 @@ record StoreSalvage(
             } catch (UncheckedIOException e) {
                 throw e.getCause();
             }
+            DestinationFile.write(staged.disk(), DestinationFile.read(source));
             staged.finish();
             if (!isNode) {
                 copyCertificates(new Subtree(ports.disk(), name));

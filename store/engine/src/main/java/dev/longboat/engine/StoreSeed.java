@@ -1,6 +1,7 @@
 package dev.longboat.engine;
 
 import dev.longboat.backup.BackupCatalogue;
+import dev.longboat.backup.internal.DestinationFile;
 import dev.longboat.backup.internal.FinishedBackup;
 import dev.longboat.backup.internal.StagedDirectory;
 import dev.longboat.disk.DataDirectory;
@@ -58,6 +59,11 @@ public final class StoreSeed {
                 }
             }
             Recovered made = copy.detach(Optional.of(note), OptionalLong.empty());
+            DestinationFile.write(
+                    staged.disk(),
+                    source.exists(BackupCatalogue.NAME)
+                            ? FinishedBackup.on(source).scheduledTo()
+                            : DestinationFile.read(source));
             staged.finish();
             return made;
         }

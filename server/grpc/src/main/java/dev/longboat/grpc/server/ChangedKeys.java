@@ -10,23 +10,26 @@ import org.jspecify.annotations.Nullable;
 final class ChangedKeys {
     private ChangedKeys() {}
 
-    /// Returns the selected keys. All keys take the field `all`, except in a dry run. A range with
-    /// only an end is taken as it is, because the wire cannot tell an empty `from` from none.
+    /// Returns the selected keys. Those that begin with the first key of the store take the field
+    /// `all`, except in a dry run, because the wire cannot tell an empty `from` from none.
     ///
     /// @param selected null if the request has no selector
     static KeyRange of(@Nullable KeyRange selected, boolean all, boolean isDryRun) {
         if (selected == null && !all) {
             throw RangeQuery.selectorMissing();
-        } else if (selected != null && !selected.equals(KeyRange.all())) {
-            if (all) {
-                throw refusal("`all` selects every key; leave the key, the prefix or the range out");
-            }
-            return selected.confirmed();
-        } else if (!all && !isDryRun) {
-            throw refusal("the selector is empty, so nothing was changed; to mean every key, set `all`,"
-                    + " which lbclient --all and KeyRange.all() do from Longboat 2.0 on");
         }
-        return KeyRange.all();
+        KeyRange keys = selected == null ? KeyRange.all() : selected.confirmed();
+        if (all && keys.first().length > 0) {
+            throw refusal("`all` begins with the first key; leave the key, the prefix or `from` out");
+        } else if (!all && !isDryRun && keys.first().length == 0) {
+            throw refusal(
+                    keys.end().isEmpty()
+                            ? "the selector is empty, so nothing was changed; to mean every key, set `all`,"
+                                    + " which lbclient --all and KeyRange.all() do from Longboat 2.0 on"
+                            : "`from` is empty, so nothing was changed; to mean every key before `to`, set `all` too,"
+                                    + " which KeyRange.all().before(key) does from Longboat 2.0 on");
+        }
+        return keys;
     }
 
     private static RefusedException refusal(String message) {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
+import com.google.protobuf.ByteString;
 import dev.longboat.api.CorruptionException;
 import dev.longboat.api.Key;
 import dev.longboat.api.View;
@@ -198,6 +199,21 @@ final class HistoryTest {
                         .trimTo(TrimToRequest.newBuilder().setRevision(9).build())))
                 .contains("REVISION_FUTURE");
         assertThat(told(history().build())).containsExactly("3 two #2");
+    }
+
+    @Test
+    void rangeWithOnlyAnEnd_deletesOnlyWithAll() {
+        service.set("a", "one");
+        service.set("z", "one");
+        SweepRequest.Builder before = SweepRequest.newBuilder().setDelete(true);
+        before.getRangeBuilder().setTo(ByteString.copyFromUtf8("m"));
+
+        assertThat(refusal(() -> sweep(before))).contains("SELECTOR_MISSING");
+        assertThat(service.store.get("a")).isPresent();
+
+        var _ = sweep(before.setAll(true));
+        assertThat(service.store.get("a")).isEmpty();
+        assertThat(service.store.get("z")).isPresent();
     }
 
     @Test

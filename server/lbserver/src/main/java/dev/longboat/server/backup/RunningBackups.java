@@ -1,13 +1,18 @@
 package dev.longboat.server.backup;
 
+import dev.longboat.backup.internal.DestinationFile;
 import dev.longboat.calls.CallStatistics;
 import dev.longboat.calls.ConditionType;
+import dev.longboat.disk.Disk;
+import dev.longboat.disk.LinuxDisk;
+import dev.longboat.engine.Store;
 import dev.longboat.s3.schedule.BackupDriver;
 import dev.longboat.s3.schedule.BackupLog;
 import dev.longboat.s3.schedule.BackupOrigin;
 import dev.longboat.s3.schedule.BackupRepair;
 import dev.longboat.server.config.BackupConfig;
 import dev.longboat.server.config.ServerConfig;
+import dev.longboat.server.config.Setting;
 import dev.longboat.server.health.BackupCheck;
 import dev.longboat.server.health.HealthCheck;
 import dev.longboat.server.health.HealthFinding;
@@ -39,13 +44,31 @@ public final class RunningBackups implements AutoCloseable {
                 ? new NodeOrigin(
                         backing.store(), backing.member().get(), server.node().orElseThrow(), server.data())
                 : new BackupOrigin.OfServer(backing.store(), server.data());
-        this.lapse = DestinationFile.update(server)
+        this.lapse = formerDestination(server, backing.store())
                 .map(place -> "The store was backed up to " + place + ", but this server has no --backup-to.");
         lapse.ifPresent(sentence -> BackupLog.LOGGER.log(Level.ERROR, sentence + " " + REMEDY));
         config.to().flatMap(_ -> config.warning()).ifPresent(warning -> BackupLog.LOGGER.log(Level.WARNING, warning));
         this.running = config.to()
                 .map(place -> new BackupDriver(
                         origin, server.data(), place, config.s3(), config.policy(), statistics::noteBackups));
+    }
+
+    /// Brings the [DestinationFile] in line with the options. That of a node lies beside its store,
+    /// but a seed brings one inside.
+    ///
+    /// @return the former destination if the options say nothing about backups
+    private static Optional<String> formerDestination(ServerConfig server, Store store) {
+        Disk data = LinuxDisk.at(server.data());
+        Disk inner = store.core().ports().disk();
+        if (store.core().isReplica() && DestinationFile.read(inner).isPresent()) {
+            DestinationFile.tryWrite(data, DestinationFile.read(inner));
+            DestinationFile.tryWrite(inner, Optional.empty());
+        }
+        if (!server.given().containsKey(Setting.BACKUP_TO)) {
+            return DestinationFile.read(data);
+        }
+        DestinationFile.tryWrite(data, server.backups().to().map(Object::toString));
+        return Optional.empty();
     }
 
     /// Returns the check of the schedule, or of its absence.

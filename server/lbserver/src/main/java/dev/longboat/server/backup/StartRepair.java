@@ -56,7 +56,7 @@ public final class StartRepair {
     /// some, the store is repaired and opened again. Other known damage is repaired while it
     /// serves.
     public Store open(StoreOptions options) {
-        Store store = Store.open(config.data(), options);
+        Store store = openForServer(options);
         for (boolean mayHelp = config.backups().to().isPresent(); mayHelp; ) {
             List<String> met = damageOf(store);
             if (met.isEmpty()) {
@@ -65,8 +65,14 @@ public final class StartRepair {
             store.core().leftOut().ifPresent(sentence -> BackupLog.LOGGER.log(Level.WARNING, sentence));
             store.close();
             mayHelp = repair(met, stop.copy().completeOnTimeout(null, PATIENCE_SECONDS, TimeUnit.SECONDS));
-            store = Store.open(config.data(), options);
+            store = openForServer(options);
         }
+        return store;
+    }
+
+    private Store openForServer(StoreOptions options) {
+        Store store = Store.open(config.data(), options);
+        store.core().schedule().leaveToServer();
         return store;
     }
 

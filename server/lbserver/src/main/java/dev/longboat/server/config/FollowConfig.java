@@ -36,11 +36,15 @@ public record FollowConfig(
         Predicate<Setting> isSet = setting -> !text.apply(setting).equals(setting.fallback());
         if (!isSet.test(Setting.FOLLOW)) {
             EnumSet.range(Setting.FOLLOW_PREFIX, Setting.FOLLOW_OPEN).stream()
-                    .filter(isSet)
+                    .filter(setting -> setting != Setting.FOLLOW_PROTECT && isSet.test(setting))
                     .forEach(setting -> fault.accept(setting, "needs --follow too"));
             return Optional.empty();
         } else if (isSet.test(Setting.SITE)) {
             fault.accept(Setting.FOLLOW, "cannot be given at a site, whose keys other sites change");
+        } else if (!flag.test(Setting.FOLLOW_PROTECT)) {
+            fault.accept(
+                    Setting.FOLLOW_PROTECT,
+                    "cannot be false: remove it. To write to the copied keys, run lbclient import --finish");
         }
         try {
             FollowConfig config = new FollowConfig(

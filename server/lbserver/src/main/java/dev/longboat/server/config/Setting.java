@@ -284,7 +284,11 @@ public enum Setting {
     FOLLOW_KEY("follow-key", "FILE", "off", "the private key of --follow-cert, in a PEM file without a password"),
     FOLLOW_PASSWORD_FILE("follow-password-file", "FILE", "off", "a file with the password of the user in --follow"),
     FOLLOW_WRITE("follow-write", "", "false", "lets administrators of all keys undo changes in the etcd of --follow"),
-    FOLLOW_PROTECT("follow-protect", "", "false", "has no effect, because every live copy refuses writes"),
+    FOLLOW_PROTECT(
+            "follow-protect",
+            "",
+            "true",
+            "a live copy refuses writes until lbclient import --finish; false is refused"),
     FOLLOW_OPEN(
             "follow-open",
             "",

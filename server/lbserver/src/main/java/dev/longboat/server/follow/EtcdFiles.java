@@ -81,6 +81,8 @@ public record EtcdFiles(FollowConfig config) implements ServerFollower.Connector
                 new ArrayList<>(List.of("lbclient", "import", config.url().text(), "--follow", option));
         if (!config.prefix().isEmpty()) {
             words.addAll(List.of("--prefix", config.prefix()));
+        } else if (option.equals("--replace")) {
+            words.add("--all");
         }
         BiConsumer<String, Optional<Path>> add = (flag, file) -> file.ifPresent(
                 it -> words.addAll(List.of(flag, it.toAbsolutePath().toString())));

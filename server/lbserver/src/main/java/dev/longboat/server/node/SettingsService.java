@@ -2,14 +2,17 @@ package dev.longboat.server.node;
 
 import dev.longboat.access.GuardedStore;
 import dev.longboat.access.Right;
-import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.Retention;
+import dev.longboat.api.RetentionRule;
 import dev.longboat.calls.CallResources;
+import dev.longboat.calls.Failure;
+import dev.longboat.calls.RefusedException;
 import dev.longboat.calls.Reply;
 import dev.longboat.engine.Store;
 import dev.longboat.grpc.method.ReceivedMarshaller;
 import dev.longboat.grpc.method.ServiceAssembly;
 import dev.longboat.grpc.method.UnaryMethod;
+import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.proto.v1.RetentionOptions;
 import dev.longboat.proto.v1.SettingsGrpc;
 import dev.longboat.server.config.Given;
@@ -20,6 +23,7 @@ import dev.longboat.server.config.TrimConfig;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 
 /// Implements `longboat.v1.Settings`, by which an operator orders what the store forgets. It reads
@@ -73,13 +77,16 @@ record SettingsService(CallResources resources, Store store, ServerConfig config
         TrimConfig asked = TrimConfig.read(given, (option, fault) -> {
             throw refusal(option.option() + " " + fault);
         });
-        return new KeptSettings(
-                present.settings().withRetention(retention),
-                asked.over(present.trim()),
-                asked.rules().orElse(present.rules()));
+        List<RetentionRule> rules = asked.rules().orElse(present.rules());
+        try {
+            var _ = RetentionRule.checked(rules, retention);
+        } catch (IllegalArgumentException e) {
+            throw refusal(e.getMessage() + "; --retention-for replaces the rules, and none removes them");
+        }
+        return new KeptSettings(present.settings().withRetention(retention), asked.over(present.trim()), rules);
     }
 
-    private static InvalidRequestException refusal(String why) {
-        return new InvalidRequestException(InvalidRequestException.Reason.CONFLICT, why);
+    private static RefusedException refusal(String why) {
+        return new RefusedException(Failure.of(ErrorReason.MESSAGE_MALFORMED, why));
     }
 }

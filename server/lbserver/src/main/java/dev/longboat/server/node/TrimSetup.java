@@ -158,8 +158,8 @@ public final class TrimSetup {
         List<Setting> ofHistory = differing(KeptSettings.OF_HISTORY, asked, present);
         String order = "lbclient retention " + asked.text(ofHistory).replaceFirst("^--retention ", "");
         String message = store.core().isReplica()
-                ? "This node was started with %s %s, but the cluster keeps %s."
-                : "This server was started with %s %s, but the store keeps %s.";
+                ? "This node was started with %s %s, but the cluster's setting is %s."
+                : "This server was started with %s %s, but the store's setting is %s.";
         return differing(KeptSettings.OPTIONS, asked, present).stream()
                 .map(option -> new HealthFinding(
                         ConditionType.OPTIONS_DIFFER,

@@ -17,7 +17,7 @@ import java.util.Set;
 /// A store that lacks changes of its line's last backup was rolled back, or a clone of its disk has
 /// written there. Nothing tells which, so it begins a *fork*: a line that replaces no other.
 final class Lineage {
-    private static final String FORK = "-fork";
+    static final String FORK = "-fork";
 
     private final BackupOrigin origin;
     private final StoreImages images;

@@ -3,6 +3,7 @@ package dev.longboat.s3.schedule;
 import dev.longboat.backup.internal.BackupIndex;
 import dev.longboat.backup.internal.BackupListing;
 import dev.longboat.backup.internal.BackupRepository;
+import dev.longboat.backup.internal.ObjectStore;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.SealedText;
@@ -67,7 +68,7 @@ final class OwnerLease {
     /// @param hasStore false for a successor that has yet to restore
     record Claimant(String owner, String founder, String address, boolean hasStore) {}
 
-    private record State(long number, String owner, long since, String address) {
+    record State(long number, String owner, long since, String address) {
         boolean isFree() {
             return owner.equals(NOBODY);
         }
@@ -174,7 +175,7 @@ final class OwnerLease {
 
     /// Returns empty if the lease is replaced while it is read.
     private Optional<State> read() throws IOException {
-        List<Long> numbers = numbers();
+        List<Long> numbers = numbers(place);
         if (numbers.isEmpty()) {
             new BackupRepository(place).requireInitialised();
         }
@@ -184,6 +185,11 @@ final class OwnerLease {
         } else if (seen.filter(state -> state.number() == number).isPresent()) {
             return seen;
         }
+        return read(place, number);
+    }
+
+    /// Returns empty if that lease has been replaced.
+    static Optional<State> read(ObjectStore place, long number) throws IOException {
         String body;
         try {
             body = SealedText.bodyOf(place.read(nameOf(number))).orElse("");
@@ -199,7 +205,7 @@ final class OwnerLease {
                         : new State(number, "an unknown store", 0, "an address that cannot be read"));
     }
 
-    private List<Long> numbers() throws IOException {
+    static List<Long> numbers(ObjectStore place) throws IOException {
         return place.list(BackupRepository.OWNER).keySet().stream()
                 .filter(BackupIndex.NAME.asMatchPredicate())
                 .map(Long::valueOf)
@@ -217,7 +223,7 @@ final class OwnerLease {
         if (!place.create(nameOf(next.number()), SealedText.of(body))) {
             return false;
         }
-        List<Long> numbers = numbers();
+        List<Long> numbers = numbers(place);
         if (numbers.isEmpty() || numbers.getLast() != next.number()) {
             return false;
         }

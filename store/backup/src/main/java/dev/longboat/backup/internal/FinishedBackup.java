@@ -82,6 +82,11 @@ public final class FinishedBackup {
         }
     }
 
+    /// Returns the destination if a schedule has taken this backup.
+    public Optional<String> scheduledTo() {
+        return disk instanceof RepositoryDisk repository ? repository.scheduledTo() : Optional.empty();
+    }
+
     /// The list of the backup's files.
     public BackupCatalogue catalogue() {
         return catalogue;

@@ -14,6 +14,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /// Shows one backup of a repository as a backup directory would hold it, to be read only.
@@ -47,6 +48,11 @@ public final class RepositoryDisk implements Disk {
     /// Returns a sentence about the backup to take if this one has known damage.
     public String lastSound() {
         return offers.lastSound(index.header());
+    }
+
+    /// Returns the destination if a schedule has taken this backup.
+    Optional<String> scheduledTo() {
+        return index.header().isManual() ? Optional.empty() : Optional.of(objects.toString());
     }
 
     /// Returns the name under which a backup directory holds a file.

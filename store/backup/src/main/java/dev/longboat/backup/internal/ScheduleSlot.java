@@ -4,20 +4,26 @@ import dev.longboat.api.BackupException;
 import dev.longboat.api.StoreClosedException;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.LinuxDisk;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /// Ties a schedule of backups to an embedded store, which does not know that module. Guarded by its
 /// monitor, which is held during the last backup, so that every call of `close` waits for that.
 public final class ScheduleSlot {
+    private static final System.Logger LOGGER = new ShutdownLogger("dev.longboat.engine");
+
     private final Disk disk;
+    private final BooleanSupplier hasWritten;
 
     /// The schedule that was started last. It stays after its end, to learn of later writes.
     private Optional<Running> last = Optional.empty();
 
     private boolean isRunning;
     private boolean isClosed;
+    private boolean isOfServer;
 
     /// A schedule that has been started.
     public interface Running {
@@ -30,8 +36,29 @@ public final class ScheduleSlot {
         void release();
     }
 
-    public ScheduleSlot(Disk disk) {
+    /// @param hasWritten tells whether the store has taken a write since it was opened
+    public ScheduleSlot(Disk disk, BooleanSupplier hasWritten) {
         this.disk = disk;
+        this.hasWritten = hasWritten;
+    }
+
+    /// Says that a server runs the backups of this store, and reports it if there are none.
+    public synchronized void leaveToServer() {
+        isOfServer = true;
+    }
+
+    /// Lets the store forget that it has had scheduled backups.
+    public synchronized void turnOff() throws IOException {
+        checkIsFree();
+        DestinationFile.write(disk, Optional.empty());
+    }
+
+    private void checkIsFree() {
+        if (isClosed) {
+            throw new StoreClosedException("the store is closed");
+        } else if (isRunning) {
+            throw new IllegalStateException("this store has scheduled backups already: close those first");
+        }
     }
 
     /// Returns the store's directory; empty if its files are not on a real disk.
@@ -40,14 +67,11 @@ public final class ScheduleSlot {
     }
 
     /// Starts a schedule, unless the store has one or is closed.
-    public synchronized <T extends Running> T start(Supplier<T> starting) {
-        if (isClosed) {
-            throw new StoreClosedException("the store is closed");
-        } else if (isRunning) {
-            throw new IllegalStateException("this store has scheduled backups already: close those first");
-        }
+    public synchronized <T extends Running> T start(String destination, Supplier<T> starting) {
+        checkIsFree();
         last.ifPresent(Running::release);
         T started = starting.get();
+        DestinationFile.tryWrite(disk, Optional.of(destination));
         last = Optional.of(started);
         isRunning = true;
         return started;
@@ -71,6 +95,8 @@ public final class ScheduleSlot {
     /// @return what the store must throw once it is closed
     public synchronized Optional<BackupException> close(Runnable endWrites) {
         Optional<Running> ending = last;
+        boolean mayHaveLapsed =
+                !isClosed && ending.isEmpty() && !isOfServer && directory().isPresent();
         isClosed = true;
         isRunning = false;
         last = Optional.empty();
@@ -78,6 +104,20 @@ public final class ScheduleSlot {
                     endWrites.run();
                     return schedule.end(true);
                 })
+                .or(() -> mayHaveLapsed ? lapse(endWrites) : Optional.empty())
                 .map(BackupException::new);
+    }
+
+    /// Says that a store which has had scheduled backups has taken writes without them.
+    private Optional<String> lapse(Runnable endWrites) {
+        Optional<String> destination = DestinationFile.read(disk);
+        destination.ifPresent(_ -> endWrites.run());
+        Optional<String> lapse = destination
+                .filter(_ -> hasWritten.getAsBoolean())
+                .map(place ->
+                        "the store was backed up to " + place + ", but no backup has its writes since it was opened."
+                                + " Call ScheduledBackups.start after each opening, or ScheduledBackups.turnOff once");
+        lapse.ifPresent(sentence -> LOGGER.log(System.Logger.Level.WARNING, sentence));
+        return lapse;
     }
 }

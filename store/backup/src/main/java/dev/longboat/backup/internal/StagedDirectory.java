@@ -55,6 +55,8 @@ public final class StagedDirectory implements Closeable {
             UPGRADING,
             MENDING,
             DataDirectory.LOSSES,
+            DataDirectory.BACKUP_TO,
+            SealedText.beingMade(DataDirectory.BACKUP_TO),
             DataDirectory.LOCK,
             DataDirectory.END,
             DataDirectory.DAMAGE,

@@ -18,11 +18,14 @@ import dev.longboat.cli.verbs.options.BucketOptions;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.FileErrors;
 import dev.longboat.s3.BackupLocation;
+import dev.longboat.s3.schedule.DestinationOwner;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -41,6 +44,8 @@ import picocli.CommandLine.Parameters;
             "  lbclient backups /backups/prod --delete-before 120 --yes"
         })
 public final class BackupsVerb implements LocalVerb {
+    private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     @Parameters(index = "0", paramLabel = "PLACE", description = "A backup's directory, or s3://BUCKET/PREFIX.")
     private String place = "";
 
@@ -70,7 +75,8 @@ public final class BackupsVerb implements LocalVerb {
                     rows,
                     location.toString(),
                     IndexHeader.of(1, IndexHeader.MANUAL, backup.catalogue(), Optional.empty()),
-                    true);
+                    true,
+                    "");
             call.report().records(new Facts(), rows);
             call.stdout().flush();
             BucketOptions.warnOfDamage(call, backup);
@@ -82,10 +88,14 @@ public final class BackupsVerb implements LocalVerb {
                 throw new BackupException(objects + " holds no backup, or one that was never finished");
             }
             Set<Long> numbers = selected(listing);
-            show(call, objects, listing, numbers);
+            Optional<DestinationOwner> owner = DestinationOwner.of(objects);
+            show(call, objects, listing, numbers, owner);
             call.stdout().flush();
             if (deletes) {
                 warnIfOnlyDamageStays(call, listing, numbers);
+                if (isConfirmed && owner.isPresent() && isInUse(call, objects, owner.get(), listing, numbers)) {
+                    return ExitCode.REFUSED;
+                }
                 return delete(call, objects, numbers, listing.nextNumber() - 1);
             }
             listing.damaged().values().forEach(damage -> call.say("damaged: %s", FileErrors.describe(damage)));
@@ -95,6 +105,26 @@ public final class BackupsVerb implements LocalVerb {
             bucket.warnOfDamage(call, objects, listing);
             return listing.damaged().isEmpty() ? ExitCode.OK : ExitCode.DAMAGED;
         }
+    }
+
+    /// Refuses to delete the newest backup of a running owner, which would have none until its next
+    /// one, and would build that on pieces that are gone.
+    private static boolean isInUse(
+            Call call, ObjectStore objects, DestinationOwner owner, BackupListing listing, Set<Long> deleted)
+            throws IOException {
+        if (owner.newestIn(listing.lines())
+                .filter(it -> deleted.contains(it.number()))
+                .isEmpty()) {
+            return false;
+        }
+        call.say(
+                "waiting up to %d s to see whether the owner at %s still runs",
+                DestinationOwner.SILENCE.toSeconds(), owner.address());
+        boolean isRunning = owner.isRunning(objects, Clock.system(), () -> LockSupport.parkNanos(LOOK_NANOS));
+        if (isRunning) {
+            call.say("nothing was deleted, because the store at %s writes this line; stop it first", owner.address());
+        }
+        return isRunning;
     }
 
     private static void warnIfOnlyDamageStays(Call call, BackupListing listing, Set<Long> deleted) {
@@ -125,10 +155,10 @@ public final class BackupsVerb implements LocalVerb {
     }
 
     private static Records records() {
-        return new Records("backups", "name", "time", "revision", "bytes", "writer", "line", "state");
+        return new Records("backups", "name", "time", "revision", "bytes", "writer", "line", "state", "owner");
     }
 
-    private static void add(Records rows, String name, IndexHeader backup, boolean isNewest) {
+    private static void add(Records rows, String name, IndexHeader backup, boolean isNewest, String owner) {
         rows.row(
                 name,
                 backup.taken(),
@@ -136,16 +166,27 @@ public final class BackupsVerb implements LocalVerb {
                 backup.bytes(),
                 backup.writer(),
                 backup.series(),
-                !backup.isSound() ? "damaged" : isNewest ? "newest" : "older");
+                !backup.isSound() ? "damaged" : isNewest ? "newest" : "older",
+                owner);
     }
 
-    private static void show(Call call, ObjectStore objects, BackupListing listing, Set<Long> numbers)
+    private static void show(
+            Call call, ObjectStore objects, BackupListing listing, Set<Long> numbers, Optional<DestinationOwner> owner)
             throws IOException {
         Records rows = records();
+        Optional<String> owned =
+                owner.flatMap(it -> it.newestIn(listing.lines())).map(IndexHeader::series);
         List<IndexHeader> current = listing.lines().current();
         for (IndexHeader backup : listing.headers()) {
             if (numbers.contains(backup.number())) {
-                add(rows, objects + "/" + BackupIndex.placeOf(backup.number()), backup, current.contains(backup));
+                add(
+                        rows,
+                        objects + "/" + BackupIndex.placeOf(backup.number()),
+                        backup,
+                        current.contains(backup),
+                        owned.equals(Optional.of(backup.series()))
+                                ? owner.orElseThrow().address()
+                                : "");
             }
         }
         call.report().records(new Facts(), rows);

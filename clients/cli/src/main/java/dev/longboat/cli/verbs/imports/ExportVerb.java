@@ -13,7 +13,6 @@ import dev.longboat.cli.verbs.options.BackupOptions;
 import dev.longboat.cli.verbs.options.SkipOption;
 import dev.longboat.cli.verbs.options.ViewOptions;
 import java.io.IOException;
-import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -70,7 +69,7 @@ public final class ExportVerb implements Verb {
         if (etcd.isGiven() && backup.isGiven()) {
             throw new UsageException("--to copies only the present, because leases have no history");
         }
-        return backup.read(call, past, List.of(call.prefix(prefix)), this::export);
+        return skip.list(call, backup, past, call.prefix(prefix), this::export);
     }
 
     private ExitCode export(Call call) throws IOException {

@@ -92,8 +92,6 @@ public final class ImportVerb implements Verb {
         return call.bytes(prefix == null ? "" : prefix);
     }
 
-    /// A copy of a running etcd is of all keys unless a prefix is named, so there only an empty one
-    /// looks like a mistake.
     private void requireNamedKeys(Call call) {
         if (call.options().all()) {
             if (prefix(call).length > 0) {
@@ -101,7 +99,7 @@ public final class ImportVerb implements Verb {
             }
         } else if (replace && !dryRun) {
             KeyChoice.requireNotEmpty("--prefix", prefix);
-            if (prefix == null && !EtcdImportOptions.isEtcd(source)) {
+            if (prefix == null) {
                 throw new UsageException(
                         "--replace deletes the keys that the source lacks; name their --prefix, or give --all");
             }

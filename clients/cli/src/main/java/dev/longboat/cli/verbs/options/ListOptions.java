@@ -13,7 +13,6 @@ import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.GlobalOptions;
 import java.io.IOException;
 import java.util.Iterator;
-import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -60,7 +59,7 @@ public final class ListOptions {
         if (limit < 0) {
             throw new UsageException("--limit: a limit is never negative: %d", limit);
         }
-        return backup.read(call, past, List.of(selector), reading -> read(reading, selector, withoutValues));
+        return skip.list(call, backup, past, selector, reading -> read(reading, selector, withoutValues));
     }
 
     private ExitCode read(Call whole, KeyRange selector, boolean withoutValues) throws IOException {

@@ -3,6 +3,7 @@ package dev.longboat.cli.verbs.options;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.PrefixHorizon;
 import dev.longboat.api.RevisionException;
+import dev.longboat.api.StoreException;
 import dev.longboat.api.View;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
@@ -41,6 +42,29 @@ public final class SkipOption {
                 e.reason().equals("REVISION_TRIMMED") && e.details().containsKey("prefix");
             default -> false;
         });
+    }
+
+    /// Runs a list or an export whose view is that of [#applyTo]. If it fails at a key that the
+    /// option would leave out, this names the option.
+    public ExitCode list(Call call, BackupOptions backup, ViewOptions past, KeyRange keys, BackupOptions.Reading work)
+            throws IOException {
+        try {
+            return backup.read(call, past, List.of(keys), work);
+        } catch (RevisionException e) {
+            if (e.reason() != RevisionException.Reason.FORGOTTEN) {
+                throw e;
+            } else if (isGiven) { // A backup is checked before it is read, and need not have every key.
+                return backup.read(call, past, List.of(), work);
+            }
+            throw named(call, e);
+        } catch (LongboatException e) {
+            throw !isGiven && e.reason().equals("VERSION_FORGOTTEN") ? named(call, e) : e;
+        }
+    }
+
+    private static StoreException named(Call call, StoreException forgotten) {
+        call.say("--skip-forgotten leaves out the keys whose version of that moment is forgotten");
+        return forgotten;
     }
 
     /// Lets a verb read some keys, and names what it leaves out. If that is all of them, the read

@@ -49,7 +49,7 @@ const codedField = new RegExp(`"${coded.lease}"|${coded.suffix}"`);
 
 /** Bytes that are not text are sent in Base64, under a name that says so. */
 function named(question) {
-  const given = Object.entries(question).filter(([, value]) => value !== undefined);
+  const given = Object.entries(question).filter(([name, value]) => value !== undefined && (name !== 'at' || value));
   return Object.fromEntries(
     given.map(([name, value]) => (isText(String(value)) ? [name, value] : [name + coded.suffix, toBase64(value)])),
   );

@@ -84,7 +84,8 @@ public final class StoreCore {
                 new LeaseDraw(this::drawLease));
         this.segmentBytes = options.segmentBytes();
         this.ports = ports;
-        this.schedule = new ScheduleSlot(ports.disk());
+        long opened = parts.state().revision();
+        this.schedule = new ScheduleSlot(ports.disk(), () -> new StoreImages(this).lastWrite() > opened);
         this.nextUpload = new AtomicLong(ports.randomness().nextLong());
         this.reverts = new Reverts(
                 new RevertAttempt.Parts(
