@@ -1,5 +1,6 @@
 package dev.longboat.client;
 
+import com.google.protobuf.ByteString;
 import dev.longboat.api.LeftAlone;
 import dev.longboat.api.LeftKey;
 import dev.longboat.api.Revert;
@@ -16,6 +17,7 @@ import dev.longboat.proto.v1.RevertRequest;
 import dev.longboat.proto.v1.RevertResponse;
 import dev.longboat.proto.v1.UndoBatchRequest;
 import dev.longboat.proto.v1.UndoResponse;
+import java.util.List;
 
 /// Builds the calls that bring keys back to what they were. Immutable.
 final class RevertCalls {
@@ -62,14 +64,18 @@ final class RevertCalls {
                 wire.getChanged(),
                 wire.getDeleted(),
                 wire.getUnchanged(),
-                left(wire.getLeftAlone(), wire.getUnknown()));
+                left(wire.getLeftAlone(), wire.getUnknown(), wire.getUnknownKeysList()));
     }
 
-    /// @param total a server before 2.0 tells no more than this
-    private static LeftAlone left(dev.longboat.proto.v1.LeftAlone wire, long total) {
+    /// A node of 1.5.0 tells only the total and some keys.
+    private static LeftAlone left(dev.longboat.proto.v1.LeftAlone wire, long total, List<ByteString> keys) {
+        if (wire.getNamedCount() == 0) {
+            return LeftAlone.unexplained(
+                    total, keys.stream().map(WireDecoder::key).toList());
+        }
         return new LeftAlone(
                 wire.getChanged(),
-                total - wire.getChanged() - wire.getLeased() - wire.getExpired(),
+                wire.getLost(),
                 wire.getLeased(),
                 wire.getExpired(),
                 wire.getNamedList().stream()
@@ -129,6 +135,6 @@ final class RevertCalls {
                 wire.getRevision(),
                 wire.getKeys(),
                 wire.getUnchanged(),
-                left(wire.getLeftAlone(), wire.getLeft()));
+                left(wire.getLeftAlone(), wire.getLeft(), wire.getLeftKeysList()));
     }
 }

@@ -126,10 +126,10 @@ final class RequestsTest {
 
     @Test
     void revert_sendsItsKeysAndWhatItSpares() {
-        assertSends(() -> client.revert(PREFIX, 3), "prefix: 'p' revision: 3");
+        assertSends(() -> client.revert(PREFIX, 3), "prefix: 'p' revision: 3 in_batches: true");
         assertSends(
                 () -> client.revert(new Revert(BETWEEN, 3, true, 4)),
-                RANGE + " revision: 3 keep_newer: true unchanged_since: 4");
+                RANGE + " revision: 3 keep_newer: true unchanged_since: 4 in_batches: true");
     }
 
     @Test
@@ -198,7 +198,7 @@ final class RequestsTest {
         List<Key> leftOut = List.of(KEY);
         assertSends(
                 () -> client.revert(Revert.to(PREFIX, 3).without(leftOut)),
-                "prefix: 'p' revision: 3 skip_prefixes: 'k'");
+                "prefix: 'p' revision: 3 skip_prefixes: 'k' in_batches: true");
         assertSends(
                 () -> client.undo(Undo.of(Revisions.of(3)).without(leftOut)),
                 "revisions { first: 3 last: 3 } range { } skip_prefixes: 'k'");

@@ -33,6 +33,13 @@ public record LeftAlone(long changed, long lost, long leased, long expired, List
                 first(keys.stream()));
     }
 
+    /// Returns what a node of release 1.5.0 tells, which gives no reasons.
+    ///
+    /// @hidden
+    public static LeftAlone unexplained(long total, List<Key> keys) {
+        return new LeftAlone(0, total, 0, 0, first(keys.stream().map(key -> new LeftKey(key, LeftKey.Reason.LOST))));
+    }
+
     private static long count(List<LeftKey> keys, LeftKey.Reason reason) {
         return keys.stream().filter(key -> key.reason() == reason).count();
     }

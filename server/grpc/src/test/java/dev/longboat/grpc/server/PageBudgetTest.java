@@ -117,8 +117,10 @@ final class PageBudgetTest {
         long first = putAll(70, Key.BYTES_MAX, new byte[1]);
         putAll(70, Key.BYTES_MAX, new byte[2]);
 
-        UndoResponse undone =
-                usual.undo(UndoRequest.newBuilder().setRevision(first).build());
+        UndoResponse undone = usual.undo(UndoRequest.newBuilder()
+                .setRevision(first)
+                .setSkipConflicts(true)
+                .build());
 
         assertThat(undone.getLeft()).isEqualTo(70);
         assertThat(undone.getLeftKeysCount()).isBetween(1, 63);

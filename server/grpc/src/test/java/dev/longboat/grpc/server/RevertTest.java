@@ -90,7 +90,7 @@ final class RevertTest {
     }
 
     @Test
-    void revert_takesOneRevision_andAnUndoLeavesAloneWhatHasChangedSince() {
+    void revert_takesOneRevision_andAnUndoSkipsWhatHasChangedSinceOnlyIfAsked() {
         long before = service.store.revision();
         RevertResponse reverted = service.stub().revert(revert().build());
         assertThat(reverted.getRevision()).isEqualTo(before + 1);
@@ -100,10 +100,9 @@ final class RevertTest {
         assertThat(service.get("conf/c").hasVersion()).isFalse();
 
         service.set("conf/b", "5");
-        UndoResponse undone = service.stub()
-                .undo(UndoRequest.newBuilder()
-                        .setRevision(reverted.getRevision())
-                        .build());
+        UndoRequest.Builder undo = UndoRequest.newBuilder().setRevision(reverted.getChange());
+        assertThatThrownBy(() -> service.stub().undo(undo.build())).hasMessageContainingAll("ABORTED", "conf/b");
+        UndoResponse undone = service.stub().undo(undo.setSkipConflicts(true).build());
         assertThat(undone.getKeys()).isEqualTo(2);
         assertThat(undone.getLeftKeysList()).containsExactly(bytes("conf/b"));
         assertThat(service.get("conf/a").hasVersion()).isFalse();

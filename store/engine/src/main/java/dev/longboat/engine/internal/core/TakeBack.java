@@ -71,11 +71,7 @@ final class TakeBack {
 
     private static LeftAlone left(Unpacker source, boolean hasReasons) {
         if (!hasReasons) {
-            long total = source.u64();
-            List<LeftKey> named = keys(source).stream()
-                    .map(key -> new LeftKey(key, LeftKey.Reason.LOST))
-                    .toList();
-            return new LeftAlone(0, total, 0, 0, named);
+            return LeftAlone.unexplained(source.u64(), keys(source));
         }
         return new LeftAlone(
                 source.u64(),
