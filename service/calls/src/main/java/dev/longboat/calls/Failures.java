@@ -22,6 +22,7 @@ import dev.longboat.proto.v1.ErrorReason;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -98,10 +99,16 @@ public final class Failures {
                 yield lost.perhapsDone() ? failure.perhapsApplied() : failure;
             }
             case UnfinishedChangeException part ->
-                Failure.of(ofRead(Objects.requireNonNull(part.getCause())).reason(), message, "change", part.change())
+                Failure.of(reasonOf(Objects.requireNonNull(part.getCause())), message, "change", part.change())
                         .perhapsApplied();
             default -> incident(failed);
         };
+    }
+
+    private static ErrorReason reasonOf(Throwable stop) {
+        return stop instanceof CancellationException
+                ? ErrorReason.CALLER_SILENT
+                : ofRead(stop).reason();
     }
 
     private static Object[] keyOf(InvalidRequestException invalid) {

@@ -131,14 +131,19 @@ public final class PastCalls {
     ///
     /// @throws InvalidRequestException when more than `rowsMax` rows must be read to find them
     public void forEachKey(Undo undo, long rowsMax, Consumer<Key> visitor) {
-        core.checkOpen();
-        undoer().forEach(undoer().whole(undo), rowsMax, key -> visitor.accept(Key.ofStored(key.storedKey())));
+        undoer().forEach(whole(undo), rowsMax, key -> visitor.accept(Key.ofStored(key.storedKey())));
     }
 
     /// Returns a part of the range of an undo that has all of its keys, without a look at them.
     public KeyRange keysOf(Undo undo) {
+        return whole(undo).keys();
+    }
+
+    /// A node that lags would not know the last revisions of a change.
+    private Undo whole(Undo undo) {
         core.checkOpen();
-        return undoer().whole(undo).keys();
+        parts.reads().barrier().awaitCurrent();
+        return undoer().whole(undo);
     }
 
     private Undoer undoer() {
