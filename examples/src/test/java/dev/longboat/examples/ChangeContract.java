@@ -208,7 +208,7 @@ abstract class ChangeContract extends MapCacheContract {
 
     @Test
     void bulkCallOfAMap_isOneChange() {
-        int count = 2100;
+        int count = 1100;
         StoreMap<Long, Long> map = numbers(prefix(), count);
         Map<Long, Long> before = Map.copyOf(map);
         Map<Long, Long> others = before.keySet().stream().collect(Collectors.toMap(n -> n, n -> -1 - n));

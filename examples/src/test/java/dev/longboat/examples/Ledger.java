@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -51,13 +52,13 @@ final class Ledger {
     /// Returns what the undo of a change writes; empty if it must be refused.
     Optional<Map<String, String>> undoing(long change) {
         Map<String, String> writes = new HashMap<>();
-        for (Map.Entry<String, Step> each : changes.get(change).steps().entrySet()) {
+        for (Map.Entry<String, Step> each : changeOf(change).steps().entrySet()) {
             Step step = each.getValue();
             String now = values.getOrDefault(each.getKey(), NONE);
             if (!now.equals(step.before())) {
-                long last = lastChanges.get(each.getKey());
+                long last = lastChanges.getOrDefault(each.getKey(), change);
                 boolean isAsWritten = now.equals(step.after())
-                        && (last == change || changes.get(last).undoes() != 0);
+                        && (last == change || changeOf(last).undoes() != 0);
                 if (!step.isWhole() || !isAsWritten) {
                     return Optional.empty();
                 }
@@ -65,6 +66,10 @@ final class Ledger {
             }
         }
         return Optional.of(writes);
+    }
+
+    private Change changeOf(long number) {
+        return Objects.requireNonNull(changes.get(number));
     }
 
     Map<String, String> values() {

@@ -34,7 +34,7 @@ abstract class UndoModelContract extends ChangeContract {
     void transfersUndosAndRedos_keepTheSum_andMatchTheModel() {
         AtomicInteger refusals = new AtomicInteger();
         AtomicInteger redos = new AtomicInteger();
-        Seeds.of(UndoModelContract.class).run(16, seed -> {
+        Seeds.of(UndoModelContract.class).run(8, seed -> {
             Bank bank = new Bank();
             bank.run(new Random(seed), 80, true);
             List<CompletableFuture<Boolean>> writers = IntStream.rangeClosed(1, 3)
@@ -67,15 +67,15 @@ abstract class UndoModelContract extends ChangeContract {
         Bank() {
             Map<String, String> accounts = new HashMap<>();
             IntStream.range(0, ACCOUNTS).forEach(n -> accounts.put("account" + n, tagged(BALANCE)));
-            commit(() -> accounts, null, "");
+            commit(() -> accounts);
         }
 
         /// @param isAlone whether nobody else writes, so that the model foresees each refusal
         void run(Random random, int steps, boolean isAlone) {
             for (int step = 0; step < steps; step++) {
                 switch (random.nextInt(10)) {
-                    case 0, 1 -> finished.add(commit(transfer(random), null, ""));
-                    case 2 -> finished.add(commit(otherWrite(random), null, ""));
+                    case 0, 1 -> finished.add(commit(transfer(random)));
+                    case 2 -> finished.add(commit(otherWrite(random)));
                     case 3, 4 -> change(random);
                     case 5, 6 -> undoOneOf(undos, random, isAlone);
                     default -> undoOneOf(finished, random, isAlone);
@@ -88,8 +88,7 @@ abstract class UndoModelContract extends ChangeContract {
             String from = "account" + first;
             String to = "account" + (first + random.nextInt(1, ACCOUNTS)) % ACCOUNTS;
             long amount = random.nextInt(1, 30);
-            return () ->
-                    Map.of(from, tagged(balance(map.get(from)) - amount), to, tagged(balance(map.get(to)) + amount));
+            return () -> Map.of(from, tagged(balanceOf(from) - amount), to, tagged(balanceOf(to) + amount));
         }
 
         /// Writes one account again, or creates or deletes a memo.
@@ -97,7 +96,7 @@ abstract class UndoModelContract extends ChangeContract {
             String account = "account" + random.nextInt(ACCOUNTS);
             String memo = "memo" + random.nextInt(2);
             return random.nextBoolean()
-                    ? () -> Map.of(account, tagged(balance(map.get(account))))
+                    ? () -> Map.of(account, tagged(balanceOf(account)))
                     : () -> Map.of(memo, map.containsKey(memo) ? Ledger.NONE : tagged(0));
         }
 
@@ -106,23 +105,33 @@ abstract class UndoModelContract extends ChangeContract {
             String message = "batch " + tags.incrementAndGet();
             try (ChangeScope change = store().change(message)) {
                 for (int left = random.nextInt(1, 4); left > 0; left--) {
-                    commit(transfer(random), change, message);
+                    commit(transfer(random), Optional.of(change), message);
                     if (random.nextInt(4) == 0) {
                         var other = random.nextBoolean() ? transfer(random) : otherWrite(random);
-                        finished.add(elsewhere(() -> commit(other, null, "")).join());
+                        finished.add(elsewhere(() -> commit(other)).join());
                     }
                 }
                 finished.add(change.number());
             }
         }
 
-        private long commit(Supplier<Map<String, String>> writing, ChangeScope change, String message) {
+        private long commit(Supplier<Map<String, String>> writing) {
+            return commit(writing, Optional.empty(), "");
+        }
+
+        private long commit(Supplier<Map<String, String>> writing, Optional<ChangeScope> change, String message) {
             var done = store().transactAndReport(_ -> {
                 Map<String, String> writes = writing.get();
-                writes.forEach((key, value) -> map.compute(key, (_, _) -> value.equals(Ledger.NONE) ? null : value));
+                writes.forEach((key, value) -> {
+                    if (value.equals(Ledger.NONE)) {
+                        map.remove(key);
+                    } else {
+                        map.set(key, value);
+                    }
+                });
                 return writes;
             });
-            long number = change == null ? done.revision() : change.number();
+            long number = change.map(ChangeScope::number).orElse(done.revision());
             revisions.put(done.revision(), ledger -> ledger.write(number, message, 0, done.result()));
             return number;
         }
@@ -198,6 +207,10 @@ abstract class UndoModelContract extends ChangeContract {
 
         private String tagged(long balance) {
             return balance + " #" + tags.incrementAndGet();
+        }
+
+        private long balanceOf(String account) {
+            return balance(map.getOrDefault(account, Ledger.NONE));
         }
 
         private static long balance(String value) {

@@ -15,7 +15,6 @@ import dev.longboat.concurrent.MapWatch;
 import dev.longboat.concurrent.StoreMap;
 import dev.longboat.concurrent.TypedStore;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -75,7 +74,7 @@ record MapHistory<K, V>(MapLayout<K, V> layout, Selection selection) {
 
     /// Returns the items of all pages, and reads a later page only when the stream has come to it.
     private static <P, T> Stream<T> paged(P first, Function<P, List<T>> items, Function<P, Optional<P>> next) {
-        return Stream.iterate(first, Objects::nonNull, page -> next.apply(page).orElse(null))
-                .flatMap(page -> items.apply(page).stream());
+        return Stream.iterate(Optional.of(first), Optional::isPresent, page -> page.flatMap(next))
+                .flatMap(page -> items.apply(page.orElseThrow()).stream());
     }
 }

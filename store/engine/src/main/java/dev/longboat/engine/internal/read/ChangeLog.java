@@ -66,7 +66,7 @@ public final class ChangeLog {
         /// Counts each key once, also if others have written it between the change's revisions.
         /// The events of a key come newest first.
         void count(KeyEvent event) {
-            if (!event.key().equals(key)) {
+            if (key == null || !key.equals(event.key())) {
                 key = event.key();
                 isDeleted = event instanceof KeyEvent.Deleted;
                 isAdded = false;
