@@ -12,22 +12,21 @@ import dev.longboat.access.Rights;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.View;
 import dev.longboat.api.internal.LargeChange;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
-/// Answers who may do what and who did what, to those who may do everything, and revokes tokens.
-/// Everybody may revoke their own. Safe for concurrent use.
+/// Answers who may do what and who did what, to those who may do everything. Other users
+/// see their own tokens. Safe for concurrent use.
 record AccessCalls(Access access) {
     private static final int EVENTS_MAX = 200;
 
     /// The actions that did not happen.
-    private static final Set<String> REFUSED = Set.of("refused", "login-failed");
+    private static final Set<String> REFUSED = Set.of("refused", "login-failed", "token-refused");
 
     /// Everything about who may do what.
     ///
@@ -45,86 +44,62 @@ record AccessCalls(Access access) {
     ///
     /// @param admin whether it allows everything
     /// @param writeOnly what it allows to write without reading, in the etcd API alone
-    private record Role(String name, boolean admin, List<Range> ranges, Optional<List<Range>> writeOnly) {
+    private record Role(String name, boolean admin, List<ShownGrant> ranges, Optional<List<ShownGrant>> writeOnly) {
         static Role of(dev.longboat.access.Role role, Map<String, List<KeyRange>> writeOnly) {
-            List<Range> written = writeOnly.getOrDefault(role.name(), List.of()).stream()
-                    .map(keys -> Range.of(new Grant(Right.WRITE, keys)))
+            List<ShownGrant> written = writeOnly.getOrDefault(role.name(), List.of()).stream()
+                    .map(keys -> ShownGrant.of(new Grant(Right.WRITE, keys)))
                     .toList();
             return new Role(
                     role.name(),
                     Rights.of(role.grants()).allowOnAll(Right.ADMIN),
-                    role.grants().stream().map(Range::of).toList(),
+                    ShownGrant.all(role.grants()),
                     written.isEmpty() ? Optional.empty() : Optional.of(written));
-        }
-    }
-
-    /// A right on some keys: one key, all with a prefix, or those between two places.
-    ///
-    /// @param may `read`, `write` or `admin`
-    /// @param from the first key; empty for the first of all
-    /// @param to the key before which it ends; empty for the end
-    record Range(
-            String may, Optional<String> key, Optional<String> prefix, Optional<String> from, Optional<String> to) {
-        static Range of(Grant grant) {
-            KeyRange keys = grant.keys();
-            String may = grant.right().name().toLowerCase(Locale.ROOT);
-            String first = text(keys.first());
-            if (keys.single().isPresent()) {
-                return new Range(may, Optional.of(first), Optional.empty(), Optional.empty(), Optional.empty());
-            }
-            if (keys.equals(KeyRange.prefix(keys.first()))) {
-                return new Range(may, Optional.empty(), Optional.of(first), Optional.empty(), Optional.empty());
-            }
-            return new Range(
-                    may,
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.of(first),
-                    keys.end().map(Range::text));
-        }
-
-        /// Returns a place among the keys as people may read it.
-        private static String text(byte[] place) {
-            return new String(place, StandardCharsets.UTF_8);
         }
     }
 
     /// A token, which is not the token itself.
     ///
     /// @param endsMs when it expires; empty for never
-    private record Token(String id, String user, Optional<String> note, long madeMs, Optional<Long> endsMs) {
-        static Token of(dev.longboat.access.Token token) {
+    /// @param usedMs when it was last used; empty if no use is known
+    private record Token(
+            String id, String user, Optional<String> note, long madeMs, Optional<Long> endsMs, Optional<Long> usedMs) {
+        static Token of(dev.longboat.access.Token token, Map<String, Long> uses) {
             return new Token(
                     token.id(),
                     token.user(),
                     Json.ifText(token.note()),
                     token.createdMillis(),
-                    token.expiresMillis() == 0 ? Optional.empty() : Optional.of(token.expiresMillis()));
+                    Json.ifNotZero(token.expiresMillis()),
+                    Optional.ofNullable(uses.get(token.id())));
         }
     }
+
+    /// The tokens that the caller may see.
+    ///
+    /// @param more true if there are more tokens than these, which are the oldest ones
+    private record Tokens(Rows tokens, Optional<Boolean> more) {}
 
     Object people(Question question) {
         Principal by = question.store().principal();
         Map<String, List<KeyRange>> writeOnly = access.writeOnly(by);
-        Rows tokens = Rows.main();
-        boolean isWhole =
-                access.tokens(by, Optional.empty()).stream().map(Token::of).allMatch(tokens::add);
+        Tokens tokens = tokensOf(by);
         return new People(
                 access.users(by).stream().map(User::of).toList(),
                 access.roles(by).stream().map(role -> Role.of(role, writeOnly)).toList(),
-                tokens,
-                Json.ifTrue(!isWhole));
+                tokens.tokens(),
+                tokens.more());
     }
 
-    /// Whether a token was revoked.
-    private record Revoked(boolean revoked) {}
+    Object tokens(Question question) {
+        return tokensOf(question.store().principal());
+    }
 
-    Object revokeToken(Question question) {
-        String id = question.text("id").orElseThrow(() -> Json.malformed("the id of the token is missing"));
-        if (!access.revokeToken(question.store().principal(), id)) {
-            throw new NotFoundException("there is no such token, or it has expired");
-        }
-        return new Revoked(true);
+    private Tokens tokensOf(Principal by) {
+        List<dev.longboat.access.Token> all = access.tokens(by, Optional.empty());
+        Map<String, Long> uses = access.lastUses();
+        Rows tokens = Rows.main();
+        boolean isWhole = all.stream().map(token -> Token.of(token, uses)).allMatch(tokens::add);
+        return new Tokens(tokens, Json.ifTrue(!isWhole));
     }
 
     /// What somebody did, newest first.
@@ -148,7 +123,13 @@ record AccessCalls(Access access) {
             Optional<Long> keys,
             Optional<String> from,
             Optional<String> detail,
-            Optional<Boolean> refused) {}
+            Optional<Boolean> refused) {
+        boolean mentions(String lowerCase) {
+            return Stream.of(by, from, detail, folder.prefix())
+                    .flatMap(Optional::stream)
+                    .anyMatch(text -> text.toLowerCase(Locale.ROOT).contains(lowerCase));
+        }
+    }
 
     /// An event with its place in the trail, which is the revision at which the store got it.
     private record Placed(long revision, Event event) {
@@ -188,16 +169,26 @@ record AccessCalls(Access access) {
         GuardedStore store = question.store();
         long at = question.at();
         long end = question.number("before", at == 0 ? Long.MAX_VALUE : at + 1, 1, Long.MAX_VALUE);
-        List<Placed> found = new ArrayList<>();
-        access.audit(store.principal(), end, EVENTS_MAX).forEach(event -> found.add(Placed.of(event)));
-        largeChanges(store, end).forEach(change -> found.add(Placed.of(change)));
-        found.sort(Comparator.comparingLong(Placed::revision).reversed());
-        List<Placed> page = found.subList(0, Math.min(EVENTS_MAX, found.size()));
+        Optional<String> by = question.text("by");
+        Optional<String> action = question.text("action");
+        Optional<String> search = question.text("search").map(words -> words.toLowerCase(Locale.ROOT));
+        int count = by.isPresent() || action.isPresent() || search.isPresent() ? Integer.MAX_VALUE : EVENTS_MAX;
+        List<AuditEvent> events = access.audit(store.principal(), end, count);
+        List<LargeChange> large = largeChanges(store, end);
+        // Below the oldest large change that was read, the page would lack others.
+        long floor = large.size() < EVENTS_MAX ? 0 : large.getLast().revision();
+        List<Placed> page = Stream.concat(
+                        events.stream().map(Placed::of), large.stream().map(Placed::of))
+                .filter(placed -> placed.revision() >= floor)
+                .filter(placed -> by.isEmpty() || by.equals(placed.event().by()))
+                .filter(placed -> action.stream().allMatch(placed.event().action()::equals))
+                .filter(placed -> search.stream().allMatch(placed.event()::mentions))
+                .sorted(Comparator.comparingLong(Placed::revision).reversed())
+                .limit(EVENTS_MAX)
+                .toList();
+        long next = page.size() < EVENTS_MAX ? floor : page.getLast().revision();
         return new Trail(
-                page.stream().map(Placed::event).toList(),
-                page.size() < EVENTS_MAX
-                        ? Optional.empty()
-                        : Optional.of(String.valueOf(page.getLast().revision())));
+                page.stream().map(Placed::event).toList(), Json.ifNotZero(next).map(String::valueOf));
     }
 
     /// Returns the newest changes of many keys before a revision.

@@ -79,6 +79,7 @@ final class ConsoleSite implements Site {
         ClusterCalls cluster = new ClusterCalls(resources, whole);
         StorageCalls storage = new StorageCalls(measurement, whole);
         AccessCalls access = new AccessCalls(resources.access());
+        AccessChanges people = new AccessChanges(resources.access());
         PulseCalls pulse = new PulseCalls(resources);
         WatchCall watch = new WatchCall(resources);
         PageFile description = PageFile.read("openapi.yaml", "application/yaml").orElseThrow();
@@ -132,7 +133,15 @@ final class ConsoleSite implements Site {
                 route("GET /slow", Call.live(server::slow)),
                 route("GET /settings", Call.live(server::settings)),
                 route("GET /access", Call.live(access::people)),
-                route("DELETE /access/token", sessions.changing(access::revokeToken)),
+                route("POST /access/user", sessions.changing(people::addUser)),
+                route("PUT /access/user", sessions.changing(people::changeUser)),
+                route("DELETE /access/user", sessions.changing(people::removeUser)),
+                route("POST /access/role", sessions.changing(people::addRole)),
+                route("PUT /access/role", sessions.changing(people::changeRole)),
+                route("DELETE /access/role", sessions.changing(people::removeRole)),
+                route("GET /access/token", Call.live(access::tokens)),
+                route("POST /access/token", sessions.changing(people::addToken)),
+                route("DELETE /access/token", sessions.changing(people::revokeToken)),
                 route("GET /audit", Call.live(access::audit)),
                 route("GET /watch", watch::watch),
                 route("GET /openapi.yaml", question -> description.answer(question.request(), REVALIDATED)));

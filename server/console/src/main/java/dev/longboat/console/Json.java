@@ -1,17 +1,22 @@
 package dev.longboat.console;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.Nulls;
 import dev.longboat.calls.Failure;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.proto.v1.ErrorReason;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
+import tools.jackson.databind.DatabindException;
+import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.json.JsonMapper;
@@ -25,6 +30,7 @@ final class Json {
     private static final JsonMapper MAPPER = JsonMapper.builder()
             .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
             .changeDefaultPropertyInclusion(inclusion -> inclusion.withValueInclusion(JsonInclude.Include.NON_ABSENT))
+            .changeDefaultNullHandling(nulls -> nulls.withContentNulls(Nulls.FAIL))
             .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
             .build();
 
@@ -67,6 +73,24 @@ final class Json {
         }
     }
 
+    /// Reads a body into a record, and refuses the fields that the record lacks.
+    static <T> T read(byte[] json, Class<T> type) {
+        return object(json, parser -> {
+            try {
+                return MAPPER.readerFor(type)
+                        .with(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                        .without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                        .<T>readValue(parser);
+            } catch (DatabindException e) {
+                String field = e.getPath().stream()
+                        .map(JacksonException.Reference::getPropertyName)
+                        .filter(Objects::nonNull)
+                        .collect(Collectors.joining("."));
+                throw malformed("the field " + field + " is unknown or has the wrong type; see openapi.yaml");
+            }
+        });
+    }
+
     /// Like the other `fields`, from behind the opening brace of an object to its closing one.
     ///
     /// @param mayRepeat whether the last of two fields with one name counts, or both are refused
@@ -106,6 +130,11 @@ final class Json {
     /// Returns a constant as documents write it.
     static String word(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT);
+    }
+
+    /// Returns the refusal of a change that would replace something.
+    static RefusedException conflict(String message) {
+        return new RefusedException(Failure.of(ErrorReason.CONFLICT, message));
     }
 
     /// Returns the refusal of a question that cannot be read.

@@ -101,6 +101,13 @@ record Question(Request request, Map<String, String> parameters) {
             Map.entry("POST /cluster/leader", List.of("node")),
             Map.entry("POST /conflicts/bring-back", List.of("key", "key_base64", "site", "ordinal", "stamp_ms")),
             Map.entry("POST /session", List.of("name", "password")),
+            Map.entry("POST /access/user", List.of("name", "password", "roles")),
+            Map.entry("PUT /access/user", List.of("name", "password", "roles", "if_roles")),
+            Map.entry("DELETE /access/user", List.of("name")),
+            Map.entry("POST /access/role", List.of("name", "ranges")),
+            Map.entry("PUT /access/role", List.of("name", "ranges", "if_ranges")),
+            Map.entry("DELETE /access/role", List.of("name")),
+            Map.entry("POST /access/token", List.of("user", "note", "ttl")),
             Map.entry("DELETE /access/token", List.of("id")));
 
     /// The parameters in the address of each call that reads, or whose body is a value or a file.
@@ -160,7 +167,7 @@ record Question(Request request, Map<String, String> parameters) {
             Map.entry("GET /conflicts", List.of("key", "key_base64", "prefix", "prefix_base64")),
             Map.entry("GET /status", List.of("at", "exact")),
             Map.entry("GET /slow", List.of("over_ms")),
-            Map.entry("GET /audit", List.of("at", "before")),
+            Map.entry("GET /audit", List.of("at", "before", "by", "action", "search")),
             Map.entry(
                     "GET /watch",
                     List.of(
@@ -184,7 +191,7 @@ record Question(Request request, Map<String, String> parameters) {
             checkIsText(request.query());
             checkIsNoForm(request);
         }
-        if (route.equals("POST /transaction")) {
+        if (route.equals("POST /transaction") || AccessChanges.WITH_LISTS.contains(route)) {
             return new Question(request, Map.of()); // Its body is not flat.
         }
         Question question = new Question(request, isInAddress ? request.query() : Json.fields(request.body()));

@@ -37,7 +37,7 @@ record SessionCalls(Access access) {
             boolean hasUsers,
             boolean seesAll,
             boolean admin,
-            List<AccessCalls.Range> grants) {}
+            List<ShownGrant> grants) {}
 
     private Session session(Principal principal) {
         Identity identity = access.identity(principal);
@@ -47,7 +47,7 @@ record SessionCalls(Access access) {
                 access.isOn(),
                 principal.seesAll(),
                 principal.rights().allowOnAll(Right.ADMIN),
-                identity.grants().stream().map(AccessCalls.Range::of).toList());
+                ShownGrant.all(identity.grants()));
     }
 
     Answer get(Question question) {

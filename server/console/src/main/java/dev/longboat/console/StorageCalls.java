@@ -20,11 +20,13 @@ record StorageCalls(Measurement measurement, GuardedStore whole) {
     /// @param measuredMs when that was found out
     /// @param used the size of the store's live files
     /// @param free how much the disk still takes; empty if it cannot tell
+    /// @param quota the most that the store may take; empty if there is no limit
     private record Storage(
             Optional<Boolean> measuring,
             Optional<Long> measuredMs,
             long used,
             Optional<Long> free,
+            Optional<Long> quota,
             long journalBytes,
             long tableBytes,
             List<File> segments,
@@ -67,6 +69,7 @@ record StorageCalls(Measurement measurement, GuardedStore whole) {
                 measured.map(Measurement.Measured::millis),
                 figures.space().usedBytes(),
                 free(figures.space()),
+                Json.ifNotZero(figures.space().quotaBytes()),
                 figures.journalBytes(),
                 figures.tableBytes(),
                 files(files, true),

@@ -859,7 +859,153 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/Access'}}}
         default: {$ref: '#/components/responses/Refusal'}
 
+  /access/user:
+    post:
+      summary: Makes a user, or answers 409 if the name is taken. The first user needs a password and the role root.
+      parameters:
+        - $ref: '#/components/parameters/own'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [name]
+              properties:
+                name: {type: string}
+                password: {type: string}
+                roles: {type: array, items: {type: string}}
+      responses:
+        '200':
+          description: it is done
+          content: {application/json: {schema: {$ref: '#/components/schemas/Named'}}}
+        default: {$ref: '#/components/responses/Refusal'}
+    put:
+      summary: Changes the password or the roles of a user. All users may change their own password, which ends their logins.
+      parameters:
+        - $ref: '#/components/parameters/own'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [name]
+              properties:
+                name: {type: string}
+                password: {type: string}
+                roles: {type: array, items: {type: string}}
+                if_roles: {type: array, items: {type: string}, description: Answers 409 unless the user still has these roles.}
+      responses:
+        '200':
+          description: it is done
+          content: {application/json: {schema: {$ref: '#/components/schemas/Named'}}}
+        default: {$ref: '#/components/responses/Refusal'}
+    delete:
+      summary: Removes a user with their tokens.
+      parameters:
+        - $ref: '#/components/parameters/own'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [name]
+              properties:
+                name: {type: string}
+      responses:
+        '200':
+          description: it is done
+          content: {application/json: {schema: {$ref: '#/components/schemas/Named'}}}
+        default: {$ref: '#/components/responses/Refusal'}
+
+  /access/role:
+    post:
+      summary: Makes a role, or answers 409 if the name is taken.
+      parameters:
+        - $ref: '#/components/parameters/own'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [name, ranges]
+              properties:
+                name: {type: string}
+                ranges: {$ref: '#/components/schemas/Access/properties/roles/items/properties/ranges'}
+      responses:
+        '200':
+          description: it is done
+          content: {application/json: {schema: {$ref: '#/components/schemas/Named'}}}
+        default: {$ref: '#/components/responses/Refusal'}
+    put:
+      summary: Replaces the ranges of a role. With if_ranges, it answers 409 unless the role still has those.
+      parameters:
+        - $ref: '#/components/parameters/own'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [name, ranges]
+              properties:
+                name: {type: string}
+                ranges: {$ref: '#/components/schemas/Access/properties/roles/items/properties/ranges'}
+                if_ranges: {$ref: '#/components/schemas/Access/properties/roles/items/properties/ranges'}
+      responses:
+        '200':
+          description: it is done
+          content: {application/json: {schema: {$ref: '#/components/schemas/Named'}}}
+        default: {$ref: '#/components/responses/Refusal'}
+    delete:
+      summary: Removes a role, and takes it from its users.
+      parameters:
+        - $ref: '#/components/parameters/own'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [name]
+              properties:
+                name: {type: string}
+      responses:
+        '200':
+          description: it is done
+          content: {application/json: {schema: {$ref: '#/components/schemas/Named'}}}
+        default: {$ref: '#/components/responses/Refusal'}
+
   /access/token:
+    get:
+      summary: Lists the caller's tokens, or all tokens for an administrator.
+      responses:
+        '200':
+          description: the tokens, oldest first
+          content: {application/json: {schema: {$ref: '#/components/schemas/Tokens'}}}
+        default: {$ref: '#/components/responses/Refusal'}
+    post:
+      summary: Makes a token for a program. All users may make their own.
+      parameters:
+        - $ref: '#/components/parameters/own'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                user: {type: string, description: The caller if it is missing.}
+                note: {type: string}
+                ttl: {type: string, description: Without it the token never expires., examples: [90d]}
+      responses:
+        '200':
+          description: the token, which is never shown again
+          content: {application/json: {schema: {$ref: '#/components/schemas/NewToken'}}}
+        default: {$ref: '#/components/responses/Refusal'}
     delete:
       summary: Revokes a token. All users may revoke their own.
       parameters:
@@ -881,6 +1027,9 @@ paths:
       parameters:
         - $ref: '#/components/parameters/at'
         - {name: before, in: query, description: The `next` of the page before., schema: {type: string}}
+        - {name: by, in: query, description: Only the events of this user., schema: {type: string}}
+        - {name: action, in: query, description: Only the events with this action., schema: {type: string}}
+        - {name: search, in: query, description: 'Only those with this text in the user, address, detail or prefix.', schema: {type: string}}
       responses:
         '200':
           description: up to 200 events
@@ -1772,6 +1921,7 @@ components:
         measured_ms: {type: integer, description: When it was found out what the files hold.}
         used: {type: integer, description: The size of the live files of the store.}
         free: {type: integer}
+        quota: {type: integer}
         journal_bytes: {type: integer}
         table_bytes: {type: integer}
         segments: {type: array, items: {$ref: '#/components/schemas/File'}}
@@ -1864,6 +2014,7 @@ components:
                   required: [may]
                   properties:
                     may: {type: string, enum: [read, write, admin]}
+                    all: {type: boolean, description: 'Every key. A caller must say so, because an empty prefix is refused.'}
                     key: {type: string, description: 'This and the next three as people may read them.'}
                     prefix: {type: string}
                     from: {type: string}
@@ -1882,7 +2033,29 @@ components:
               note: {type: string}
               made_ms: {type: integer}
               ends_ms: {type: integer, description: Missing if it never expires.}
+              used_ms: {type: integer, description: 'Its last use, to within an hour. Missing if none is known.'}
         more: {type: boolean, description: 'There are more tokens, which are newer than these.'}
+
+    Tokens:
+      type: object
+      required: [tokens]
+      properties:
+        tokens: {$ref: '#/components/schemas/Access/properties/tokens'}
+        more: {type: boolean, description: 'There are more tokens, which are newer than these.'}
+
+    Named:
+      type: object
+      required: [name]
+      properties:
+        name: {type: string}
+
+    NewToken:
+      type: object
+      required: [id, user, token]
+      properties:
+        id: {type: string}
+        user: {type: string}
+        token: {type: string}
 
     Revoked:
       type: object

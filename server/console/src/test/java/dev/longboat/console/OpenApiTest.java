@@ -67,6 +67,7 @@ final class OpenApiTest {
             "Cluster/properties/nodes/items/properties/term",
             "Leader/properties/leader",
             "Access/properties/more",
+            "Tokens/properties/more",
             "Audit/properties/next",
             "Revocation/properties/more",
             "Refusal/properties/details",
@@ -386,10 +387,9 @@ final class OpenApiTest {
                 .accounts()
                 .grantPermission(
                         root.principal(), "dev", new Permission(Permission.Kind.WRITE_ONLY, KeyRange.prefix("log/")));
-        String id = console.access
-                .createToken(root.principal(), Optional.empty(), "for a job", 0)
-                .about()
-                .id();
+        send(root, "POST", "/access/user", "name", "ada");
+        String id = send(root, "POST", "/access/token", "note", "for a job").at("/id");
+        get(root, "/access/token");
         get(root, "/access");
         send(root, "DELETE", "/access/token", "id", id);
         assertThatThrownBy(() -> console.anybody().send("POST", "/session", "name", "root", "password", "wrong"))

@@ -442,6 +442,12 @@ public final class Access implements Authenticator, AutoCloseable {
         return tokens.list(isAdmin ? user : Optional.of(name));
     }
 
+    /// Returns when tokens were last used, by their ids, in milliseconds since 1970. A use at
+    /// another node, or before a restart, is known to within an hour. May block on disk.
+    public Map<String, Long> lastUses() {
+        return tokens.lastUses();
+    }
+
     /// Returns what has happened, newest first.
     ///
     /// @param beforeId only events with a lower id are returned; 0 for the newest

@@ -17,6 +17,7 @@ import dev.longboat.api.internal.Keyspace;
 /// | `who/certificates/NAME` | when the certificates of a user were ended |
 /// | `who/alarm/NAME` | nothing; one of the [Alarms] is raised |
 /// | `audit/KIND/SLOT` | an event |
+/// | `used/USER/SLOT` | when the token in that slot was last used |
 ///
 /// Tokens and events come and go, and a store remembers for ever that a key has existed. So they
 /// take numbered slots, which are used again.
@@ -27,6 +28,7 @@ final class AccessKeys {
     static final KeyRange TOKENS = range("who/token/");
     static final KeyRange CERTIFICATES = range("who/certificates/");
     static final KeyRange ALARMS = range("who/alarm/");
+    static final KeyRange USES = range("used/");
     static final Key QUARANTINE = key("who/quarantine");
     static final Key CHANGES = key("who/changes");
 
@@ -46,6 +48,11 @@ final class AccessKeys {
 
     static Key token(String user, int slot) {
         return key("who/token/" + user + "/" + slot);
+    }
+
+    /// Returns the key for the last use of the token that has this key.
+    static Key use(Key token) {
+        return key("used/" + token.text().substring("who/token/".length()));
     }
 
     static Key certificates(String user) {

@@ -88,7 +88,9 @@ final class AuditRing {
 
     /// Adds an event. If its slot has been written since the last look, another node has taken the
     /// number, or this one has gone round. The event then gets another number. Never blocks.
-    CompletableFuture<Commit> add(Fields event) {
+    ///
+    /// @param along what is committed together with it
+    CompletableFuture<Commit> add(Fields event, Operation... along) {
         long since = seen.get();
         long number = last.incrementAndGet();
         // Slots are reused, so their old versions must go. A transaction may change a key only
@@ -98,15 +100,16 @@ final class AuditRing {
                         new Operation.Trim(KeyRange.only(key(number - 1)), 1),
                         new Operation.Put(
                                 key(number),
-                                NewValue.of(event.with("number", number).encode())));
+                                NewValue.of(event.with("number", number).encode())))
+                .then(along);
         return store.core()
                 .commitAsync(adding, caller)
-                .thenCompose(
-                        commit -> commit.succeeded() ? CompletableFuture.completedFuture(commit) : addLater(event));
+                .thenCompose(commit ->
+                        commit.succeeded() ? CompletableFuture.completedFuture(commit) : addLater(event, along));
     }
 
-    private CompletableFuture<Commit> addLater(Fields event) {
-        return CompletableFuture.runAsync(this::look, AuditDriver::execute).thenCompose(_ -> add(event));
+    private CompletableFuture<Commit> addLater(Fields event, Operation... along) {
+        return CompletableFuture.runAsync(this::look, AuditDriver::execute).thenCompose(_ -> add(event, along));
     }
 
     private void look() {

@@ -1,5 +1,7 @@
 package dev.longboat.access;
 
+import dev.longboat.api.Commit;
+import dev.longboat.api.Operation;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.Snapshot;
 import dev.longboat.engine.Store;
@@ -7,6 +9,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
@@ -29,6 +32,7 @@ final class AuditTrail {
     private final Clock clock;
     private final AuditRing ofAdministrators;
     private final AuditRing ofOthers;
+    private final AuditRing ofTokens;
 
     /// How often events are stored that somebody can cause without end.
     private final Map<String, RateLimiter> limits;
@@ -43,11 +47,14 @@ final class AuditTrail {
         this.clock = clock;
         this.ofAdministrators = new AuditRing(store, "admin");
         this.ofOthers = new AuditRing(store, "other");
+        this.ofTokens = new AuditRing(store, "token");
         RateLimiter one = new RateLimiter(clock, 1, PAUSE);
         this.limits = Map.of(
                 "login",
                 new RateLimiter(clock, LOGINS_AT_ONCE, PAUSE),
                 "login-failed",
+                one,
+                "token-refused",
                 one,
                 "refused",
                 one,
@@ -82,6 +89,19 @@ final class AuditTrail {
         note(ofOthers, "certificate", user, "", "login-failed", why);
     }
 
+    /// Notes that somebody has shown a token that admits nobody.
+    void noteRefusedToken(String user, String why) {
+        String what = "token-refused";
+        note(ofOthers, what, user, "", what, why);
+    }
+
+    /// Notes that a token is in use. [TokenUses] limits how often.
+    ///
+    /// @param along what is committed together with the event
+    CompletableFuture<Commit> noteTokenUse(Token token, Operation along) {
+        return ofTokens.add(logged(token.user(), "", "token-used", "token " + token.id()), along);
+    }
+
     /// @param cause who or what can bring this about without end
     private void note(AuditRing ring, String cause, String user, String address, String what, String detail) {
         RateLimiter limit = limits.get(what);
@@ -91,22 +111,26 @@ final class AuditTrail {
         }
         long lost = leftOut.getAndSet(0);
         String more = lost == 0 ? detail : detail + " (" + lost + " events before this one were not stored)";
-        LOGGER.log(
-                System.Logger.Level.INFO,
-                () -> "audit: " + shown(what) + " by '" + shown(user) + "' from '" + shown(address) + "': "
-                        + shown(more));
-        Fields event = Fields.NONE
-                .with("time", clock.wallMillis())
-                .with("user", shown(user))
-                .with("address", shown(address))
-                .with("what", shown(what))
-                .with("detail", shown(more));
-        var _ = ring.add(event).whenComplete((_, failure) -> {
+        var _ = ring.add(logged(user, address, what, more)).whenComplete((_, failure) -> {
             free.release();
             if (failure != null) {
                 leftOut.addAndGet(lost + 1);
             }
         });
+    }
+
+    /// Writes an event to the log, and returns it as it is stored.
+    private Fields logged(String user, String address, String what, String detail) {
+        LOGGER.log(
+                System.Logger.Level.INFO,
+                () -> "audit: " + shown(what) + " by '" + shown(user) + "' from '" + shown(address) + "': "
+                        + shown(detail));
+        return Fields.NONE
+                .with("time", clock.wallMillis())
+                .with("user", shown(user))
+                .with("address", shown(address))
+                .with("what", shown(what))
+                .with("detail", shown(detail));
     }
 
     /// Returns a text without what could confuse a log, and not too long.
@@ -120,7 +144,7 @@ final class AuditTrail {
     /// @param before only events with a lower id are returned
     List<AuditEvent> read(long before, int limit) {
         try (Snapshot snapshot = store.snapshot()) {
-            return Stream.of(ofAdministrators, ofOthers)
+            return Stream.of(ofAdministrators, ofOthers, ofTokens)
                     .flatMap(ring -> ring.read(snapshot, before, limit).stream())
                     .sorted(Comparator.comparingLong(AuditEvent::id).reversed())
                     .limit(limit)

@@ -1,5 +1,7 @@
 package dev.longboat.access;
 
+import java.util.Optional;
+
 /// What the header `authorization` of a request says: `Bearer TOKEN`, with the hash of the token.
 /// Whoever keeps it need not hash the token again when the same header comes again. Immutable.
 public final class Authorization {
@@ -24,6 +26,14 @@ public final class Authorization {
     /// Whether the header has a token.
     boolean hasToken() {
         return !hash.isEmpty();
+    }
+
+    /// Returns the id of the token. It is empty for what has not the form of a token, which may be
+    /// a password.
+    Optional<String> tokenId() {
+        return hasToken() && header.contains(" " + Secrets.PREFIX)
+                ? Optional.of(StoredToken.idOf(hash))
+                : Optional.empty();
     }
 
     /// Whether it was read from the same header.

@@ -78,6 +78,10 @@ final class Register implements AutoCloseable {
         recency.keepAsking();
     }
 
+    AuditTrail trail() {
+        return trail;
+    }
+
     /// Returns the filter that the stores of all callers share.
     WriteFilter filter() {
         return filter;
@@ -165,6 +169,11 @@ final class Register implements AutoCloseable {
                         .user(token.about().user())
                         .filter(user -> user.createRevision() == token.userRevision())
                         .isPresent());
+    }
+
+    /// Returns all tokens. Never blocks.
+    List<StoredToken> tokens() {
+        return List.copyOf(tokens.values());
     }
 
     /// Returns a token by its id. Never blocks.

@@ -9,7 +9,7 @@ import java.util.Base64;
 /// Makes tokens and other random bytes. A token is so long that nobody can guess it, so a plain
 /// hash of it is enough, and quick. Safe for concurrent use.
 final class Secrets {
-    private static final String PREFIX = "lbt_";
+    static final String PREFIX = "lbt_";
     private static final int TOKEN_BYTES = 32;
 
     private final Randomness randomness;

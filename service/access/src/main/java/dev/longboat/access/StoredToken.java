@@ -4,37 +4,45 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyValue;
 import java.util.Collection;
 
-/// A token as the store keeps it: without the token itself, but with its hash. Immutable.
+/// A token as the store keeps it: without the token itself, but with its hash. Safe for
+/// concurrent use.
 ///
 /// @param key the key under which it is stored
 /// @param revision the revision at which it was stored
 /// @param hash the hash of the token; see [Secrets#hash]
 /// @param userRevision the revision at which its user was made
 /// @param login whether the user got it for their password
-record StoredToken(Key key, long revision, String hash, long userRevision, boolean login, Token about) {
+/// @param use when this node has seen it
+record StoredToken(
+        Key key, long revision, String hash, long userRevision, boolean login, Token about, TokenUses.Use use) {
     private static final int ID_CHARACTERS = 16;
 
     static StoredToken of(KeyValue stored) {
         Fields fields = Fields.decode(stored.value().text());
         String hash = fields.text("hash");
+        boolean isLogin = fields.first("login").isPresent();
         return new StoredToken(
                 stored.key(),
                 stored.version().revision(),
                 hash,
                 fields.number("user-revision"),
-                fields.first("login").isPresent(),
+                isLogin,
                 about(
                         hash,
                         fields.text("user"),
                         fields.text("note"),
                         fields.number("created"),
-                        fields.number("expires")));
+                        fields.number("expires")),
+                new TokenUses.Use(isLogin ? fields.number("created") : 0));
     }
 
     /// Returns what is known about a token. Its id is the beginning of its hash.
     static Token about(String hash, String user, String note, long createdMillis, long expiresMillis) {
-        return new Token(
-                hash.substring(0, Math.min(ID_CHARACTERS, hash.length())), user, note, createdMillis, expiresMillis);
+        return new Token(idOf(hash), user, note, createdMillis, expiresMillis);
+    }
+
+    static String idOf(String hash) {
+        return hash.substring(0, Math.min(ID_CHARACTERS, hash.length()));
     }
 
     static byte[] encode(String hash, StoredUser user, boolean login, Token about) {

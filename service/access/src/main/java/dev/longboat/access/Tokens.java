@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -37,20 +38,41 @@ final class Tokens {
     private final Register register;
     private final Clock clock;
     private final Secrets secrets;
+    private final TokenUses uses;
 
     Tokens(Store store, Register register, Clock clock, Secrets secrets) {
         this.store = store;
         this.register = register;
         this.clock = clock;
         this.secrets = secrets;
+        this.uses = new TokenUses(store, register.trail(), clock);
     }
 
     /// Returns the store for the owner of a token. Never blocks.
     GuardedStore store(Authorization shown) {
-        return register.token(shown.hash())
-                .filter(found -> !found.isExpired(clock.wallMillis()))
-                .flatMap(register.known()::store)
-                .orElseThrow(() -> register.known().people().refusal("the token is wrong, has expired or was revoked"));
+        long now = clock.wallMillis();
+        Optional<StoredToken> token = register.token(shown.hash());
+        Optional<GuardedStore> admitted =
+                token.filter(found -> !found.isExpired(now)).flatMap(register.known()::store);
+        if (token.isPresent() && admitted.isPresent()) {
+            uses.used(token.get(), now);
+            return admitted.get();
+        }
+        uses.refused(
+                shown,
+                token.map(found -> found.about().user()).orElse(""),
+                token.map(found -> found.isExpired(now) ? "has expired" : "is of a user who is not admitted")
+                        .orElse("is wrong or was revoked"));
+        throw register.known().people().refusal("the token is wrong, has expired or was revoked");
+    }
+
+    /// Does what [Access#lastUses] says.
+    Map<String, Long> lastUses() {
+        Map<String, Long> known = uses.stored();
+        register.tokens().stream()
+                .filter(token -> token.use().lastMillis() > 0)
+                .forEach(token -> known.merge(token.about().id(), token.use().lastMillis(), Math::max));
+        return known;
     }
 
     /// Returns when a token expires that is good for some time; 0 for never.

@@ -38,6 +38,13 @@ final class Inspection {
               .map((element) => `this text is cut: ${element.innerText}`);
             """;
 
+    /// Finds a list that shows fewer than three of its rows.
+    private static final String FLAT = """
+            return [...document.querySelectorAll('.virtual')]
+              .filter((list) => list.checkVisibility() && list.clientHeight < Math.min(100, list.scrollHeight))
+              .map((list) => `this list has no height: ${list.ariaLabel}`);
+            """;
+
     private static final String FOREIGN = """
             return performance.getEntriesByType('resource')
               .map((entry) => entry.name)
@@ -72,6 +79,7 @@ final class Inspection {
         List<String> faults = new ArrayList<>();
         faults.addAll(browser.texts(SIDEWAYS));
         faults.addAll(browser.texts(CUT));
+        faults.addAll(browser.texts(FLAT));
         faults.addAll(browser.texts(FOREIGN));
         browser.driver().executeScript(axe);
         if (browser.driver().executeAsyncScript(AXE) instanceof List<?> violations) {

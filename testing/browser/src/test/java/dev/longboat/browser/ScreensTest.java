@@ -15,8 +15,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.openqa.selenium.Keys;
 
-/// Every screen, light and dark, on a desk and on a phone: nothing that an [Inspection] finds is
-/// wrong. With `-Dlongboat.pictures=DIRECTORY`, a picture of each is kept there.
+/// Every screen, light and dark, on a desk and on a phone both ways up: nothing that an
+/// [Inspection] finds is wrong.
+///
+/// With `-Dlongboat.pictures=DIRECTORY`, a picture of each is kept there.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class ScreensTest {
     private static final String KEY = "config/search/rule-1";
@@ -50,7 +52,8 @@ final class ScreensTest {
         DESK_LIGHT(1280, 800, false),
         DESK_DARK(1280, 800, true),
         PHONE_LIGHT(390, 844, false),
-        PHONE_DARK(390, 844, true);
+        PHONE_DARK(390, 844, true),
+        PHONE_SIDEWAYS(844, 390, false);
 
         private final int width;
         private final int height;

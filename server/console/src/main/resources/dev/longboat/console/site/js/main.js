@@ -2,7 +2,8 @@ import { classes, html, render, useEffect, useErrorBoundary, useRef, useState } 
 import { guest, login, useAnswer } from './api.js';
 import { go, linkTo, useAddress } from './address.js';
 import { staleness } from './freshness.js';
-import { useSession } from './session.js';
+import { walkRows } from './rows.js';
+import { session as known, useSession } from './session.js';
 import { text } from './strings.js';
 import { Button, Dialog, Failed } from './parts/basics.js';
 import { NewKey } from './parts/create.js';
@@ -30,7 +31,9 @@ import { Slow } from './screens/slow.js';
 import { Storage } from './screens/storage.js';
 import { Watch } from './screens/watch.js';
 
-/** The screens; those that follow the slider say so. The menu has them in this order. */
+const seesAll = (who) => who.sees_all;
+
+/** The screens; those that follow the slider, or are not for everybody, say so. The menu has them in this order. */
 const screens = {
   overview: { view: Overview, follows: true },
   kubernetes: { view: Kubernetes, within: 'overview' },
@@ -38,21 +41,23 @@ const screens = {
   history: { view: History, follows: true, within: 'browse' },
   watch: { view: Watch, follows: true },
   cluster: { view: Cluster },
-  storage: { view: Storage },
-  slow: { view: Slow },
-  access: { view: Access, follows: true },
-  settings: { view: Settings },
+  storage: { view: Storage, isFor: seesAll },
+  slow: { view: Slow, isFor: seesAll },
+  access: { view: Access, follows: 'audit', isFor: (who) => who.admin || (who.user && who.user !== guest) },
+  settings: { view: Settings, isFor: seesAll },
 };
-const menu = Object.keys(screens).filter((screen) => !screens[screen].within);
+const menuOf = (who) => Object.keys(screens).filter((name) => !screens[name].within && (!screens[name].isFor || (who && screens[name].isFor(who))));
 
 function Console() {
   const address = useAddress();
   const name = Object.hasOwn(screens, address.screen) ? address.screen : 'overview';
-  const { view: Screen, follows, within } = screens[name];
+  const { view: Screen, follows: following, within } = screens[name];
+  const follows = following === true || (following && following === address.part); // the whole screen, or one part
   const answer = useAnswer('/moment', { at: address.at }, { every: 2000 });
   const error = unreadable(answer);
   const moment = error ? undefined : answer.data;
   const session = useSession();
+  const menu = menuOf(session);
   const person = useRef();
   const user = session?.user === guest ? undefined : session?.user;
   if (person.current && user && person.current !== user) startOver(); // signed in on another page
@@ -129,10 +134,10 @@ function listenForKeys(setOverlay) {
   const press = (event) => {
     const hasModifier = event.ctrlKey || event.metaKey || event.altKey;
     const isBelow = Boolean(document.querySelector('dialog[open]'));
-    const screen = menu[event.key - 1];
+    const screen = menuOf(known.value)[event.key - 1];
     let act;
     if ((event.ctrlKey || event.metaKey) && event.key === 'k') act = () => isBelow || setOverlay('palette');
-    else if (hasModifier || isBelow || event.target.matches('input, textarea')) return;
+    else if (hasModifier || isBelow || event.target.matches('input, textarea, select')) return;
     else if (screen) act = () => { location.hash = linkTo(screen); };
     else {
       act = {
@@ -150,4 +155,5 @@ function listenForKeys(setOverlay) {
   return () => removeEventListener('keydown', press);
 }
 
+addEventListener('keydown', walkRows);
 render(html`<${Console} />`, document.body);

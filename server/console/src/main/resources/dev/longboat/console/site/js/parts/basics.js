@@ -1,7 +1,9 @@
 import { classes, html, useEffect, useRef } from '../view.js';
 import { briefName } from '../bytes.js';
+import { language } from '../language.js';
 import { nameStart } from '../paths.js';
 import { text } from '../strings.js';
+import { translated } from '../translation.js';
 import * as format from '../format.js';
 import { icons } from './icons.js';
 
@@ -71,22 +73,34 @@ export const Empty = ({ title, isScreen, children }) => html`
 /** What a failure means, by its reason or by its kind. */
 export const meaning = (error) => text.failures[error.reason] ?? text.failures[error.status] ?? text.failures.other;
 
-/** What a failure means, with the server's own message, in one line. */
-export const explained = (error) => [meaning(error), error.message].filter(Boolean).join(': ');
+/** The failures of which only the server's message says what is wrong. */
+const isVague = ({ reason, status }) => /MALFORMED|INVALID|REFUSED|TOO_LARGE/.test(reason) || !(text.failures[reason] ?? text.failures[status]);
+
+/** What a failure means, with the server's own message, in one line. A message stays English only if it is needed. */
+export const explained = (error) =>
+  [meaning(error), error.message && (translated(error.message) ?? (isVague(error) && error.message))].filter(Boolean).join(': ');
+
+/** What the server has said in English. In another language it is folded away. */
+export const Original = ({ children }) => (language === 'en'
+  ? children
+  : html`<details class="original"><summary>${text.original}</summary><div lang="en">${children}</div></details>`);
+
+/** A sentence of the server, in the language of the page if it is known. */
+export const ServerWords = ({ of }) => of && (translated(of) ?? html`<${Original}>${of}</>`);
 
 /** In place of what did not come; children are other ways to go on. What a role does not cover is no alarm. */
 export function Failed({ error, isScreen, again, children }) {
   if (error.status === 403) {
     return html`
       <${Empty} title=${meaning(error)} isScreen=${isScreen}>
-        ${error.message} ${again && html`<${Button} onClick=${again}>${text.again}</>`}
+        <${ServerWords} of=${error.message} />
       </>`;
   }
   return html`
     <div class="empty failed" role="alert">
       <${Icon} name="alert" />
       <${isScreen ? 'h1' : 'h2'}>${meaning(error)}</>
-      <p>${error.message}</p>
+      <div class="message"><${ServerWords} of=${error.message} /></div>
       ${again && html`<${Button} onClick=${again}>${text.again}</>`}${children}
     </div>`;
 }

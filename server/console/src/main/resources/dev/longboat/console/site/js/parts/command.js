@@ -23,7 +23,7 @@ export const keyCommand = (verb, key, ...options) =>
   key.startsWith('-') ? commandLine(verb, ...options, '--', key) : commandLine(verb, key, ...options);
 
 /** Shows the `lbclient` command for what is on the screen, with a button that copies it. */
-export function Command({ line }) {
+export function Command({ line, label = text.copy }) {
   const [isCopied, setCopied] = useState(false);
   const copy = async () => {
     await navigator.clipboard.writeText(line);
@@ -34,6 +34,6 @@ export function Command({ line }) {
     <div class="command">
       <code>${brief(line, 1000)}</code>
       ${navigator.clipboard && html`
-        <${Button} icon=${isCopied ? 'done' : 'copy'} label=${isCopied ? text.copied : text.copy} onClick=${copy} />`}
+        <${Button} icon=${isCopied ? 'done' : 'copy'} label=${isCopied ? text.copied : label} onClick=${copy} />`}
     </div>`;
 }

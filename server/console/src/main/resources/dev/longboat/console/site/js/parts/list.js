@@ -4,7 +4,7 @@ const finger = 44;
 const spare = 6; // rows drawn above and below those that can be seen
 const ahead = 100; // rows that are there before somebody scrolls to them
 
-/** Draws those of many rows that can be seen. The arrows walk from row to row. */
+/** Draws those of many rows that can be seen. */
 export function VirtualList({ rows, height: usual, render, label, onTop, onEnd, onSeen }) {
   const height = isNarrow() ? Math.max(usual, finger) : usual;
   const list = useRef();
@@ -30,17 +30,9 @@ export function VirtualList({ rows, height: usual, render, label, onTop, onEnd, 
     wasBelow.current = first > 0;
   }, [first === 0]);
 
-  const walk = (event) => {
-    const sibling = { ArrowDown: 'nextElementSibling', ArrowUp: 'previousElementSibling' }[event.key];
-    const next = sibling && event.target.closest('[role=listitem]')?.[sibling]?.querySelector('a');
-    if (!next) return;
-    event.preventDefault();
-    next.focus();
-  };
-
   return html`
     <div class="virtual" ref=${list} role="list" aria-label=${label}
-        onScroll=${() => setTop(list.current.scrollTop)} onKeyDown=${walk}>
+        onScroll=${() => setTop(list.current.scrollTop)}>
       <div style=${{ height: `${first * height}px` }} />
       ${rows.slice(first, last).map((row, index) => html`
         <div role="listitem" key=${first + index} style=${{ height: `${height}px` }}>${render(row)}</div>`)}

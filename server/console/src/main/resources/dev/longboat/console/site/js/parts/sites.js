@@ -1,6 +1,7 @@
 import { classes, html } from '../view.js';
 import { text } from '../strings.js';
 import * as format from '../format.js';
+import { ServerWords } from './basics.js';
 
 const tones = { in_step: 'well', out_of_reach: 'ill' };
 
@@ -9,7 +10,7 @@ export const Sites = ({ site, title }) => html`
   <section class="sites">
     <h2>${title}</h2>
     ${site.broker && html`<p class="quiet">${text.sites.hint} <span class="mono">${site.broker}</span></p>`}
-    ${(hasReason(site) || hasRemarks(site)) && html`<p class="trouble" lang="en">${site.verdict}</p>`}
+    ${(hasReason(site) || hasRemarks(site)) && html`<div class="trouble"><${ServerWords} of=${site.verdict} /></div>`}
     ${site.others.length > 0 && html`
       <table>
         <thead><tr>
@@ -20,7 +21,7 @@ export const Sites = ({ site, title }) => html`
         <tbody>${site.others.map((other) => html`<${Other} key=${other.name} other=${other} />`)}</tbody>
       </table>`}
     ${site.strangers.map(({ name, why }) => html`
-      <p class="trouble">${text.sites.stranger(name)} <span lang="en">${why}</span></p>`)}
+      <div class="trouble">${text.sites.stranger(name)} <${ServerWords} of=${why} /></div>`)}
   </section>`;
 
 const named = ({ others }, wanted) => others.filter(({ state }) => state === wanted).map(({ name }) => name).join(', ');

@@ -70,7 +70,7 @@ export function Diff({ before, after, titles, as }) {
   }
   return html`
     ${above}
-    <div class="diff">${['left', 'right'].map((side, index) => html`
+    <div class="diff" style=${{ '--rows': rows.length + 2 }}>${['left', 'right'].map((side, index) => html`
       <div class="side">
         <div class="side-title">${titles[index]}</div>
         <pre role="group" tabindex="0" aria-label=${titles[index]}>

@@ -1,48 +1,68 @@
 import { classes, html, useState } from '../view.js';
-import { remove, useAnswer } from '../api.js';
+import { useAnswer } from '../api.js';
 import { go, linkTo } from '../address.js';
 import { brief } from '../bytes.js';
+import { session } from '../session.js';
 import { text } from '../strings.js';
 import * as format from '../format.js';
-import { Answered, Button, Choice, Dialog, Empty, explained, When } from '../parts/basics.js';
-import { Command, commandLine } from '../parts/command.js';
+import { NewToken, Removal, Revocation, RoleDialog, SelectField, TokenDialog, UserDialog } from '../parts/accounts.js';
+import { Answered, Button, Choice, Empty, ServerWords, Waiting, When } from '../parts/basics.js';
+import { TextField } from '../parts/form.js';
 import { usePages } from '../parts/pages.js';
-import { tell } from '../parts/receipt.js';
 import { justBefore } from '../parts/track.js';
 
 const week = 7 * 86_400_000;
+const words = text.accounts;
 
-/** Who may do what, and who did. */
-export const Access = ({ address: { part = 'users', at }, moment }) => html`
-  <div class="title"><h1>${text.screens.access}</h1></div>
-  <div class="tools">
-    <${Choice} label=${text.screens.access} options=${text.access.parts} chosen=${part}
-      onChoose=${(name) => go({ part: name }, { soft: true })} />
-  </div>
-  ${part === 'audit' ? html`<${Audit} at=${at} moment=${moment} />` : html`<${People} part=${part} />`}`;
-
-function People({ part }) {
-  const answer = useAnswer('/access', {}, { every: 5000 });
-  const [revoked, setRevoked] = useState();
-  const Row = { users: User, roles: Role, tokens: Token }[part];
+/** Who may do what, and who did. Users who are no administrators have only their own tokens and password here. */
+export function Access({ address, moment }) {
+  const who = session.use();
+  const parts = text.access.parts.filter(([name]) => who?.admin || name === 'tokens');
+  const [part] = parts.find(([name]) => name === address.part) ?? parts[0];
+  const shown = () => (part === 'audit' ? html`<${Audit} address=${address} moment=${moment} />` : html`<${People} part=${part} who=${who} />`);
   return html`
-    <${Answered} of=${answer}>${(people) => {
-      if (people.users.length === 0) return html`<${Nobody} />`;
-      if (people[part].length === 0) return html`<${Empty} title=${text.access.noTokens}>${text.access.noTokensHint}</>`;
-      return html`
-        <${Table} part=${part}>
-          ${people[part].map((row) => html`<${Row} key=${row.id ?? row.name} row=${row} onRevoke=${setRevoked} />`)}
-        </>
-        ${part === 'tokens' && people.more && html`<p class="quiet">${text.browse.more}</p>`}`;
-    }}</>
-    ${revoked && html`<${Revoke} token=${revoked} onClose=${() => setRevoked(undefined)} />`}`;
+    <div class="title"><h1>${text.screens.access}</h1></div>
+    ${parts.length > 1 && html`
+      <div class="tools">
+        <${Choice} label=${text.screens.access} options=${parts} chosen=${part} onChoose=${(name) => go({ part: name }, { soft: true })} />
+      </div>`}
+    ${who ? shown() : html`<${Waiting} />`}`;
 }
 
-const Nobody = () => html`
-  <${Empty} title=${text.access.nobody}>
-    <p>${text.access.nobodyHint}</p>
-    <${Command} line=${commandLine('user', 'add', 'root', '--roles', 'root')} />
-  </>`;
+function People({ part, who }) {
+  const answer = useAnswer(who.admin ? '/access' : '/access/token', {}, { every: 5000 });
+  const [dialog, setDialog] = useState();
+  const [made, setMade] = useState();
+  const open = (View, props) => () => setDialog({ View, props });
+  const Row = { users: User, roles: Role, tokens: Token }[part];
+  const table = (found) => {
+    const people = who.admin ? found : undefined;
+    if (people?.users.length === 0 && part !== 'roles') {
+      return html`
+        <${Empty} title=${text.access.nobody}>
+          <p>${text.access.nobodyHint}</p>
+          <${Button} kind="main" icon="more" onClick=${open(UserDialog, { people })}>${words.firstUser}</>
+        </>`;
+    }
+    const [label, add] = {
+      users: [words.newUser, open(UserDialog, { people })],
+      roles: [words.newRole, open(RoleDialog)],
+      tokens: [words.newToken, who.user && open(TokenDialog, { people, own: who.user, onMade: setMade })],
+    }[part];
+    return html`
+      <div class="tools">
+        ${add && html`<${Button} kind="main" icon="more" onClick=${add}>${label}</>`}
+        ${!people && html`<${Button} onClick=${open(UserDialog, { user: { name: who.user } })}>${words.ownPassword}</>`}
+      </div>
+      ${found[part].length === 0 ? html`<${Empty} title=${text.access.noTokens} />` : html`
+        <${Table} part=${part}>${found[part].map((row) => html`<${Row} key=${row.id ?? row.name} ...${{ row, people, open }} />`)}</>`}
+      ${part === 'tokens' && found.more && html`<p class="quiet">${text.browse.more}</p>`}`;
+  };
+  return html`
+    <${Answered} of=${answer}>${table}</>
+    ${dialog && html`<${dialog.View} ...${dialog.props} onClose=${() => setDialog(undefined)} />`}
+    ${made && !dialog && html`<${NewToken} made=${made} onClose=${() => setMade(undefined)} />`}`;
+}
 
 const Table = ({ part, children }) => html`
   <table>
@@ -50,14 +70,25 @@ const Table = ({ part, children }) => html`
     <tbody>${children}</tbody>
   </table>`;
 
-const User = ({ row: user }) => html`
+const Actions = ({ name, onChange, onRemove }) => html`
+  <td class="number actions">
+    ${onChange && html`<${Button} label=${`${words.change} ${name}`} onClick=${onChange}>${words.change}</>`}
+    ${onRemove && html`<${Button} kind="danger" label=${`${words.remove} ${name}`} onClick=${onRemove}>${words.remove}</>`}
+  </td>`;
+
+const canLead = (user) => user.has_password && user.roles.includes('root');
+
+/** The last administrator who can sign in cannot be removed. */
+const User = ({ row: user, people, open }) => html`
   <tr>
     <td><b>${user.name}</b></td>
     <td>${user.roles.join(', ')}</td>
     <td class="quiet">${user.has_password ? text.access.password : text.access.noPassword}</td>
+    <${Actions} name=${user.name} onChange=${open(UserDialog, { user, people })}
+      onRemove=${(!canLead(user) || people.users.filter(canLead).length > 1) && open(Removal, { kind: 'user', name: user.name })} />
   </tr>`;
 
-const Role = ({ row: role }) => html`
+const Role = ({ row: role, open }) => html`
   <tr>
     <td><b>${role.name}</b>${role.admin && html` <span class="badge">${text.access.admin}</span>`}</td>
     ${['read', 'write', 'admin'].map((right, column) => html`
@@ -66,6 +97,8 @@ const Role = ({ row: role }) => html`
         ${right === 'write' && role.write_only?.map((range) => html`
           <span class="range">${keysOf(range)} (${text.access.writeOnly})</span>`)}
       </td>`)}
+    ${role.name === 'root' ? html`<td />` : html`
+      <${Actions} name=${role.name} onChange=${open(RoleDialog, { role })} onRemove=${open(Removal, { kind: 'role', name: role.name })} />`}
   </tr>`;
 
 /** One key, all that begin alike, or those between two places. */
@@ -74,62 +107,51 @@ function keysOf({ key, prefix, from, to = '' }) {
   return prefix === undefined ? `${brief(from)} … ${brief(to)}` : brief(prefix) || text.access.everything;
 }
 
-const Token = ({ row: token, onRevoke }) => html`
-  <tr>
-    <td class="mono">${token.id}</td>
-    <td>${token.user}</td>
-    <td>${token.note}</td>
-    <td class="quiet"><${When} time=${token.made_ms} /></td>
-    <td class=${token.ends_ms - Date.now() < week ? 'soon' : 'quiet'}>
-      ${token.ends_ms === undefined ? text.access.never : html`<${When} time=${token.ends_ms} />`}
-    </td>
-    <td class="number"><${Button} kind="danger" onClick=${() => onRevoke(token)}>${text.access.revoke}</></td>
-  </tr>`;
-
-/** Asks first, because a token does not come back. */
-function Revoke({ token: { id, user, note }, onClose }) {
-  const [error, setError] = useState();
-  const revoke = async () => {
-    try {
-      await remove('/access/token', { id });
-      onClose();
-      tell({ message: text.access.revoked(id) });
-    } catch (failure) {
-      setError(failure);
-    }
-  };
+function Token({ row: token, people, open }) {
+  const [, , , made, used, ends] = text.access.heads.tokens;
   return html`
-    <${Dialog} title=${text.access.revoke} onClose=${onClose}>
-      <h2>${text.access.ask(id)}</h2>
-      <p>${text.access.askHint(user, note)}</p>
-      <${Command} line=${commandLine('token', 'revoke', id)} />
-      <footer>
-        ${error && html`<p class="refused" role="alert">${explained(error)}</p>`}
-        <${Button} onClick=${onClose}>${text.cancel}</>
-        <${Button} kind="main" onClick=${revoke}>${text.access.revoke}</>
-      </footer>
-    </>`;
+    <tr>
+      <td class="mono">${people ? html`<a href=${linkTo('access', { part: 'audit', search: token.id })}>${token.id}</a>` : token.id}</td>
+      <td>${token.user}</td>
+      <td>${token.note?.replace(/^login from (.*)/, (all, place) => words.loginFrom(place))}</td>
+      <td class="quiet" data-head=${made}><${When} time=${token.made_ms} /></td>
+      <td class="quiet used" data-head=${used}>${token.used_ms ? html`<${When} time=${token.used_ms} />` : words.unused}</td>
+      <td class=${token.ends_ms - Date.now() < week ? 'soon' : 'quiet'} data-head=${ends}>
+        ${token.ends_ms === undefined ? text.access.never : html`<${When} time=${token.ends_ms} />`}
+      </td>
+      <td class="number"><${Button} kind="danger" onClick=${open(Revocation, { token })}>${text.access.revoke}</></td>
+    </tr>`;
 }
 
 const eventsOf = (page) => page.events;
 const olderThan = ({ next }) => next && { before: next };
 
 /** What was done up to the moment that is looked at. */
-function Audit({ at, moment }) {
-  const pages = usePages('/audit', { at }, { rows: eventsOf, behind: olderThan, every: at ? undefined : 5000 });
-  return html`<${Answered} of=${pages.answer}>${() => html`
+function Audit({ address: { at, by = '', action = '', search = '' }, moment }) {
+  const pages = usePages('/audit', { at, by, action, search }, { rows: eventsOf, behind: olderThan, every: at ? undefined : 5000 });
+  const filter = (name) => (value) => go({ [name]: value }, { soft: true });
+  const [, who, what] = text.access.heads.audit;
+  const table = () => (pages.rows.length === 0 && !pages.more ? html`<${Empty} title=${words.noEvents} />` : html`
     <${Table} part="audit">${pages.rows.map((event) => html`<${Event} event=${event} moment=${moment} />`)}</>
-    ${pages.more && html`<div><${Button} onClick=${pages.more}>${text.access.older}</></div>`}`}</>`;
+    ${pages.more && html`<div><${Button} onClick=${pages.more}>${text.access.older}</></div>`}`);
+  return html`
+    <div class="fields filters" role="search">
+      <${TextField} label=${who} name="by" value=${by} onType=${filter('by')} />
+      <${SelectField} label=${what} name="action" value=${action} onChoose=${filter('action')}
+        options=${[['', words.anyAction], ...Object.entries(text.access.actions)]} />
+      <${TextField} label=${words.contains} type="search" name="search" value=${search} onType=${filter('search')} />
+    </div>
+    <${Answered} of=${pages.answer}>${table}</>`;
 }
 
 const Event = ({ event, moment }) => html`
   <tr>
     <td class="quiet"><${When} time=${event.stamp_ms}>${format.moment(event.stamp_ms, true)}</></td>
     <td><b>${event.by}</b></td>
-    <td class=${classes('action', event.refused && 'refused')}>${text.access.actions[event.action]}</td>
-    <td>
-      ${event.prefix !== undefined && html`<span class="key">${brief(event.prefix) || '/'}</span>`}
-      <span class="quiet"> ${event.keys ? text.count.keys(event.keys) : event.detail}</span>
+    <td class=${classes('action', event.refused && 'refused')}>${text.access.actions[event.action] ?? event.action}</td>
+    <td class="detail">
+      ${event.prefix !== undefined && html`<span class="key">${brief(event.prefix) || '/'}</span> `}
+      ${event.keys ? text.count.keys(event.keys) : html`<${ServerWords} of=${event.detail} />`}
     </td>
     <td class="quiet mono">${event.from}</td>
     <td class="number">${event.revision && html`

@@ -3,10 +3,11 @@ import { post, steadyRest, useAnswer } from '../api.js';
 import { staleness } from '../freshness.js';
 import { text } from '../strings.js';
 import * as format from '../format.js';
-import { Answered, Button, Dialog } from '../parts/basics.js';
-import { Command, commandLine } from '../parts/command.js';
+import { Asking } from '../parts/asking.js';
+import { Answered, Button, ServerWords } from '../parts/basics.js';
+import { commandLine } from '../parts/command.js';
 import { Conflicts } from '../parts/conflicts.js';
-import { attempt, tell } from '../parts/receipt.js';
+import { tell } from '../parts/receipt.js';
 import { Sites, siteVerdict } from '../parts/sites.js';
 import { Verdict } from '../parts/stale.js';
 
@@ -72,7 +73,7 @@ const Node = ({ node, onChoose }) => html`
     <p class="synced">
       <b>${node.synced === undefined ? '–' : format.number(node.synced)}</b> <span class="quiet"><${Standing} node=${node} /></span>
     </p>
-    ${node.trouble && node.role !== 'unknown' && html`<p class="trouble" lang="en">${node.trouble}</p>`}
+    ${node.trouble && node.role !== 'unknown' && html`<div class="trouble"><${ServerWords} of=${node.trouble} /></div>`}
     <dl class="facts">
       ${node.role !== 'alone' && fact(text.cluster.address, node.address, 'mono')}
       ${fact(text.cluster.term, node.term && format.number(node.term))}
@@ -83,19 +84,12 @@ const Node = ({ node, onChoose }) => html`
   </section>`;
 
 function HandOver({ heir, onClose }) {
-  const handOver = () => attempt(async () => {
-    onClose();
+  const act = async () => {
     const { leader } = await post('/cluster/leader', { node: heir });
     tell({ message: text.cluster.handedOver(leader) });
-  });
+  };
   return html`
-    <${Dialog} title=${text.cluster.handOver} onClose=${onClose}>
-      <h2>${text.cluster.ask(heir)}</h2>
+    <${Asking} title=${text.cluster.ask(heir)} label=${text.cluster.handOver} line=${commandLine('cluster', 'transfer', heir)} ...${{ act, onClose }}>
       <p>${text.cluster.askHint}</p>
-      <${Command} line=${commandLine('cluster', 'transfer', heir)} />
-      <footer>
-        <${Button} onClick=${onClose}>${text.cancel}</>
-        <${Button} kind="main" onClick=${handOver}>${text.cluster.handOver}</>
-      </footer>
     </>`;
 }

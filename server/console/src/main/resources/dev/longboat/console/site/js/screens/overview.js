@@ -2,10 +2,12 @@ import { html, useMemo, useState } from '../view.js';
 import { get, steadyRest, useAnswer, useExact } from '../api.js';
 import { linkTo } from '../address.js';
 import { brief } from '../bytes.js';
+import { IfWritable } from '../session.js';
 import { useStream } from '../stream.js';
 import { text } from '../strings.js';
+import { adviceFor } from '../translation.js';
 import * as format from '../format.js';
-import { Answered, Empty, Failed, Figure, Legend, When } from '../parts/basics.js';
+import { Answered, Empty, Failed, Figure, Legend, Original, When } from '../parts/basics.js';
 import { Chart } from '../parts/chart.js';
 import { Command, commandLine } from '../parts/command.js';
 import { WriteButtons } from '../parts/form.js';
@@ -38,9 +40,11 @@ export function Overview({ address, moment }) {
 
 const FirstKey = () => html`
   <${Empty} title=${text.overview.empty} isScreen>
-    <p>${text.overview.emptyHint}</p>
-    <div class="tools"><${WriteButtons} /></div>
-    <${Command} line=${commandLine('set', 'greeting', 'hello, sea')} />
+    <${IfWritable}>
+      <p>${text.overview.emptyHint}</p>
+      <div class="tools"><${WriteButtons} /></div>
+      <${Command} line=${commandLine('set', 'greeting', 'hello, sea')} />
+    </>
   </>`;
 
 /**
@@ -67,16 +71,15 @@ function headline({ conditions, partial }) {
  * The server puts commands between backticks.
  * @param {string} sentence
  */
-const withCommands = (sentence) => sentence.split('`').map((part, index) => (index % 2 ? html`<code>${part}</code>` : part));
+const paragraph = (sentence) => html`<p>${sentence.split('`').map((part, index) => (index % 2 ? html`<code>${part}</code>` : part))}</p>`;
 
 /** @param {{report: Report}} props */
 const Conditions = ({ report: { conditions } }) => conditions.length > 0 && html`
   <ul class="conditions">${conditions.map(({ name, severity, node, message, next_step: step }) => html`
     <li class=${severity}>
       <p><b>${text.overview.severities[severity]}</b>${' · '}<code>${name}</code>${node && ` · ${node}`}</p>
-      ${message && step
-        ? html`<p lang="en">${withCommands(message)}</p><p lang="en">${withCommands(step)}</p>`
-        : html`<p>${text.overview.askOperator}</p>`}
+      ${adviceFor(name)?.slice(0, message ? 2 : 1).map(paragraph)}
+      ${message && step ? html`<${Original}>${[message, step].map(paragraph)}</>` : html`<p>${text.overview.askOperator}</p>`}
     </li>`)}
   </ul>`;
 
@@ -137,11 +140,11 @@ const Keys = ({ store: { keys, changes }, isEstimated }) => html`
     note=${changes !== undefined && text.overview.changes(changes)} />`;
 
 /** What the store takes of the disk, and on what once that has been measured. */
-function Disk({ disk: { used, free, live, history, garbage } }) {
+function Disk({ disk: { used, free, quota, live, history, garbage } }) {
   const shares = Object.entries({ live, history, garbage });
   return html`
     <${Figure} parts=${format.bytesParts(used)} label=${text.overview.disk}
-      note=${free !== undefined && text.overview.free(format.bytes(free))} />
+      note=${quota ? text.storage.ofQuota(format.bytes(quota)) : free !== undefined && text.overview.free(format.bytes(free))} />
     ${live !== undefined && html`
       <div class="figure grow">
         <div class="label">${text.overview.made}</div>

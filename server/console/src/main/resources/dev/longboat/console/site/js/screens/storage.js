@@ -1,8 +1,10 @@
 import { classes, html, useState } from '../view.js';
 import { useAnswer } from '../api.js';
+import { session } from '../session.js';
 import { text } from '../strings.js';
 import * as format from '../format.js';
 import { Answered, Figure, When } from '../parts/basics.js';
+import { Command, commandLine } from '../parts/command.js';
 import { Horizons } from '../parts/horizons.js';
 
 const parts = ['live', 'history', 'garbage'];
@@ -20,21 +22,37 @@ export function Storage({ moment }) {
       </p>
     </div>
     ${disk.measuring ? html`<${Sizes} disk=${disk} />` : html`<${Files} disk=${disk} />`}
+    <${Retention} moment=${moment} />
     <${Horizons} moment=${moment} waits=${disk.retention_waits} />`}</>`;
 }
 
-const Free = ({ size }) => size !== undefined && html`
-  <${Figure} parts=${format.bytesParts(size)} label=${text.storage.free} note=${text.storage.notes.free} />`;
+const Room = ({ disk: { used, free, quota } }) => html`
+  ${free !== undefined && html`<${Figure} parts=${format.bytesParts(free)} label=${text.storage.free} note=${text.storage.notes.free} />`}
+  ${quota && html`<${Figure} parts=${format.bytesParts(quota)} label=${text.storage.quota} note=${text.storage.taken(Math.round((100 * used) / quota))} />`}`;
+
+/** How much history the store keeps, and the commands with which an administrator keeps less. */
+function Retention({ moment }) {
+  const policy = useAnswer('/settings', {}, { every: 5000 }).data?.settings.find(({ name }) => name === 'retention')?.value;
+  const ways = [['retention', '30d'], ['retention', '--retention-for', 'session/=1h'], ['horizon', moment?.newest ?? 1]];
+  return html`
+    <section class="retention">
+      <h2>${text.storage.less}</h2>
+      <p>${policy && text.storage.keeps(policy)} ${text.storage.lessHint}</p>
+      ${session.use()?.admin && ways.map((words, index) => html`
+        <p class="quiet">${text.storage.ways[index]}</p><${Command} line=${commandLine(...words)} />`)}
+    </section>`;
+}
 
 /** What is known at once. */
 const Sizes = ({ disk }) => html`
   <div class="figures">
     <${Figure} parts=${format.bytesParts(disk.journal_bytes)} label=${text.storage.segments} note=${text.storage.kinds.segments} />
     <${Figure} parts=${format.bytesParts(disk.table_bytes)} label=${text.storage.tables} note=${text.storage.kinds.tables} />
-    <${Free} size=${disk.free} />
+    <${Room} disk=${disk} />
   </div>`;
 
-function Files({ disk: { segments, tables, free } }) {
+function Files({ disk }) {
+  const { segments, tables } = disk;
   const [chosen, setChosen] = useState();
   const files = [...segments, ...tables];
   const widest = Math.max(total(segments, 'bytes'), total(tables, 'bytes'));
@@ -44,7 +62,7 @@ function Files({ disk: { segments, tables, free } }) {
       ${parts.map((part) => html`
         <${Figure} parts=${format.bytesParts(total(files, part))} note=${text.storage.notes[part]}
           label=${html`<i class=${part} />${text.storage[part]}`} />`)}
-      <${Free} size=${free} />
+      <${Room} disk=${disk} />
     </div>
     ${Object.entries({ segments, tables }).filter(([, list]) => list.length > 0).map(([kind, list]) => html`
       <section key=${kind}>
