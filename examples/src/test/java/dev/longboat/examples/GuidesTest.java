@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class GuidesTest {
     /// Each example of these pages stands alone. Those of bulk.md build on each other.
     private static final List<String> RECIPE_PAGES =
-            List.of("recipes.md", "locks.md", "queues.md", "reference/java-api.md");
+            List.of("recipes.md", "locks.md", "queues.md", "undo.md", "reference/java-api.md");
 
     /// A block of statements, and perhaps the block with what they print.
     private static final Pattern EXAMPLE = Pattern.compile("```java\n(?!import)([^`]*)```(?:\n\n```text\n([^`]*)```)?");

@@ -12,6 +12,9 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyVersion;
+import dev.longboat.api.LeftAlone;
+import dev.longboat.api.LeftKey;
+import dev.longboat.api.Lifetime;
 import dev.longboat.api.Operation;
 import dev.longboat.api.RangeQuery;
 import dev.longboat.api.Revert;
@@ -116,7 +119,7 @@ abstract class HistoryContract extends LeaseContract {
 
         Undone undone = store().undo(mistake);
 
-        assertThat(undone).isEqualTo(new Undone(mistake + 1, 3, 1, 0, List.of()));
+        assertThat(undone).isEqualTo(new Undone(mistake + 1, mistake + 1, 3, 1, LeftAlone.NONE));
         assertThat(contents(prefix)).isEqualTo("a=1 b=2 c=3");
         assertThat(store().undo(undone.revision()).keys()).isEqualTo(3);
         assertThat(contents(prefix)).isEqualTo("a=9 c=3 d=9");
@@ -124,12 +127,14 @@ abstract class HistoryContract extends LeaseContract {
     }
 
     @Test
-    void undo_leavesAKeyThatHasChangedSince_andNamesIt() {
+    void undo_ofAKeyThatHasChangedSince_isRefused_orNamesWhatItSkips() {
         String prefix = filled("a");
         long mistake = store().put(prefix + "a", "9").revision();
         store().put(prefix + "a", "later");
 
-        assertThat(store().undo(mistake)).isEqualTo(new Undone(0, 0, 0, 1, List.of(Key.of(prefix + "a"))));
+        assertFails(Kind.CONFLICT, () -> store().undo(mistake));
+        assertThat(store().undo(Undo.of(mistake).skippingConflicts()).leftKeys())
+                .containsExactly(Key.of(prefix + "a"));
         assertThat(contents(prefix)).isEqualTo("a=later");
     }
 
@@ -143,7 +148,7 @@ abstract class HistoryContract extends LeaseContract {
                 .within(KeyRange.between(prefix + "a", prefix + "d"))
                 .without(List.of(Key.of(prefix + "b"))));
 
-        assertThat(undone).isEqualTo(new Undone(last + 1, 1, 1, 0, List.of()));
+        assertThat(undone).isEqualTo(new Undone(last + 1, last + 1, 1, 1, LeftAlone.NONE));
         assertThat(contents(prefix)).isEqualTo("a=1 c=3 d=9");
     }
 
@@ -155,7 +160,7 @@ abstract class HistoryContract extends LeaseContract {
 
         Reverted reverted = store().revert(KeyRange.prefix(prefix), mistake - 1);
 
-        assertThat(reverted).isEqualTo(new Reverted(mistake + 2, 1, 1, 1, 1, 0, List.of()));
+        assertThat(reverted).isEqualTo(new Reverted(mistake + 2, mistake + 2, 1, 1, 1, 1, LeftAlone.NONE));
         assertThat(List.of(contents(prefix), contents(other))).containsExactly("a=1 b=2 c=3", "later=1");
         assertThat(store().revert(KeyRange.prefix(prefix), mistake - 1).revision())
                 .isZero();
@@ -185,14 +190,17 @@ abstract class HistoryContract extends LeaseContract {
     }
 
     @Test
-    void revert_bringsBackNoKeyThatHadALease() {
+    void revert_bringsBackAKeyWithItsDeadline_butNoneOfAGrantedLease() {
         String prefix = prefix();
+        store().put(Operation.put(prefix + "lock", "")
+                .living(Lifetime.ofLease(store().grant(HOUR).id())));
         long revision = store().put(prefix + "session", "", HOUR).revision();
-        store().delete(prefix + "session");
+        store().sweep(KeyRange.prefix(prefix), new Sweep.Delete());
 
-        assertThat(store().revert(KeyRange.prefix(prefix), revision))
-                .isEqualTo(new Reverted(0, 0, 0, 0, 0, 1, List.of(Key.of(prefix + "session"))));
-        assertThat(contents(prefix)).isEmpty();
+        assertThat(store().revert(KeyRange.prefix(prefix), revision).leftAlone().named())
+                .containsExactly(new LeftKey(Key.of(prefix + "lock"), LeftKey.Reason.LEASED));
+        assertThat(store().get(prefix + "session").orElseThrow().version().lease())
+                .isNotZero();
     }
 
     @Test

@@ -24,7 +24,7 @@ final class ShownCommandsTest {
     private Path directory;
 
     @ParameterizedTest
-    @ValueSource(strings = {"README.md", "docs/tutorial.md", "docs/concepts.md", "docs/cli.md"})
+    @ValueSource(strings = {"README.md", "docs/tutorial.md", "docs/concepts.md", "docs/cli.md", "docs/undo.md"})
     void commands_printWhatThePageShows(String page) throws IOException {
         List<String> session = session(Files.readString(root().resolve(page)));
         List<String> commands = session.stream()
@@ -33,7 +33,7 @@ final class ShownCommandsTest {
                 .toList();
         List<String> shown =
                 session.stream().filter(line -> !line.startsWith(PROMPT)).toList();
-        assertThat(commands).anyMatch(command -> command.startsWith("undo "));
+        assertThat(commands).isNotEmpty();
 
         try (ServedStore server = ServedStore.start(directory.resolve("data"))) {
             assertThat(withoutTimes(run(commands, server))).isEqualTo(withoutTimes(shown));

@@ -1,5 +1,6 @@
 package dev.longboat.cli;
 
+import dev.longboat.api.Note;
 import dev.longboat.api.StoreException;
 import dev.longboat.cli.classic.ClassicClient;
 import dev.longboat.cli.contexts.Connections;
@@ -28,6 +29,7 @@ import dev.longboat.cli.process.PathConverter;
 import dev.longboat.cli.process.ProcessEnvironment;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
+import dev.longboat.cli.run.CommandChange;
 import dev.longboat.cli.run.Failure;
 import dev.longboat.cli.run.GlobalOptions;
 import dev.longboat.cli.run.SweepStoppedException;
@@ -108,6 +110,9 @@ public final class LbClient {
 
     /// The server of the present run. It is only needed to explain a failure.
     private Target target = Target.NONE;
+
+    /// What the present run writes. It is closed after a failure has been explained.
+    private @Nullable CommandChange change;
 
     /// This program as a [Shell] runs it: all commands share the connections.
     public record InShell(Connections connections) implements Shell.Interpreter {
@@ -283,6 +288,10 @@ public final class LbClient {
                 here.say("--skip-forgotten leaves out the prefixes whose history does not reach back that far");
             }
             return code.number();
+        } finally {
+            if (change != null) {
+                change.close();
+            }
         }
     }
 
@@ -336,12 +345,14 @@ public final class LbClient {
         if (options.endsRowsWithNul() && format != OutputFormat.raw) {
             throw new UsageException("%s needs %s", "--null", "-o raw");
         }
+        Note note = verb.note();
         StandardOutput stdout = new StandardOutput(here.out());
         target = verb.target(options);
         LongboatClient client = connections.to(target.servers(), options.clientOptions(target));
         Report report = report(stdout, format, words);
-        ExitStatus code = verb.run(
-                new Call(client, target, stdout, report, format, inShell, options, here, Optional.empty(), List.of()));
+        change = new CommandChange(client, note);
+        ExitStatus code = verb.run(new Call(
+                client, target, stdout, report, format, inShell, options, here, Optional.empty(), List.of(), change));
         stdout.flush();
         return code;
     }
@@ -395,13 +406,17 @@ public final class LbClient {
 
     private ExitCode failed(Exception thrown) {
         if (thrown instanceof LongboatException.Cancelled
-                && Thread.currentThread().isInterrupted()) {
+                && Thread.currentThread().isInterrupted()
+                && (change == null || change.number() == 0)) {
             here.say("interrupted; nothing was changed");
             return ExitCode.UNAVAILABLE;
         }
         Failure failure = Failure.of(thrown, target, here.words());
         if (!failure.isQuiet()) {
             here.say(failure.phrase());
+        }
+        if (change != null) {
+            change.sayHowToUndoPart(here, failure.code());
         }
         if (thrown instanceof LongboatException.Unavailable unavailable
                 && unavailable.reason().isEmpty()) {

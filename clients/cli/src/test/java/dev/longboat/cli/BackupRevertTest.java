@@ -82,6 +82,35 @@ final class BackupRevertTest {
         assertThat(wanted.equals(it.values("shop/"))).isTrue();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {" --only-missing", " --backup BACKUP --yes"})
+    void keysWithATimeToLive_returnWithTheirDeadlines_butNoLocks(String how) {
+        it.run(0, "set shop/kept 1 --ttl 1h");
+        it.run(0, "set shop/replaced 1 --ttl 1h");
+        it.store.put("shop/plain", "1");
+        long then = it.store
+                .put(put("shop/lock", "1", it.store.grant(Duration.ofHours(1)).id()))
+                .written()
+                .revision();
+        it.store.delete("shop/replaced");
+        it.backUp();
+        it.run(0, "del --prefix shop/");
+
+        assertThat(it.run(0, "revert --prefix shop/ -m back --rev " + then + how))
+                .contains("or a lease: 1 (shop/lock)");
+
+        assertThat(it.values("shop/")).containsOnlyKeys("kept", "replaced", "plain");
+        for (String key : List.of("shop/kept", "shop/replaced")) {
+            assertThat(it.store
+                            .lease(it.store.get(key).orElseThrow().version().lease())
+                            .orElseThrow()
+                            .remaining())
+                    .isBetween(Duration.ofMinutes(50), Duration.ofHours(1));
+        }
+        it.run(0, "undo " + it.store.revision());
+        assertThat(it.values("shop/")).isEmpty();
+    }
+
     @Test
     void onlyMissing_withoutABackup_namesAPurgedKey() {
         it.store.put("shop/a", "old");
@@ -130,7 +159,7 @@ final class BackupRevertTest {
     @Test
     void nothingIsWritten_withoutConsent_orForAPrefixThatTheBackupLacks() {
         it.store.put("shop/a", "old");
-        it.run(0, "set locks/a held --ttl 1h");
+        it.store.put(put("locks/a", "held", it.store.grant(Duration.ofHours(1)).id()));
         it.backUp();
         it.store.put("shop/a", "new");
         it.store.delete("locks/a");
@@ -181,7 +210,8 @@ final class BackupRevertTest {
             List.of("b", "e", "f").forEach(key -> it.store.put("shop/" + key, "theirs"));
             it.store.delete("shop/d");
         });
-        assertThat(it.run(5, REVERT + " --yes")).contains("after the plan: 2 (shop/b, shop/e)");
+        assertThat(it.run(5, REVERT + " --yes"))
+                .contains("changed since: 2 (shop/b at revision", ", shop/e at", "after the plan");
         assertThat(it.values("shop/"))
                 .isEqualTo(Map.of("a", "old", "b", "theirs", "c", "old", "e", "theirs", "f", "theirs"));
     }
@@ -198,7 +228,7 @@ final class BackupRevertTest {
             ended.join();
         });
         try {
-            assertThat(it.run(8, REVERT + " --yes")).contains("one more batch may have been written");
+            assertThat(it.run(8, REVERT + " --yes")).contains("may have been applied", "the number to undo");
         } finally {
             ended.complete(Thread.interrupted());
         }

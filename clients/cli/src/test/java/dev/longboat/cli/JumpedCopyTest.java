@@ -250,7 +250,7 @@ final class JumpedCopyTest {
                     EtcdEditor.of(connection, new EtcdSource(connection)),
                     history,
                     history.checkpoint(0).orElseThrow(),
-                    isUndo);
+                    isUndo ? EtcdRevert.Kind.WHOLE_UNDO : EtcdRevert.Kind.REVERT);
             ByteString wire = ByteString.copyFromUtf8(key);
             long revision = history.versions().get(wire, moment).isPresent() ? moment : 0;
             revert.plan(List.of(new EtcdRevert.Candidate(wire, etcd.get(key).isPresent(), revision)), moment);

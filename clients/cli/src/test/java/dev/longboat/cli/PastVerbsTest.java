@@ -160,7 +160,7 @@ final class PastVerbsTest {
         assertThat(told("range", "", "", "--count")).isEqualTo("6\n");
 
         set("conf/0", "y");
-        assertThat(told("undo", "" + (then + 2))).isEqualTo("conf/0\n");
+        assertThat(told("undo", "" + (then + 2), "--skip-conflicts")).isEqualTo("conf/0\n");
         assertThat(told("range", "", "", "--keys-only")).isEqualTo("conf/0\n");
     }
 

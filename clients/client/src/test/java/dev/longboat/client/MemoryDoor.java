@@ -46,7 +46,8 @@ import dev.longboat.proto.v1.TimelineRequest;
 import dev.longboat.proto.v1.TimelineResponse;
 import dev.longboat.proto.v1.TransactResponse;
 import dev.longboat.proto.v1.Transaction;
-import dev.longboat.proto.v1.UndoRequest;
+import dev.longboat.proto.v1.UndoBatchRequest;
+import dev.longboat.proto.v1.UndoBatchResponse;
 import dev.longboat.proto.v1.UndoResponse;
 import dev.longboat.proto.v1.WatchRequest;
 import dev.longboat.proto.v1.WatchResponse;
@@ -297,10 +298,13 @@ final class MemoryDoor extends LongboatGrpc.LongboatImplBase {
     }
 
     @Override
-    public void undo(UndoRequest request, StreamObserver<UndoResponse> answers) {
+    public void undoBatch(UndoBatchRequest request, StreamObserver<UndoBatchResponse> answers) {
         answer(answers, () -> {
-            checkView(ReadView.newBuilder().setRevision(request.getRevision()).build());
-            return surveyed(survey -> survey.undo(request.getRevision()));
+            checkView(ReadView.newBuilder()
+                    .setRevision(request.getRevisions(0).getFirst())
+                    .build());
+            UndoResponse undone = surveyed(survey -> survey.undo(request));
+            return UndoBatchResponse.newBuilder().setUndone(undone).build();
         });
     }
 

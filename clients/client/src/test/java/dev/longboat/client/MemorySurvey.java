@@ -10,6 +10,7 @@ import dev.longboat.proto.v1.FolderEntry;
 import dev.longboat.proto.v1.FoldersRequest;
 import dev.longboat.proto.v1.FoldersResponse;
 import dev.longboat.proto.v1.HistoryEvent;
+import dev.longboat.proto.v1.LeftAlone;
 import dev.longboat.proto.v1.ReadView;
 import dev.longboat.proto.v1.RevertItem;
 import dev.longboat.proto.v1.RevertRequest;
@@ -17,9 +18,11 @@ import dev.longboat.proto.v1.RevertResponse;
 import dev.longboat.proto.v1.Tally;
 import dev.longboat.proto.v1.TimelineRequest;
 import dev.longboat.proto.v1.TimelineResponse;
+import dev.longboat.proto.v1.UndoBatchRequest;
 import dev.longboat.proto.v1.UndoResponse;
 import io.grpc.Status;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -114,33 +117,48 @@ final class MemorySurvey {
         }
     }
 
-    UndoResponse undo(long revision) {
+    UndoResponse undo(UndoBatchRequest request) {
+        long revision = request.getRevisions(0).getFirst();
         List<Version> since = store.changes(revision);
-        List<ByteString> left = new ArrayList<>();
-        long keys = 0;
+        LeftAlone.Builder left = LeftAlone.newBuilder();
+        Map<ByteString, Optional<Version>> wanted = new LinkedHashMap<>();
         long unchanged = 0;
-        long changing = store.revision() + 1;
         for (Version version : since) {
             if (version.clocks().getRevision() > revision) {
                 continue;
             }
             ByteString key = key(version);
             Optional<Version> before = store.get(key, at(revision - 1));
-            if (since.stream().filter(other -> key(other).equals(key)).count() > 1) {
-                left.add(key);
-            } else if (before.flatMap(Version::value).equals(version.value())) {
+            long last = since.stream()
+                    .filter(other -> key(other).equals(key))
+                    .toList()
+                    .getLast()
+                    .clocks()
+                    .getRevision();
+            if (before.flatMap(Version::value).equals(store.get(key, at(0)).flatMap(Version::value))) {
                 unchanged++;
+            } else if (last > revision) {
+                left.setChanged(left.getChanged() + 1)
+                        .addNamedBuilder()
+                        .setKey(key)
+                        .setRevision(last);
             } else {
-                become(key, before, changing);
-                keys++;
+                wanted.put(key, before);
             }
         }
+        long changing = request.getDryRun() || wanted.isEmpty() ? 0 : store.revision() + 1;
+        if (!request.getDryRun() && !request.getSkipConflicts() && left.getChanged() > 0) {
+            throw Refusal.of(Status.Code.ABORTED, ErrorReason.CONFLICT, "keys have changed", Map.of("applied", "no"));
+        } else if (changing > 0) {
+            wanted.forEach((key, before) -> become(key, before, changing));
+        }
         return UndoResponse.newBuilder()
-                .setRevision(keys > 0 ? changing : 0)
-                .setKeys(keys)
+                .setChange(changing)
+                .setRevision(changing)
+                .setKeys(wanted.size())
                 .setUnchanged(unchanged)
-                .setLeft(left.size())
-                .addAllLeftKeys(left)
+                .setLeft(left.getChanged())
+                .setLeftAlone(left)
                 .build();
     }
 

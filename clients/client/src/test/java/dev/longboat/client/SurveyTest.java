@@ -6,12 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.longboat.api.FileUse;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.LeftAlone;
+import dev.longboat.api.LeftKey;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Revert;
 import dev.longboat.api.RevertPreview;
 import dev.longboat.api.Reverted;
 import dev.longboat.api.Tally;
 import dev.longboat.api.Transaction;
+import dev.longboat.api.Undo;
 import dev.longboat.api.Undone;
 import dev.longboat.api.internal.Activity;
 import dev.longboat.api.internal.LargeChange;
@@ -48,7 +51,7 @@ final class SurveyTest {
         Revert revert = Revert.to(KeyRange.prefix("conf/"), then);
 
         RevertPreview preview = client.foreseeRevert(revert, 2);
-        assertThat(preview.counts()).isEqualTo(new Reverted(5, 1, 1, 1, 0, 0, List.of()));
+        assertThat(preview.counts()).isEqualTo(new Reverted(0, 5, 1, 1, 1, 0, LeftAlone.NONE));
         assertThat(preview.items()).extracting(item -> item.key().text()).containsExactly("conf/a", "conf/b");
         assertThat(preview.items().getFirst().now()).isEmpty();
         assertThat(preview.items().getLast().after().orElseThrow().value().text())
@@ -61,7 +64,10 @@ final class SurveyTest {
         assertThat(client.get("conf/a")).isPresent();
 
         client.put("conf/b", "5");
-        assertThat(client.undo(6)).isEqualTo(new Undone(8, 2, 0, 1, List.of(Key.of("conf/b"))));
+        assertThatThrownBy(() -> client.undo(6)).isInstanceOf(LongboatException.Conflict.class);
+        LeftKey changed = new LeftKey(Key.of("conf/b"), LeftKey.Reason.CHANGED, 7, "");
+        assertThat(client.undo(Undo.of(6).skippingConflicts()))
+                .isEqualTo(new Undone(8, 8, 2, 0, LeftAlone.of(List.of(changed))));
         assertThat(client.get("conf/a")).isEmpty();
         assertThat(client.get("conf/b").orElseThrow().value().text()).isEqualTo("5");
     }
@@ -81,7 +87,7 @@ final class SurveyTest {
         client.put("a", "1");
         long same = client.put("a", "1").revision();
         client.put("b", "2");
-        assertThat(client.undo(same)).isEqualTo(new Undone(0, 0, 1, 0, List.of()));
+        assertThat(client.undo(same)).isEqualTo(new Undone(0, 0, 0, 1, LeftAlone.NONE));
     }
 
     @Test

@@ -7,6 +7,8 @@ import dev.longboat.access.GuardedSnapshot;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.LeftAlone;
+import dev.longboat.api.LeftKey;
 import dev.longboat.api.Revert;
 import dev.longboat.api.RevertPreview;
 import dev.longboat.api.Reverted;
@@ -24,6 +26,7 @@ import dev.longboat.etcdproto.internal.copy.CopyHistory;
 import dev.longboat.etcdproto.internal.copy.EtcdEditor;
 import dev.longboat.etcdproto.internal.copy.EtcdRevert;
 import dev.longboat.etcdproto.internal.copy.EtcdRevert.Candidate;
+import dev.longboat.etcdproto.internal.copy.EtcdRevert.Kind;
 import dev.longboat.etcdproto.internal.copy.StandIns;
 import dev.longboat.etcdproto.internal.copy.StoredKey;
 import dev.longboat.etcdproto.internal.copy.TimeDoubt;
@@ -36,6 +39,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Carries an undo or a revert out in the etcd that the server follows, and first tells what that
@@ -43,6 +47,7 @@ import java.util.stream.Stream;
 record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
     private static final int ITEMS_MAX = 1000;
     private static final int NAMED_MAX = 100;
+    private static final int CONFLICTS_NAMED_MAX = 10;
     private static final int NAME_BYTES_MAX = 200;
     private static final int HISTORY_PAGE = 100;
 
@@ -52,6 +57,7 @@ record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
     private static final int KEY_OVERHEAD_BYTES = 150;
 
     /// @param revision the oldest to which a key goes back
+    /// @param conflicts how many of the keys that are left refuse an undo that skips none
     /// @param leasesUnknown see [EtcdRevert#leasesUnknown]
     /// @param undated the changes that may be older than the chosen time, as [TimeDoubt#judge] says
     /// @param kubernetes whether it has objects of Kubernetes
@@ -61,6 +67,7 @@ record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
             long keys,
             long left,
             Rows leftKeys,
+            long conflicts,
             long leasesUnknown,
             Rows leasesUnknownKeys,
             Optional<String> undated,
@@ -122,9 +129,9 @@ record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
         private final CopyHistory history;
         private final EtcdRevert revert;
         private final boolean isUndo;
+        private final boolean isWhole;
         private final List<Candidate> candidates = new ArrayList<>();
-        private final List<Key> leftKeys = new ArrayList<>();
-        private long left;
+        private LeftAlone left = LeftAlone.NONE;
         private long bytes;
         private long moment;
         private Optional<String> undated = Optional.empty();
@@ -134,6 +141,7 @@ record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
             this.question = question;
             this.store = question.store();
             this.isUndo = question.has("revisions");
+            this.isWhole = isUndo && !question.flag("skip_conflicts");
             EtcdEditor editor =
                     etcd.open(store.principal(), question.request().visitor().origin(), etcd.prefix());
             Storage copy = new KubeStorage(question, etcd.prefix());
@@ -143,7 +151,10 @@ record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
                             question.store().get(key(key), View.at(revision)).map(StoredKey::of),
                     Gaps.of(copy).standIns(copy, (key, before) -> changes(question.store(), key, before)));
             this.revert = new EtcdRevert(
-                    editor, history, history.checkpoint(0).orElseThrow(EtcdException.Fenced::new), isUndo);
+                    editor,
+                    history,
+                    history.checkpoint(0).orElseThrow(EtcdException.Fenced::new),
+                    isWhole ? Kind.WHOLE_UNDO : isUndo ? Kind.UNDO_SKIPPING_CONFLICTS : Kind.REVERT);
         }
 
         void run() {
@@ -187,8 +198,7 @@ record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
             moment = whole.first() - 1;
             out = LeftOut.ifAsked(question, moment);
             Undone counts = store.undos().foresee(new Undo(whole, keys, out.prefixes()), this::add);
-            left += counts.left();
-            leftKeys.addAll(counts.leftKeys());
+            left = left.plus(counts.leftAlone());
         }
 
         private void foreseeRevert(KeyRange keys) {
@@ -198,8 +208,7 @@ record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
             Reverted counts = store.foreseeRevert(
                     new Revert(keys, moment, asked.keepsNewer(), 0, out.prefixes()),
                     key -> add(key, exists(key, moment) ? moment : 0));
-            left += counts.unknown();
-            leftKeys.addAll(counts.unknownKeys());
+            left = left.plus(counts.leftAlone());
         }
 
         private boolean exists(Key key, long revision) {
@@ -230,8 +239,9 @@ record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
                     revert.fingerprint(),
                     moment,
                     planned.size(),
-                    left + revert.left().size(),
+                    left.total() + revert.left().size(),
                     leftNames(),
+                    isUndo ? conflicts() : 0,
                     revert.leasesUnknown().size(),
                     Rows.names(revert.leasesUnknown().stream()
                             .limit(NAMED_MAX)
@@ -251,12 +261,38 @@ record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
 
         private Rows leftNames() {
             return Rows.names(Stream.concat(
-                            leftKeys.stream(), revert.left().keySet().stream().map(EtcdRevertCalls::key))
+                            left.keys().stream(),
+                            revert.left().keySet().stream().map(EtcdRevertCalls::key))
                     .limit(NAMED_MAX)
                     .toList());
         }
 
+        private long conflicts() {
+            return left.conflicts() + revert.conflicts();
+        }
+
+        private RefusedException stopped() {
+            String names = Stream.concat(
+                            left.named().stream().filter(LeftKey::isConflict).map(LeftKey::key),
+                            revert.left().entrySet().stream()
+                                    .filter(it -> it.getValue() != EtcdRevert.Obstacle.LEASE)
+                                    .map(it -> key(it.getKey())))
+                    .limit(CONFLICTS_NAMED_MAX)
+                    .map(EtcdRevertCalls::name)
+                    .collect(Collectors.joining(", "));
+            int written = revert.written().size();
+            Failure failure = Failure.of(
+                    ErrorReason.CONFLICT,
+                    "keys that have changed since or cannot go back: " + conflicts() + " (" + names + "); "
+                            + (written == 0 ? "nothing was done" : "stopped after " + written + " keys")
+                            + ". With skip_conflicts, the other keys are undone");
+            return new RefusedException(written == 0 ? failure : failure.perhapsApplied());
+        }
+
         Done write() {
+            if (isWhole && conflicts() > 0) {
+                throw stopped();
+            }
             if (!question.text("plan")
                     .orElseThrow(() -> Json.malformed("the plan of a preview is missing"))
                     .equals(revert.fingerprint())) {
@@ -274,7 +310,11 @@ record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
                                         + e.getMessage())
                         .perhapsApplied());
             }
-            return new Done(revert.written().size(), left + revert.left().size(), leftNames());
+            if (revert.isStopped()) {
+                throw stopped();
+            }
+            return new Done(
+                    revert.written().size(), left.total() + revert.left().size(), leftNames());
         }
     }
 }

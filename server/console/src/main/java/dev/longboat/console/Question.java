@@ -82,6 +82,7 @@ record Question(Request request, Map<String, String> parameters) {
                     List.of(
                             "plan",
                             "revisions",
+                            "skip_conflicts",
                             "at",
                             "key",
                             "key_base64",
@@ -151,6 +152,7 @@ record Question(Request request, Map<String, String> parameters) {
                     "GET /etcd/revert",
                     List.of(
                             "revisions",
+                            "skip_conflicts",
                             "at",
                             "key",
                             "key_base64",

@@ -539,6 +539,7 @@ paths:
       description: It needs `--follow-write`, or answers 409, and the login of an administrator of all keys.
       parameters:
         - {name: revisions, in: query, description: 'The revisions to undo, such as 7-9,12.', schema: {type: string}}
+        - {name: skip_conflicts, in: query, description: As for the write., schema: {type: boolean}}
         - {name: at, in: query, description: 'In place of `revisions`, the moment to which a revert goes back.', schema: {type: string}}
         - $ref: '#/components/parameters/key'
         - $ref: '#/components/parameters/key_base64'
@@ -565,6 +566,7 @@ paths:
               properties:
                 plan: {type: string, description: 'That of a preview. If the plan is another now, the answer is 409.'}
                 revisions: {type: string}
+                skip_conflicts: {type: boolean, description: 'Undoes the other keys if some have changed since. Otherwise the answer is 409 then.'}
                 at: {type: string}
                 key: {type: string}
                 key_base64: {type: string}
@@ -1712,6 +1714,7 @@ components:
       properties:
         plan: {type: string, description: Identifies this plan.}
         revision: {type: integer, description: The oldest revision to which a key goes back.}
+        conflicts: {type: integer, description: How many of the keys that are left refuse an undo without `skip_conflicts`.}
         leases_unknown: {type: integer, description: How many keys come back without a lease although they may have had one.}
         leases_unknown_keys: {type: array, items: {$ref: '#/components/schemas/KeyName'}}
         undated: {type: string, description: 'Names the changes that may be older than the time of `at`, if the copy has no record of its outages then.'}

@@ -16,12 +16,6 @@ public record Reverted(
         long change, long revision, long created, long changed, long deleted, long unchanged, LeftAlone leftAlone) {
     private static final int UNKNOWN_KEYS_MAX = 10;
 
-    /// Creates one of a single revision, whose keys are left alone for no known reason.
-    public Reverted(
-            long revision, long created, long changed, long deleted, long unchanged, long unknown, List<Key> named) {
-        this(revision, revision, created, changed, deleted, unchanged, new Undone(0, 0, 0, unknown, named).leftAlone());
-    }
-
     /// How many keys the revert changes.
     public long keys() {
         return created + changed + deleted;

@@ -10,23 +10,6 @@ import java.util.List;
 /// @param unchanged how many keys had the wanted value already
 /// @param leftAlone the keys that did not return, and why
 public record Undone(long change, long revision, long keys, long unchanged, LeftAlone leftAlone) {
-    /// Creates one of a single revision, whose keys are left alone for no known reason.
-    public Undone(long revision, long keys, long unchanged, long left, List<Key> named) {
-        this(
-                revision,
-                revision,
-                keys,
-                unchanged,
-                new LeftAlone(
-                        0,
-                        left,
-                        0,
-                        0,
-                        named.stream()
-                                .map(key -> new LeftKey(key, LeftKey.Reason.LOST))
-                                .toList()));
-    }
-
     /// How many keys did not return.
     public long left() {
         return leftAlone.total();

@@ -91,6 +91,10 @@ final class ConsolePage {
                 .click());
     }
 
+    void tick(String selector) {
+        soon(() -> driver.findElement(By.cssSelector(selector)).click());
+    }
+
     /// Puts a text into a field, in the place of what is there.
     void type(String selector, CharSequence text) {
         soon(() -> driver.findElement(By.cssSelector(selector)).sendKeys(Keys.chord(Keys.CONTROL, "a"), text));

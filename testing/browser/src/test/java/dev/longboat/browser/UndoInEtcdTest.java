@@ -102,6 +102,21 @@ final class UndoInEtcdTest {
     }
 
     @Test
+    void undo_isWholeOrRefused_unlessItSkipsConflicts() throws IOException {
+        put("/u/a", "old", "/u/b", "old");
+        copy.etcdctl("del", "--prefix", "/u/");
+        String undo = "undo " + copy.lastChange("/u/a") + " --in-etcd";
+
+        assertThat(copy.confirming(5, undo, "put", "/u/b", "theirs")).contains("/u/b", "--skip-conflicts");
+        assertThat(copy.lbclient(5, undo + " --dry-run")).contains("/u/b", "--skip-conflicts");
+        assertThat(copy.lbclient(5, undo + " --yes")).contains("/u/b", "nothing was changed");
+        assertThat(copy.inEtcd("/u/")).isEqualTo("/u/b theirs");
+        copy.lbclient(0, undo + " --yes --skip-conflicts");
+        assertThat(copy.inEtcd("/u/")).isEqualTo("/u/a old /u/b theirs");
+        copy.lbclient(5, undo + " --yes --skip-conflicts");
+    }
+
+    @Test
     void revert_putsAndDeletes_butNotWhatWasWrittenAfterThePlan() throws IOException {
         put("/r/edited", "old", "/r/gone", "old", "/r/raced", "old");
         String revert = "revert --all --in-etcd --at-rev " + copy.caughtUp();
@@ -233,7 +248,8 @@ final class UndoInEtcdTest {
         fill("/busy/", 30, 100, 1);
         long before = copy.caughtUp();
         copy.etcdctl("del", "--prefix", "/busy/");
-        String undo = "undo " + (before + 1) + "-" + copy.caughtUp() + " --prefix /busy/ --in-etcd --yes -o json";
+        String undo = "undo " + (before + 1) + "-" + copy.caughtUp()
+                + " --prefix /busy/ --in-etcd --yes --skip-conflicts -o json";
         AtomicBoolean isDone = new AtomicBoolean();
         FutureTask<Integer> rival = new FutureTask<>(() -> {
             int puts = 0;
@@ -315,7 +331,9 @@ final class UndoInEtcdTest {
             browser.picture("etcd-plan");
             put("/c/b", "theirs");
             page.click("Write 2 keys to etcd");
-            page.sees("dialog .refused", "the plan has changed");
+            page.sees("dialog .refused", "nothing was done");
+            page.sees("dialog label.check", "Skip the keys");
+            page.tick("input[name=skip-in-etcd]");
             confirm(page, "/c/a old /c/b theirs");
 
             page.open("browse?prefix=/c/&revert=1&at=r" + before);

@@ -4,6 +4,7 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
+import dev.longboat.api.Note;
 import dev.longboat.api.PrefixHorizon;
 import dev.longboat.api.Value;
 import dev.longboat.api.WatchEvent;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -76,20 +78,32 @@ public final class CsvReport implements Report {
     /// gets a second one for their Base64.
     @Override
     public void records(Facts head, Records records) throws IOException {
+        Records whole = withBase64(
+                records,
+                i -> records.rows().stream().anyMatch(row -> binary(row.get(i)).isPresent()));
+        table(whole.columns(), whole.rows());
+    }
+
+    @Override
+    public void page(Records records, boolean isLast) throws IOException {
+        more(withBase64(records, i -> records.hasBytesIn(records.columns().get(i))));
+    }
+
+    private static Records withBase64(Records records, IntPredicate hasBytes) {
         List<String> columns = new ArrayList<>(records.columns());
         List<List<Object>> rows =
                 records.rows().stream().<List<Object>>map(ArrayList::new).toList();
-        for (int i : IntStream.range(0, columns.size()).toArray()) {
-            if (rows.stream().anyMatch(row -> binary(row.get(i)).isPresent())) {
-                columns.add(columns.get(i) + "_base64");
-                for (List<Object> row : rows) {
-                    Optional<byte[]> bytes = binary(row.get(i));
-                    bytes.ifPresent(_ -> row.set(i, ""));
-                    row.add(bytes.map(CsvReport::base64).orElse(""));
-                }
+        for (int i : IntStream.range(0, columns.size()).filter(hasBytes).toArray()) {
+            columns.add(columns.get(i) + "_base64");
+            for (List<Object> row : rows) {
+                Optional<byte[]> bytes = binary(row.get(i));
+                bytes.ifPresent(_ -> row.set(i, ""));
+                row.add(bytes.map(CsvReport::base64).orElse(""));
             }
         }
-        table(columns, rows);
+        Records whole = new Records(records.name(), columns.toArray(String[]::new));
+        rows.forEach(row -> whole.row(row.toArray()));
+        return whole;
     }
 
     private static Optional<byte[]> binary(Object cell) {
@@ -117,29 +131,43 @@ public final class CsvReport implements Report {
     }
 
     /// Writes a line for each pair. In a history, a delete has no version, so those cells are
-    /// empty. The author comes last.
+    /// empty. Who wrote it, and why, comes last.
     @Override
     public Rows rows(boolean keysOnly, Detail detail) throws IOException {
-        boolean authors = detail != Detail.PLAIN;
-        List<String> head = keysOnly ? VERSION : joined(VERSION, VALUE);
-        CsvWriter table = growing(authors ? joined(head, AUTHOR) : head);
+        List<String> details = switch (detail) {
+            case PLAIN -> List.of();
+            case LONG -> AUTHOR;
+            case NOTED -> joined(AUTHOR, List.of("on_behalf_of", "message"));
+        };
+        CsvWriter table = growing(joined(keysOnly ? VERSION : joined(VERSION, VALUE), details));
         return new Rows() {
             @Override
             public void row(KeyValue pair) throws IOException {
-                List<Object> cells = cells(pair.version());
-                write(
-                        keysOnly ? cells : joined(cells, cells(pair)),
-                        pair.version().author());
-            }
-
-            private void write(List<Object> cells, String author) throws IOException {
-                line(table, authors ? joined(cells, List.of(author)) : cells);
+                row(pair, Note.NONE);
             }
 
             @Override
-            public void ended(KeyEvent.Deleted ended) throws IOException {
+            public void row(KeyValue pair, Note note) throws IOException {
+                List<Object> cells = cells(pair.version());
+                write(
+                        keysOnly ? cells : joined(cells, cells(pair)),
+                        pair.version().author(),
+                        note);
+            }
+
+            private void write(List<Object> cells, String author, Note note) throws IOException {
+                line(
+                        table,
+                        joined(
+                                cells,
+                                List.of(author, note.onBehalfOf(), note.message())
+                                        .subList(0, details.size())));
+            }
+
+            @Override
+            public void ended(KeyEvent.Deleted ended, Note note) throws IOException {
                 List<Object> cells = deletion(ended.key(), ended.revision(), ended.ordinal(), ended.stampMs());
-                write(keysOnly ? cells : joined(cells, List.of("", "")), ended.author());
+                write(keysOnly ? cells : joined(cells, List.of("", "")), ended.author(), note);
             }
 
             @Override

@@ -5,5 +5,7 @@ public enum Detail {
     /// Nothing more.
     PLAIN,
     /// When it was written, and by whom.
-    LONG
+    LONG,
+    /// Also for whom, and why.
+    NOTED
 }

@@ -4,6 +4,7 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
+import dev.longboat.api.Note;
 import dev.longboat.api.PrefixHorizon;
 import dev.longboat.api.Value;
 import dev.longboat.api.WatchEvent;
@@ -32,6 +33,9 @@ public final class JsonReport implements Report {
     private final StandardOutput stdout;
     private final ZoneId zone;
     private final Listing listing;
+
+    /// Whether a list has begun, and has an element.
+    private boolean isListing;
 
     public JsonReport(StandardOutput stdout, ZoneId zone, Listing listing) {
         this.stdout = stdout;
@@ -159,13 +163,28 @@ public final class JsonReport implements Report {
             });
             return;
         }
-        stdout.text(listing.begin);
-        for (int i = 0; i < records.rows().size(); i++) {
-            List<Object> row = records.rows().get(i);
-            stdout.text(i == 0 ? listing.first : listing.between);
-            object(json -> cells(json, records.columns(), row));
+        page(records, true);
+    }
+
+    @Override
+    public void page(Records records, boolean isLast) throws IOException {
+        for (List<Object> row : records.rows()) {
+            element(json -> cells(json, records.columns(), row));
         }
-        stdout.text(records.rows().isEmpty() ? listing.none : listing.end);
+        if (isLast) {
+            endList();
+        }
+    }
+
+    private void element(Content content) throws IOException {
+        stdout.text(isListing ? listing.between : listing.begin + listing.first);
+        isListing = true;
+        object(content);
+    }
+
+    private void endList() throws IOException {
+        stdout.text(isListing ? listing.end : listing.begin + listing.none);
+        isListing = false;
     }
 
     @Override
@@ -214,37 +233,43 @@ public final class JsonReport implements Report {
 
     /// Writes each pair on a line of its own.
     @Override
-    public Rows rows(boolean keysOnly, Detail detail) throws IOException {
-        stdout.text(listing.begin);
+    public Rows rows(boolean keysOnly, Detail detail) {
         return new Rows() {
-            private boolean first = true;
-
             @Override
             public void row(KeyValue pair) throws IOException {
-                stdout.text(first ? listing.first : listing.between);
-                first = false;
-                object(json -> pair(json, pair, keysOnly));
+                row(pair, Note.NONE);
             }
 
             @Override
-            public void ended(KeyEvent.Deleted ended) throws IOException {
-                stdout.text(first ? listing.first : listing.between);
-                first = false;
-                object(json -> {
+            public void row(KeyValue pair, Note note) throws IOException {
+                element(json -> {
+                    pair(json, pair, keysOnly);
+                    note(json, note);
+                });
+            }
+
+            @Override
+            public void ended(KeyEvent.Deleted ended, Note note) throws IOException {
+                element(json -> {
                     key(json, ended.key());
                     json.writeNumberProperty("revision", ended.revision());
                     json.writeNumberProperty("ordinal", ended.ordinal());
                     json.writeNumberProperty("stamp_ms", ended.stampMs());
                     author(json, ended.author());
                     json.writeBooleanProperty("deleted", true);
+                    note(json, note);
                 });
             }
 
             @Override
             public void end() throws IOException {
-                stdout.text(first ? listing.none : listing.end);
+                endList();
             }
         };
+    }
+
+    private static void note(JsonGenerator json, Note note) {
+        cells(json, List.of("on_behalf_of", "message"), List.of(note.onBehalfOf(), note.message()));
     }
 
     /// Writes each change as one document on a line of its own.

@@ -4,6 +4,7 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
+import dev.longboat.api.Note;
 import dev.longboat.api.PrefixHorizon;
 import dev.longboat.api.Value;
 import dev.longboat.api.WatchEvent;
@@ -57,7 +58,7 @@ public final class RawReport implements Report {
             }
 
             @Override
-            public void ended(KeyEvent.Deleted ended) throws IOException {
+            public void ended(KeyEvent.Deleted ended, Note note) throws IOException {
                 write(List.of(ended.key()), keysOnly ? 1 : 2);
             }
 

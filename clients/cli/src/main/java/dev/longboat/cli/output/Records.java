@@ -5,7 +5,9 @@ import dev.longboat.api.Value;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 /// A table of similar things, one in each row, all with the same columns. A cell is a Long, a
 /// Boolean, a String, an Instant, a Duration, a `Phrase`, a [Key] or a [Value]. Programs read a
@@ -15,6 +17,7 @@ public final class Records {
     private final String name;
     private final List<String> columns;
     private final List<List<Object>> rows = new ArrayList<>();
+    private Set<String> byteColumns = Set.of();
 
     /// @param name    the name of the list when it is part of a larger document
     /// @param columns the names of the columns, in snake case
@@ -26,6 +29,28 @@ public final class Records {
     public Records row(Object... cells) {
         rows.add(List.of(cells));
         return this;
+    }
+
+    /// Names the columns for keys and values, for a format that needs a second column for bytes
+    /// before it has seen all pages.
+    public Records withBytesIn(String... names) {
+        byteColumns = Set.of(names);
+        return this;
+    }
+
+    boolean hasBytesIn(String column) {
+        return byteColumns.contains(column);
+    }
+
+    /// Returns this table without the columns in which no row has a value.
+    public Records withoutEmptyColumns() {
+        int[] filled = IntStream.range(0, columns.size())
+                .filter(i -> rows.stream().anyMatch(row -> !"".equals(row.get(i))))
+                .toArray();
+        Records narrow =
+                new Records(name, IntStream.of(filled).mapToObj(columns::get).toArray(String[]::new));
+        rows.forEach(row -> narrow.row(IntStream.of(filled).mapToObj(row::get).toArray()));
+        return narrow;
     }
 
     String name() {

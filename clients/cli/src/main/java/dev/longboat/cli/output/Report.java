@@ -4,6 +4,7 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
+import dev.longboat.api.Note;
 import dev.longboat.api.PrefixHorizon;
 import dev.longboat.api.Value;
 import dev.longboat.api.WatchEvent;
@@ -73,6 +74,14 @@ public sealed interface Report permits TableReport, JsonReport, CsvReport, RawRe
     /// line for each row.
     void more(Records records) throws IOException;
 
+    /// Writes the next rows of a table that may be too long for memory. Unlike [#more], it ends, so
+    /// programs get one document.
+    ///
+    /// @param isLast whether no page follows
+    default void page(Records records, boolean isLast) throws IOException {
+        more(records);
+    }
+
     /// Writes a change that a watch has reported.
     void change(WatchEvent event, boolean keysOnly) throws IOException;
 
@@ -81,8 +90,13 @@ public sealed interface Report permits TableReport, JsonReport, CsvReport, RawRe
         /// Writes the next pair.
         void row(KeyValue pair) throws IOException;
 
+        /// Writes a version of a key's history, with the note of its change.
+        default void row(KeyValue pair, Note note) throws IOException {
+            row(pair);
+        }
+
         /// Writes a delete. Only a key's history has them.
-        default void ended(KeyEvent.Deleted ended) throws IOException {}
+        default void ended(KeyEvent.Deleted ended, Note note) throws IOException {}
 
         /// Ends the list.
         void end() throws IOException;

@@ -4,6 +4,7 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
+import dev.longboat.api.Note;
 import dev.longboat.api.PrefixHorizon;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.cli.language.Phrase;
@@ -17,6 +18,8 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /// Writes answers for people: in aligned columns, with long values cut, and without anything that
 /// could control the terminal. Confined to the main thread.
@@ -30,10 +33,12 @@ public final class TableReport implements Report {
     /// The number of rows that determine the widths of the columns. Later rows may be wider.
     private static final int ROWS_MEASURED = 100;
 
-    /// The number of columns before those of a detailed list, of which the author's is the second.
-    private static final int COLUMNS_PLAIN = 4;
+    /// The column of a detailed list with the time. Those of [#NOTES] follow it.
+    private static final int COLUMN_WRITTEN = 4;
 
-    private static final int COLUMN_AUTHOR = COLUMNS_PLAIN + 1;
+    /// The author, the person and the message, as a row shows them if they have no column.
+    private static final List<Function<String, Phrase>> NOTES =
+            List.of(it -> Phrase.of("by %s", it), it -> Phrase.of("for %s", it), Phrase::exactly);
 
     private final StandardOutput stdout;
     private final ZoneId zone;
@@ -121,6 +126,14 @@ public final class TableReport implements Report {
         write(lines, moreWidths);
     }
 
+    /// A table of one page has no empty columns.
+    @Override
+    public void page(Records records, boolean isLast) throws IOException {
+        if (!records.rows().isEmpty()) {
+            more(isLast && moreWidths.length == 0 ? records.withoutEmptyColumns() : records);
+        }
+    }
+
     private void write(List<List<String>> lines, int[] widths) throws IOException {
         for (List<String> line : lines) {
             stdout.line(Columns.aligned(line, widths));
@@ -150,6 +163,7 @@ public final class TableReport implements Report {
             case Long time when column.endsWith("_ms") -> StatFields.shown(Duration.ofMillis(time));
             case Duration time -> Records.shown(time) + " ms";
             case String _ when column.equals("reason") -> Records.shown(cell); // Its cause comes last.
+            case String _ when column.equals("message") -> Records.shown(cell);
             default -> cut(Records.shown(cell));
         };
     }
@@ -213,11 +227,11 @@ public final class TableReport implements Report {
     }
 
     /// A table that keeps its first rows until the widths of the columns are known. It has a column
-    /// for authors if one of those rows has an author.
+    /// for authors, persons or messages if one of those rows has any.
     private final class Table implements Rows {
         private final boolean keysOnly;
         private final Detail detail;
-        private boolean withoutAuthors;
+        private List<Integer> withoutColumn = List.of();
         private final List<List<String>> measured = new ArrayList<>();
         private int[] widths = new int[0];
 
@@ -228,40 +242,48 @@ public final class TableReport implements Report {
 
         @Override
         public void row(KeyValue pair) throws IOException {
-            take(cells(pair));
+            row(pair, Note.NONE);
         }
 
         @Override
-        public void ended(KeyEvent.Deleted ended) throws IOException {
+        public void row(KeyValue pair, Note note) throws IOException {
+            take(cells(pair, note));
+        }
+
+        @Override
+        public void ended(KeyEvent.Deleted ended, Note note) throws IOException {
             List<String> cells = new ArrayList<>(
                     List.of(ShownText.of(ended.key()), Long.toString(ended.revision()), words.told("deleted"), "-"));
-            detail(cells, ended.stampMs(), ended.author());
+            detail(cells, ended.stampMs(), ended.author(), note);
             if (!keysOnly) {
                 cells.add("");
             }
             take(cells);
         }
 
-        private void detail(List<String> cells, long stampMs, String author) {
-            if (detail == Detail.LONG) {
+        private void detail(List<String> cells, long stampMs, String author, Note note) {
+            if (detail != Detail.PLAIN) {
                 cells.add(
                         stampMs == 0
                                 ? ""
                                 : local(Instant.ofEpochMilli(stampMs))
                                         + String.format(Locale.ROOT, ".%03d", stampMs % 1000));
-                cells.add(author);
+                cells.addAll(List.of(author, cut(ShownText.of(note.onBehalfOf())), cut(ShownText.of(note.message()))));
             }
         }
 
         private void take(List<String> cells) throws IOException {
             if (widths.length > 0) {
-                if (withoutAuthors) {
-                    String author = cells.remove(COLUMN_AUTHOR);
-                    cells.set(
-                            COLUMN_AUTHOR - 1,
-                            cells.get(COLUMN_AUTHOR - 1)
-                                    + (author.isEmpty() ? "" : "  " + words.told("by %s", author)));
+                for (int note : withoutColumn) {
+                    String text = cells.get(COLUMN_WRITTEN + 1 + note);
+                    if (!text.isEmpty()) {
+                        cells.set(
+                                COLUMN_WRITTEN,
+                                cells.get(COLUMN_WRITTEN) + "  "
+                                        + words.told(NOTES.get(note).apply(text)));
+                    }
                 }
+                narrow(cells);
                 stdout.line(Columns.aligned(cells, widths));
                 return;
             }
@@ -278,34 +300,41 @@ public final class TableReport implements Report {
             }
         }
 
-        private List<String> cells(KeyValue pair) {
+        private List<String> cells(KeyValue pair, Note note) {
             KeyVersion version = pair.version();
             List<String> cells = new ArrayList<>();
             cells.add(ShownText.of(pair.key()));
             cells.add(Long.toString(version.revision()));
             cells.add(Long.toString(version.version()));
             cells.add(Long.toString(version.valueBytes()));
-            detail(cells, version.stampMs(), version.author());
+            detail(cells, version.stampMs(), version.author(), note);
             if (!keysOnly) {
                 cells.add(shown(pair));
             }
             return cells;
         }
 
+        private void narrow(List<String> cells) {
+            withoutColumn.reversed().forEach(note -> cells.remove(COLUMN_WRITTEN + 1 + note));
+        }
+
         private void writeMeasured() throws IOException {
             List<String> head = new ArrayList<>(
                     List.of(words.told(keysOnly ? "KEY REVISION VERSION BYTES" : "KEY REVISION VERSION BYTES VALUE")
                             .split(" ")));
-            if (detail == Detail.LONG) {
-                head.add(COLUMNS_PLAIN, words.told("BY"));
-                head.add(COLUMNS_PLAIN, words.told("WRITTEN"));
+            if (detail != Detail.PLAIN) {
+                head.addAll(
+                        COLUMN_WRITTEN,
+                        List.of(words.told("WRITTEN"), words.told("BY"), heading("on_behalf_of"), heading("message")));
+                withoutColumn = IntStream.range(0, NOTES.size())
+                        .filter(note -> measured.stream()
+                                .allMatch(row ->
+                                        row.get(COLUMN_WRITTEN + 1 + note).isEmpty()))
+                        .boxed()
+                        .toList();
             }
-            withoutAuthors = detail != Detail.PLAIN
-                    && measured.stream().allMatch(row -> row.get(COLUMN_AUTHOR).isEmpty());
             measured.addFirst(head);
-            if (withoutAuthors) {
-                measured.forEach(row -> row.remove(COLUMN_AUTHOR));
-            }
+            measured.forEach(this::narrow);
             widths = Columns.widths(measured);
             write(measured, widths);
             measured.clear();

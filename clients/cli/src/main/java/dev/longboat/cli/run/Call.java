@@ -39,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 /// @param here    the process and the user
 /// @param backup  what is read in place of the server
 /// @param skipped the prefixes that are left out
+/// @param change  joins what the verb writes
 public record Call(
         LongboatClient client,
         Target target,
@@ -49,7 +50,8 @@ public record Call(
         GlobalOptions options,
         ProcessEnvironment here,
         Optional<Backup> backup,
-        List<PrefixHorizon> skipped) {
+        List<PrefixHorizon> skipped,
+        CommandChange change) {
     /// Returns whether a value ends with a newline even where it is raw by default, because the
     /// answers to other lines of a shell follow it.
     public boolean linesFollow() {
@@ -59,17 +61,28 @@ public record Call(
     /// Returns this call with a client whose reads have this freshness.
     public Call reading(Freshness freshness) {
         return new Call(
-                client.reading(freshness), target, stdout, report, format, inShell, options, here, backup, skipped);
+                client.reading(freshness),
+                target,
+                stdout,
+                report,
+                format,
+                inShell,
+                options,
+                here,
+                backup,
+                skipped,
+                change);
     }
 
     /// Returns this call with a backup as its [#source].
     public Call reading(Backup other) {
-        return new Call(client, target, stdout, report, format, inShell, options, here, Optional.of(other), skipped);
+        return new Call(
+                client, target, stdout, report, format, inShell, options, here, Optional.of(other), skipped, change);
     }
 
     /// Returns this call without some prefixes.
     public Call skipping(List<PrefixHorizon> prefixes) {
-        return new Call(client, target, stdout, report, format, inShell, options, here, backup, prefixes);
+        return new Call(client, target, stdout, report, format, inShell, options, here, backup, prefixes, change);
     }
 
     /// Returns the parts of a range that are not left out.

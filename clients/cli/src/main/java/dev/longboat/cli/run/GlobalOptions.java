@@ -127,7 +127,7 @@ public final class GlobalOptions {
             names = "--all",
             scope = ScopeType.INHERIT,
             description =
-                    "With --help: show the options that every verb has, and the exit codes, too. With del, purge, trim, revert, txn and import: every key may be changed.")
+                    "With --help: show the options that every verb has, and the exit codes, too. With del, purge, trim, revert, txn and import: every key may be changed. With history and diff: every key.")
     private boolean all;
 
     private Map<String, String> env = Map.of();

@@ -4,7 +4,7 @@ import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.client.LongboatException;
 
-/// A batch of a sweep, of a delete or of a revocation failed after earlier ones had changed keys.
+/// A batch of a command failed after earlier ones had changed keys.
 public final class SweepStoppedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -22,6 +22,10 @@ public final class SweepStoppedException extends RuntimeException {
     /// @param keysChanged the number of keys that the earlier batches changed
     public static RuntimeException after(long keysChanged, LongboatException failure) {
         return keysChanged == 0 ? failure : new SweepStoppedException(keysChanged, failure);
+    }
+
+    public long keysChanged() {
+        return keysChanged;
     }
 
     LongboatException failure() {

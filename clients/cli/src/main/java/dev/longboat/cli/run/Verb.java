@@ -1,5 +1,6 @@
 package dev.longboat.cli.run;
 
+import dev.longboat.api.Note;
 import dev.longboat.cli.contexts.Target;
 import dev.longboat.cli.process.ExitStatus;
 import java.io.IOException;
@@ -20,6 +21,11 @@ public interface Verb {
     /// Returns the user's command that the verb runs, with its arguments; empty if there is none.
     default List<String> command() {
         return List.of();
+    }
+
+    /// Returns why the verb writes, and for whom.
+    default Note note() {
+        return Note.NONE;
     }
 
     /// Returns whether `--all` names every key for this verb.

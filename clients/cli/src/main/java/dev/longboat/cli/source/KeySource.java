@@ -6,6 +6,8 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
+import dev.longboat.api.LogPage;
+import dev.longboat.api.LogQuery;
 import dev.longboat.api.PointInTime;
 import dev.longboat.api.PrefixHorizon;
 import dev.longboat.api.RangeQuery;
@@ -48,9 +50,20 @@ public interface KeySource {
         return Map.of();
     }
 
+    /// Returns a page of changes; empty if the source records none, as a server of 1.5.0 does not.
+    default Optional<LogPage> log(LogQuery query) {
+        return Optional.empty();
+    }
+
     /// Returns when the lease of a version ends unless it is renewed; empty if it has ended, or if
     /// the source does not know that.
     default Optional<Instant> leaseEnd(KeyVersion version) {
+        return Optional.empty();
+    }
+
+    /// Returns the deadline of a version that was put with a time to live; empty for a key of a
+    /// granted lease, or if the source does not know that.
+    default Optional<Instant> deadline(KeyVersion version) {
         return Optional.empty();
     }
 

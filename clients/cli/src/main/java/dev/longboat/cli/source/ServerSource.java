@@ -6,6 +6,8 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
+import dev.longboat.api.LogPage;
+import dev.longboat.api.LogQuery;
 import dev.longboat.api.PointInTime;
 import dev.longboat.api.PrefixHorizon;
 import dev.longboat.api.RangeCursor;
@@ -19,6 +21,7 @@ import dev.longboat.client.SurveyCalls.FolderPage;
 import dev.longboat.client.SurveyCalls.FolderQuery;
 import dev.longboat.concurrent.Codec;
 import dev.longboat.concurrent.JobQueue;
+import io.grpc.Status;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Instant;
@@ -135,6 +138,18 @@ public record ServerSource(LongboatClient client) implements KeySource {
     @Override
     public Optional<JobQueue<byte[]>> queue(String name) {
         return Optional.of(client.queue(name, Codec.BYTES));
+    }
+
+    @Override
+    public Optional<LogPage> log(LogQuery query) {
+        try {
+            return Optional.of(client.log(query));
+        } catch (LongboatException e) {
+            if (Status.fromThrowable(e).getCode() != Status.Code.UNIMPLEMENTED) {
+                throw e;
+            }
+            return Optional.empty();
+        }
     }
 
     @Override

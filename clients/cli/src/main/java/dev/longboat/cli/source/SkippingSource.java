@@ -6,6 +6,8 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
+import dev.longboat.api.LogPage;
+import dev.longboat.api.LogQuery;
 import dev.longboat.api.PointInTime;
 import dev.longboat.api.PrefixHorizon;
 import dev.longboat.api.RangeQuery;
@@ -45,6 +47,11 @@ record SkippingSource(KeySource whole, List<Key> skipped) implements KeySource {
     @Override
     public Optional<Instant> leaseEnd(KeyVersion version) {
         return whole.leaseEnd(version);
+    }
+
+    @Override
+    public Optional<Instant> deadline(KeyVersion version) {
+        return whole.deadline(version);
     }
 
     @Override
@@ -88,6 +95,11 @@ record SkippingSource(KeySource whole, List<Key> skipped) implements KeySource {
     @Override
     public Optional<KeyVersion> getStream(Key key, View view, OutputStream sink, Progress progress) throws IOException {
         return whole.getStream(key, view, sink, progress);
+    }
+
+    @Override
+    public Optional<LogPage> log(LogQuery query) {
+        return whole.log(query);
     }
 
     @Override

@@ -9,6 +9,8 @@ import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
+import dev.longboat.api.LogPage;
+import dev.longboat.api.LogQuery;
 import dev.longboat.api.PointInTime;
 import dev.longboat.api.PrefixHorizon;
 import dev.longboat.api.RangeQuery;
@@ -205,6 +207,11 @@ public final class StoreBackup implements Backup {
     }
 
     @Override
+    public Optional<Instant> deadline(KeyVersion version) {
+        return store.core().timeLeft(version).map(taken::plus);
+    }
+
+    @Override
     public Optional<Instant> leaseEnd(KeyVersion version) {
         return store.lease(version.lease())
                 .filter(it -> it.lease().holds(version))
@@ -250,6 +257,11 @@ public final class StoreBackup implements Backup {
     @Override
     public Optional<JobQueue<byte[]>> queue(String name) {
         return Optional.of(store.queue(name, Codec.BYTES));
+    }
+
+    @Override
+    public Optional<LogPage> log(LogQuery query) {
+        return Optional.of(store.log(query));
     }
 
     @Override

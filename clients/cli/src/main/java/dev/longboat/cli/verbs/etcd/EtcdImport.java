@@ -1,15 +1,18 @@
 package dev.longboat.cli.verbs.etcd;
 
 import com.google.protobuf.ByteString;
+import dev.longboat.api.Commit;
 import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.Key;
 import dev.longboat.api.Operation;
+import dev.longboat.api.Transaction;
 import dev.longboat.api.Value;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.output.StatusLine;
 import dev.longboat.cli.run.Call;
+import dev.longboat.cli.run.CommandChange;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
 import dev.longboat.client.Session;
@@ -93,6 +96,7 @@ final class EtcdImport {
             return facts.number("keys_to_replace", differing.size()).number("keys_to_copy", missing.size());
         }
         sides.advanceServerPast(revision);
+        call.change().guard();
         long compacted = resumably(missing);
         long newest = sides.etcdRevision();
         if (newest != revision) {
@@ -100,6 +104,10 @@ final class EtcdImport {
                     "etcd was written to during the import: it is at revision %d, and the copy is of revision %d."
                             + " Stop its writers, and import again with --replace",
                     newest, revision);
+        }
+        if (call.change().isOne()
+                && sides.server().oldestRevision() < call.change().number()) {
+            call.change().sayHowToUndo(call.here());
         }
         return facts.number("keys_replaced", differing.size())
                 .number("keys_copied", keysCopied)
@@ -152,6 +160,9 @@ final class EtcdImport {
             leases.renewAll();
             return compact();
         } catch (LongboatException | InvalidRequestException | EtcdException e) {
+            if (call.change().isOne()) {
+                call.change().sayHowToUndoPart(call.here(), CopyException.of(e).code());
+            }
             throw stopped(CopyException.of(e), missing.size());
         }
     }
@@ -168,7 +179,7 @@ final class EtcdImport {
         try (Session session = target.session()) {
             Queue<CompletableFuture<?>> unanswered = new ArrayDeque<>();
             for (Key key : differing) {
-                unanswered.add(session.delete(key));
+                unanswered.add(submit(Operation.delete(key), session));
                 leases.keepAlive();
             }
             unanswered.forEach(Sides::await);
@@ -204,12 +215,27 @@ final class EtcdImport {
     private void send(Operation.Put put, Session session, Queue<CompletableFuture<?>> unanswered) {
         bytesCopied += put.key().size() + put.value().size();
         if (put.value().size() <= SESSION_VALUE_BYTES_MAX) {
-            unanswered.add(session.put(put));
+            unanswered.add(submit(put, session));
         } else {
             awaitAll(unanswered);
-            target.put(put);
+            call.change()
+                    .add(call.change()
+                            .part(false, () -> target.put(put))
+                            .written()
+                            .revision());
             keysCopied++;
         }
+    }
+
+    /// The first write waits for its answer, because its revision is the number of the change.
+    private CompletableFuture<Commit> submit(Operation write, Session session) {
+        CommandChange change = call.change();
+        if (change.number() > 0) {
+            return session.commit(Transaction.of(write).noting(change.continuation()));
+        }
+        Commit first = change.part(false, () -> target.commit(Transaction.of(write)));
+        change.add(first.changed() ? first.revision() : 0);
+        return CompletableFuture.completedFuture(first);
     }
 
     private void awaitAll(Queue<CompletableFuture<?>> puts) {

@@ -12,6 +12,7 @@ import dev.longboat.etcdproto.internal.copy.EtcdSource;
 import dev.longboat.etcdproto.internal.copy.Sides;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -50,6 +51,11 @@ public final class EtcdImportOptions {
 
     public boolean isGiven() {
         return follow || finish || access().isGiven();
+    }
+
+    /// Returns the option that makes this the import of a live copy, whose changes are etcd's.
+    public Optional<String> liveOption() {
+        return follow || finish ? Optional.of(follow ? "--follow" : "--finish") : Optional.empty();
     }
 
     private EtcdAccess access() {

@@ -2,18 +2,15 @@ package dev.longboat.cli.verbs.history;
 
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
-import dev.longboat.api.Outcome;
+import dev.longboat.api.LeftAlone;
+import dev.longboat.api.LeftKey;
 import dev.longboat.api.RangeQuery;
 import dev.longboat.api.Revert;
 import dev.longboat.api.RevertPreview;
 import dev.longboat.api.Reverted;
 import dev.longboat.api.View;
 import dev.longboat.cli.language.Phrase;
-import dev.longboat.cli.output.Facts;
-import dev.longboat.cli.output.Records;
-import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
-import dev.longboat.cli.process.ShutdownGuard;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Confirmation;
 import dev.longboat.cli.run.SweepStoppedException;
@@ -22,8 +19,6 @@ import dev.longboat.cli.verbs.options.BackupOptions;
 import dev.longboat.client.LongboatException;
 import java.io.IOException;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// A revert that the server cannot work out by itself: one from a backup, or of only the missing
@@ -57,15 +52,13 @@ record ClientRevert(Call call, Revert revert, boolean onlyMissing, int limit, bo
         if (whole.keys() + whole.unchanged() + whole.unknown() == 0) {
             return RevertVerb.noKeys(call);
         }
-        if (whole.unknown() > 0) {
-            call.say(
-                    "keys left alone, because they had a lease then, or what they were is no longer kept: %d (%s)",
-                    whole.unknown(), names(whole));
-        }
-        ExitCode code = run(
-                planned -> new Reverted(
-                        0, planned.created(), 0, 0, planned.unchanged(), whole.unknown(), whole.unknownKeys()),
-                _ -> {});
+        LeftAlone lost = new LeftAlone(
+                0,
+                whole.leftAlone().lost(),
+                0,
+                0,
+                whole.leftAlone().named().stream().filter(LeftKey::isConflict).toList());
+        ExitCode code = run(lost, _ -> {});
         return whole.keys() + whole.unchanged() == 0 ? ExitCode.REFUSED : code;
     }
 
@@ -82,16 +75,11 @@ record ClientRevert(Call call, Revert revert, boolean onlyMissing, int limit, bo
                     revert.revision());
             return ExitCode.REFUSED;
         }
-        if (!hasKeyWithoutLease(view)) {
+        if (!hasKeyThatCanReturn(view)) {
             call.say("refused: all these keys had a lease in the backup, so none comes back; nothing was changed");
             return ExitCode.REFUSED;
         }
-        return run(UnaryOperator.identity(), planned -> {
-            if (planned.unknown() > 0) {
-                call.say("keys left alone, because they had a lease then: %d (%s)", planned.unknown(), names(planned));
-            }
-            options.suggestEarlier(planned.keys() == 0);
-        });
+        return run(LeftAlone.NONE, planned -> options.suggestEarlier(planned.keys() == 0));
     }
 
     static void warnIfOfAnotherStore(Call call) {
@@ -111,17 +99,18 @@ record ClientRevert(Call call, Revert revert, boolean onlyMissing, int limit, bo
         }
     }
 
-    /// @param correction adds to the counts of the plan what its source could not show
+    /// @param lost the keys that the source of the plan cannot show
     /// @param remarks says more about the plan, before the question
-    private ExitCode run(UnaryOperator<Reverted> correction, Consumer<Reverted> remarks) throws IOException {
-        try (RevertPlan plan = new RevertPlan(call, revert, onlyMissing, limit)) {
+    private ExitCode run(LeftAlone lost, Consumer<Reverted> remarks) throws IOException {
+        try (RevertPlan plan = new RevertPlan(call, revert, onlyMissing, true, limit)) {
             RevertPreview preview = plan.make();
-            Reverted planned = correction.apply(preview.counts());
+            Reverted planned = leaving(preview.counts(), lost);
             if (dryRun || !isConfirmed || planned.keys() == 0) {
-                call.report().records(facts(planned, planned.unknown()), RevertVerb.items(preview.items()));
+                call.report().records(RevertVerb.facts(call, revert, planned), RevertVerb.items(preview.items()));
                 call.stdout().flush();
                 RevertVerb.sayWhatIsLeftOut(call, preview.items());
             }
+            new Receipt(call, planned.leftAlone()).explain();
             explain(planned, plan.bytes());
             remarks.accept(planned);
             if (dryRun || planned.keys() == 0) {
@@ -134,16 +123,20 @@ record ClientRevert(Call call, Revert revert, boolean onlyMissing, int limit, bo
                                 "keys to create: %d, to change: %d, to delete: %d",
                                 planned.created(), planned.changed(), planned.deleted()));
             }
-            try (ShutdownGuard _ = new ShutdownGuard()) {
-                return carryOut(plan, planned, new RevertWriter(call, View.at(revert.revision())));
-            }
+            call.change().guard();
+            return carryOut(plan, planned, new RevertWriter(call, View.at(revert.revision())));
         }
     }
 
-    private boolean hasKeyWithoutLease(View view) {
+    private static Reverted leaving(Reverted counts, LeftAlone more) {
+        return counts.plus(new Reverted(0, 0, 0, 0, 0, 0, more));
+    }
+
+    private boolean hasKeyThatCanReturn(View view) {
         try (Stream<KeyValue> keys =
                 call.source().range(RangeQuery.of(revert.keys()).in(view).withoutValues())) {
-            return keys.anyMatch(pair -> pair.version().lease() == 0);
+            return keys.anyMatch(pair -> pair.version().lease() == 0
+                    || call.source().deadline(pair.version()).isPresent());
         }
     }
 
@@ -168,47 +161,20 @@ record ClientRevert(Call call, Revert revert, boolean onlyMissing, int limit, bo
             writer.write(plan, planned.keys());
         } catch (IOException | RuntimeException e) {
             call.say("the restore has stopped; what is back stays, and the same command does the rest");
-            sayHowToUndo(writer);
             if (e instanceof LongboatException failure) {
-                if (failure.outcome() != Outcome.NOT_APPLIED) {
-                    call.say("one more batch may have been written; lbclient timeline shows its revision for undo");
-                }
                 throw SweepStoppedException.after(writer.written().keys(), failure);
             }
             throw e;
         }
-        Reverted written = writer.written();
-        Records left = new Records("left", "key");
-        Stream.concat(planned.unknownKeys().stream(), written.unknownKeys().stream())
-                .forEach(left::row);
-        Facts facts = facts(written, planned.unknown() + written.unknown());
-        call.report()
-                .records(
-                        writer.revisions().count() > 1
-                                ? facts.text("revisions", writer.revisions().toString())
-                                : facts,
-                        left);
+        Reverted written = leaving(writer.written(), planned.leftAlone());
+        call.report().records(RevertVerb.facts(call, revert, written), new Receipt(call, written.leftAlone()).rows());
         call.stdout().flush();
-        if (written.unknown() > 0) {
-            call.say(
-                    "keys left alone, because they were written after the plan: %d (%s); run it again to revert them too",
-                    written.unknown(), names(written));
+        LeftAlone late = writer.written().leftAlone();
+        new Receipt(call, late).explain();
+        if (late.changed() > 0) {
+            call.say("run it again to revert the keys that were written after the plan");
         }
-        sayHowToUndo(writer);
-        return written.unknown() > 0 ? ExitCode.EXHAUSTED : ExitCode.OK;
-    }
-
-    private void sayHowToUndo(RevertWriter writer) {
-        if (writer.revisions().count() > 0) {
-            call.say("to undo it: lbclient undo %s", writer.revisions().toString());
-        }
-    }
-
-    private Facts facts(Reverted counts, long left) {
-        return RevertVerb.facts(revert, counts, left);
-    }
-
-    private static String names(Reverted counts) {
-        return counts.unknownKeys().stream().map(ShownText::of).collect(Collectors.joining(", "));
+        call.change().sayHowToUndo(call.here());
+        return late.changed() > 0 ? ExitCode.EXHAUSTED : ExitCode.OK;
     }
 }

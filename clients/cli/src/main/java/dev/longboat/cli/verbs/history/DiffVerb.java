@@ -2,6 +2,7 @@ package dev.longboat.cli.verbs.history;
 
 import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
+import dev.longboat.api.DiffQuery;
 import dev.longboat.api.HistoryQuery;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyEvent;
@@ -16,29 +17,34 @@ import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.OutputFormat;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
+import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.options.GapNotice;
+import dev.longboat.cli.verbs.options.KeyChoice;
+import dev.longboat.cli.verbs.options.PastTime;
 import dev.longboat.cli.verbs.options.RevisionViews;
 import dev.longboat.cli.verbs.options.SkipOption;
 import dev.longboat.cli.verbs.options.ViewOptions;
 import java.io.IOException;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /// Implements `lbclient diff`. Confined to the main thread.
 @Command(
         name = "diff",
         description = {
-            "Compare the value of a key with what it was.",
+            "Compare the value of a key with what it was, or list the keys that were added, changed and deleted.",
             "The older value is the value before the key's newest change, unless --at-rev or --as-of chooses",
             "another. Text is compared by lines, as in 'diff -u'. Nothing is printed if the values are equal."
         },
@@ -47,7 +53,9 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  lbclient diff config                            (what the newest change changed)",
             "  lbclient diff config --as-of 1d                 (since yesterday)",
-            "  lbclient diff config --at-rev 41 --with-rev 44  (between two revisions)"
+            "  lbclient diff config --at-rev 41 --with-rev 44  (between two revisions)",
+            "  lbclient diff --prefix shop/ --as-of 2d --until 1d",
+            "  lbclient diff --change 44                       (all that this change did)"
         })
 public final class DiffVerb implements Verb {
     private static final int CONTEXT_LINES = 3;
@@ -56,8 +64,8 @@ public final class DiffVerb implements Verb {
     /// writes `0,0`.
     private static final Pattern NOTHING = Pattern.compile("^(@@ (?:-\\S+ )?)([-+])1,0(?= )");
 
-    @Parameters(index = "0", paramLabel = "KEY", description = "The key.")
-    private String key = "";
+    @Mixin
+    private KeyChoice keys = new KeyChoice();
 
     @Mixin
     private ViewOptions past = new ViewOptions();
@@ -68,9 +76,78 @@ public final class DiffVerb implements Verb {
     @Option(names = "--with-rev", paramLabel = "N", description = "Compare with this revision; default the newest.")
     private long with;
 
+    @Option(
+            names = "--until",
+            paramLabel = "TIME",
+            description = "Compare with this time, which is written as for --as-of.")
+    private @Nullable String until;
+
+    @Option(names = "--change", paramLabel = "N", description = "List what this change did, in place of two moments.")
+    private @Nullable Long change;
+
+    @Option(names = "--keys-only", description = "Leave the values out.")
+    private boolean keysOnly;
+
+    @Override
+    public boolean takesAll() {
+        return true;
+    }
+
     @Override
     public ExitCode run(Call call) throws IOException {
-        Key asked = call.key(key);
+        if (change != null) {
+            return ofChange(call, change);
+        }
+        KeyRange range = keys.keys(call);
+        if (until != null) {
+            if (with != 0) {
+                throw new UsageException("%s takes no %s", "--until", "--with-rev");
+            }
+            with = call.server()
+                    .findRevision(PastTime.parse(
+                            "--until", until, ZonedDateTime.now(call.here().zone())))
+                    .revision();
+        }
+        Optional<Key> one = keys.key(call);
+        return one.isPresent() ? ofKey(call, one.get()) : ofMany(call, range);
+    }
+
+    private ExitCode ofChange(Call call, long number) throws IOException {
+        if (past.isGiven() || with != 0 || until != null) {
+            throw new UsageException("give either --change or two moments, not both");
+        } else if (number < 1) {
+            throw new UsageException("%s: revisions begin at 1, not at %d", "--change", number);
+        }
+        KeyRange range = keys.isEmpty() ? KeyRange.all() : keys.keys(call);
+        return list(call, range, number - 1, part -> DiffQuery.ofChange(part, number));
+    }
+
+    private ExitCode ofMany(Call call, KeyRange range) throws IOException {
+        if (!past.isGiven()) {
+            throw new UsageException("say since when: --at-rev, --as-of or --change");
+        }
+        long from = past.quietView(call).revision();
+        long to = RevisionViews.at(with).revision();
+        if (to != 0 && to < from) {
+            throw new UsageException("the second moment lies before the first");
+        }
+        new GapNotice(call).across(range, from, to);
+        return list(call, range, from, part -> DiffQuery.between(part, from, to));
+    }
+
+    private ExitCode list(Call call, KeyRange range, long oldest, Function<KeyRange, DiffQuery> query)
+            throws IOException {
+        return skip.read(call, range, oldest, kept -> {
+            new FolderDiff(kept, keysOnly)
+                    .list(kept.kept(range).stream().map(query).toList());
+            return ExitCode.OK;
+        });
+    }
+
+    private ExitCode ofKey(Call call, Key asked) throws IOException {
+        if (keysOnly) {
+            throw new UsageException("%s takes no %s", "KEY", "--keys-only");
+        }
         View then = RevisionViews.at(with);
         View first = past.quietView(call);
         long oldest = LongStream.of(first.revision(), then.revision())

@@ -11,6 +11,7 @@ import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -21,31 +22,66 @@ import picocli.CommandLine.Parameters;
         description = {
             "Remove one version of a key permanently; the others stay.",
             "If it is the newest, the key goes back to the version before it, or ends if none is kept. The",
-            "store then removes the value from its files."
+            "store then removes the value from its files.",
+            "With --message-of, remove the message of a change and the name of its person instead."
         },
-        footer = {"", "Examples:", "  lbclient erase config --rev 41 --dry-run", "  lbclient erase config --rev 41"})
+        footer = {
+            "",
+            "Examples:",
+            "  lbclient erase config --rev 41 --dry-run",
+            "  lbclient erase config --rev 41",
+            "  lbclient erase --message-of 41"
+        })
 public final class EraseVerb implements Verb {
-    @Parameters(index = "0", paramLabel = "KEY", description = "The key.")
-    private String key = "";
+    @Parameters(index = "0", arity = "0..1", paramLabel = "KEY", description = "The key.")
+    private @Nullable String key;
 
     @Option(
             names = "--rev",
-            required = true,
             paramLabel = "N",
             description = "The revision that wrote the version, as lbclient history shows it.")
-    private long revision;
+    private @Nullable Long revision;
+
+    @Option(
+            names = "--message-of",
+            paramLabel = "N",
+            description = "The change whose message is removed. Only administrators may do this.")
+    private @Nullable Long change;
 
     @Option(names = "--dry-run", description = "Change nothing; say what would be done.")
     private boolean dryRun;
 
     @Override
     public ExitCode run(Call call) throws IOException {
+        if (change != null) {
+            if (key != null || revision != null || dryRun) {
+                throw new UsageException("%s takes no %s", "--message-of", "KEY, --rev, --dry-run");
+            }
+            return eraseMessage(call, change);
+        } else if (key == null || revision == null) {
+            throw new UsageException("missing: %s", key == null ? "KEY" : "--rev");
+        }
+        return eraseVersion(call, call.key(key), revision);
+    }
+
+    private static ExitCode eraseMessage(Call call, long change) throws IOException {
+        if (change < 1) {
+            throw new UsageException("%s: revisions begin at 1, not at %d", "--message-of", change);
+        } else if (!call.client().eraseMessage(change)) {
+            call.say("not found: change %d has no message", change);
+            return ExitCode.NOT_FOUND;
+        }
+        call.report().facts(new Facts().number("erased_message_of", change));
+        return ExitCode.OK;
+    }
+
+    private ExitCode eraseVersion(Call call, Key asked, long revision) throws IOException {
         if (revision < 0) {
             throw new UsageException("%s: a revision is never negative: %d", "--rev", revision);
         }
-        Key asked = call.key(key);
-        boolean isNewest = isLastChangeBefore(call, asked, Long.MAX_VALUE);
-        boolean exists = isNewest || (revision < Long.MAX_VALUE && isLastChangeBefore(call, asked, revision + 1));
+        boolean isNewest = isLastChangeBefore(call, asked, revision, Long.MAX_VALUE);
+        boolean exists =
+                isNewest || (revision < Long.MAX_VALUE && isLastChangeBefore(call, asked, revision, revision + 1));
         ValueCopies copies = new ValueCopies(call, asked);
         if (exists) {
             copies.search(revision);
@@ -68,7 +104,7 @@ public final class EraseVerb implements Verb {
 
     /// Whether the version is the key's last change below a bound. A read at its revision would not
     /// do, because a version that is kept may be older than the horizon.
-    private boolean isLastChangeBefore(Call call, Key asked, long bound) {
+    private static boolean isLastChangeBefore(Call call, Key asked, long revision, long bound) {
         return call.client().history(new HistoryQuery(asked, View.NEWEST, bound, 1, true)).events().stream()
                 .anyMatch(event -> event instanceof KeyEvent.Put && event.revision() == revision);
     }

@@ -3,11 +3,12 @@ package dev.longboat.cli.verbs.history;
 import com.google.protobuf.ByteString;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.LeftAlone;
+import dev.longboat.api.LeftKey;
 import dev.longboat.api.Revert;
 import dev.longboat.api.RevertPreview;
 import dev.longboat.api.Reverted;
 import dev.longboat.api.Undo;
-import dev.longboat.api.Undone;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.Records;
@@ -24,6 +25,7 @@ import dev.longboat.etcdproto.internal.connection.EtcdException;
 import dev.longboat.etcdproto.internal.copy.CopiedKeys;
 import dev.longboat.etcdproto.internal.copy.EtcdRevert;
 import dev.longboat.etcdproto.internal.copy.EtcdRevert.Candidate;
+import dev.longboat.etcdproto.internal.copy.EtcdRevert.Kind;
 import dev.longboat.etcdproto.internal.copy.WireKeys;
 import dev.longboat.kube.Storage;
 import dev.longboat.proto.internal.RecordingState;
@@ -34,8 +36,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Implements `--in-etcd`: shows an [EtcdPlan], asks, and writes it through the server. It keeps no
 /// state: after an interruption, a new plan has the rest. Confined to the main thread.
@@ -44,9 +44,6 @@ import java.util.stream.Stream;
 record EtcdDialog(Call call, int limit, boolean dryRun, boolean isConfirmed) {
     static final String HELP =
             "Write to the etcd that the server follows with --follow-write. Shows its plan and asks.";
-
-    private static final int NAMED_MAX = 10;
-    private static final int LEFT_LISTED_MAX = 100;
 
     /// Fills a plan, and returns false if it has refused.
     private interface Planner {
@@ -76,7 +73,7 @@ record EtcdDialog(Call call, int limit, boolean dryRun, boolean isConfirmed) {
     }
 
     ExitCode undo(Undo undo) throws IOException {
-        return run(undo.keys(), true, plan -> {
+        return run(undo.keys(), undo.skipsConflicts() ? Kind.UNDO_SKIPPING_CONFLICTS : Kind.WHOLE_UNDO, plan -> {
             plan.addUndo(undo.revisions());
             return true;
         });
@@ -85,7 +82,7 @@ record EtcdDialog(Call call, int limit, boolean dryRun, boolean isConfirmed) {
     /// @param revert has a revision of the call's source
     /// @param time by which that revision was found, if by any
     ExitCode revert(Revert revert, boolean onlyMissing, Optional<Instant> time) throws IOException {
-        return run(revert.keys(), false, plan -> {
+        return run(revert.keys(), Kind.REVERT, plan -> {
             time.ifPresent(it -> plan.checkTime(it, revert.revision()));
             if (call.backup().isPresent() && !plan.hadKeys(revert.revision())) {
                 call.say(
@@ -98,7 +95,7 @@ record EtcdDialog(Call call, int limit, boolean dryRun, boolean isConfirmed) {
         });
     }
 
-    private ExitCode run(KeyRange range, boolean isUndo, Planner planner) throws IOException {
+    private ExitCode run(KeyRange range, Kind kind, Planner planner) throws IOException {
         Optional<byte[]> prefix = followed(call);
         if (prefix.isEmpty()) {
             return ExitCode.REFUSED;
@@ -115,18 +112,21 @@ record EtcdDialog(Call call, int limit, boolean dryRun, boolean isConfirmed) {
         }
         server(call).requireCurrent(prefix.get());
         try {
-            EtcdPlan plan = new EtcdPlan(call, EtcdIntoOptions.editor(server(call)), keys, keys.within(range), isUndo);
-            return planner.fill(plan) ? offer(plan, prefix.get()) : ExitCode.REFUSED;
+            EtcdPlan plan = new EtcdPlan(call, EtcdIntoOptions.editor(server(call)), keys, keys.within(range), kind);
+            return planner.fill(plan) ? offer(plan, kind, prefix.get()) : ExitCode.REFUSED;
         } catch (EtcdException e) {
             return EtcdIntoOptions.report(call, e);
         }
     }
 
-    private ExitCode offer(EtcdPlan plan, byte[] prefix) throws IOException {
+    private ExitCode offer(EtcdPlan plan, Kind kind, byte[] prefix) throws IOException {
         Reverted planned = counts(plan, plan.inEtcd().planned());
         if (planned.keys() + planned.unchanged() + planned.unknown() == 0) {
             call.say("not found: this concerns no key that is copied from etcd");
             return ExitCode.NOT_FOUND;
+        }
+        if (kind == Kind.WHOLE_UNDO && planned.leftAlone().conflicts() > 0 && !dryRun) {
+            return stop(plan, counts(plan, List.of()));
         }
         if (dryRun || !isConfirmed || planned.keys() == 0) {
             List<RevertPreview.Item> items = plan.items(limit);
@@ -136,7 +136,9 @@ record EtcdDialog(Call call, int limit, boolean dryRun, boolean isConfirmed) {
             sayWhatIsLeft(plan);
         }
         warn(plan.inEtcd());
-        if (planned.keys() == 0 && planned.unknown() > 0) {
+        if (kind == Kind.WHOLE_UNDO && planned.leftAlone().conflicts() > 0) {
+            return UndoVerb.refuse(call);
+        } else if (planned.keys() == 0 && planned.unknown() > 0) {
             return ExitCode.EXHAUSTED;
         } else if (planned.keys() == 0) {
             call.say("nothing to do in etcd");
@@ -153,10 +155,26 @@ record EtcdDialog(Call call, int limit, boolean dryRun, boolean isConfirmed) {
         write(plan.inEtcd());
         awaitCopy(prefix);
         Reverted written = counts(plan, plan.inEtcd().written());
+        if (plan.inEtcd().isStopped()) {
+            return stop(plan, written);
+        }
+        report(plan, written);
+        return written.keys() < (kind == Kind.REVERT ? planned.keys() : 1) ? ExitCode.EXHAUSTED : ExitCode.OK;
+    }
+
+    private ExitCode stop(EtcdPlan plan, Reverted written) throws IOException {
+        report(plan, written);
+        if (written.keys() == 0) {
+            return UndoVerb.refuse(call);
+        }
+        UndoVerb.sayStopped(call, written.keys());
+        return ExitCode.EXHAUSTED;
+    }
+
+    private void report(EtcdPlan plan, Reverted written) throws IOException {
         call.report().records(facts(written), left(written));
         call.stdout().flush();
         sayWhatIsLeft(plan);
-        return written.keys() < planned.keys() ? ExitCode.EXHAUSTED : ExitCode.OK;
     }
 
     private void warn(EtcdRevert revert) {
@@ -164,7 +182,8 @@ record EtcdDialog(Call call, int limit, boolean dryRun, boolean isConfirmed) {
             call.say(
                     "warning: it is unknown whether these keys had leases, and they come back without any: %d (%s)",
                     revert.leasesUnknown().size(),
-                    names(revert.leasesUnknown().stream().map(WireKeys::key).toList()));
+                    Receipt.names(
+                            revert.leasesUnknown().stream().map(WireKeys::key).toList()));
         }
         if (revert.touches(Storage.USUAL_PREFIX)) {
             call.say("warning: this writes objects of Kubernetes as plain bytes; lbclient kube undo knows their rules");
@@ -192,12 +211,7 @@ record EtcdDialog(Call call, int limit, boolean dryRun, boolean isConfirmed) {
     }
 
     private void sayWhatIsLeft(EtcdPlan plan) {
-        Undone passed = plan.passedOver();
-        if (passed.left() > 0) {
-            call.say(
-                    "keys left alone, because they were changed since, had a lease, or their past is no longer kept: %d (%s)",
-                    passed.left(), names(passed.leftKeys()));
-        }
+        new Receipt(call, plan.passedOver()).explain();
         Map<EtcdRevert.Obstacle, List<Key>> groups = new EnumMap<>(EtcdRevert.Obstacle.class);
         plan.inEtcd()
                 .left()
@@ -208,55 +222,57 @@ record EtcdDialog(Call call, int limit, boolean dryRun, boolean isConfirmed) {
                 case CHANGED ->
                     call.say(
                             "keys left alone, because they were written in etcd meanwhile: %d (%s)",
-                            keys.size(), names(keys));
+                            keys.size(), Receipt.names(keys));
                 case LEASE ->
                     call.say(
                             "keys left alone, because they have or had a lease in etcd: %d (%s)",
-                            keys.size(), names(keys));
+                            keys.size(), Receipt.names(keys));
                 case STAND_IN ->
                     call.say(
                             "keys left alone, because a salvage or a restore of the copy may have lost what they were then: %d (%s)",
-                            keys.size(), names(keys));
+                            keys.size(), Receipt.names(keys));
                 case TOO_LARGE ->
-                    call.say("keys left alone, because they are too large for etcd: %d (%s)", keys.size(), names(keys));
+                    call.say(
+                            "keys left alone, because they are too large for etcd: %d (%s)",
+                            keys.size(), Receipt.names(keys));
             }
         });
-    }
-
-    private static String names(List<Key> keys) {
-        return keys.stream().limit(NAMED_MAX).map(ShownText::of).collect(Collectors.joining(", "));
     }
 
     private static Reverted counts(EtcdPlan plan, List<Candidate> keys) {
         long created = keys.stream().filter(it -> !it.exists()).count();
         long deleted = keys.stream().filter(Candidate::isDelete).count();
-        Undone passed = plan.passedOver();
-        List<Key> inEtcd =
-                plan.inEtcd().left().keySet().stream().map(WireKeys::key).toList();
+        List<LeftKey> inEtcd = plan.inEtcd().left().entrySet().stream()
+                .map(it -> new LeftKey(WireKeys.key(it.getKey()), reason(it.getValue())))
+                .toList();
         return new Reverted(
+                0,
                 0,
                 created,
                 keys.size() - created - deleted,
                 deleted,
-                passed.unchanged(),
-                passed.left() + inEtcd.size(),
-                Stream.concat(inEtcd.stream(), passed.leftKeys().stream())
-                        .limit(LEFT_LISTED_MAX)
-                        .toList());
+                plan.unchanged(),
+                LeftAlone.of(inEtcd).plus(plan.passedOver()));
     }
 
-    private static Facts facts(Reverted counts) {
-        return new Facts()
+    private static LeftKey.Reason reason(EtcdRevert.Obstacle obstacle) {
+        return switch (obstacle) {
+            case CHANGED -> LeftKey.Reason.CHANGED;
+            case LEASE -> LeftKey.Reason.LEASED;
+            case STAND_IN, TOO_LARGE -> LeftKey.Reason.LOST;
+        };
+    }
+
+    private Facts facts(Reverted counts) {
+        Facts facts = new Facts()
                 .text("target", "etcd")
                 .number("keys_created", counts.created())
                 .number("keys_changed", counts.changed())
-                .number("keys_deleted", counts.deleted())
-                .number("keys_left", counts.unknown());
+                .number("keys_deleted", counts.deleted());
+        return new Receipt(call, counts.leftAlone()).count(facts);
     }
 
-    private static Records left(Reverted counts) {
-        Records left = new Records("left", "key");
-        counts.unknownKeys().forEach(left::row);
-        return left;
+    private Records left(Reverted counts) {
+        return new Receipt(call, counts.leftAlone()).rows();
     }
 }

@@ -3,6 +3,8 @@ package dev.longboat.cli.verbs.history;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
+import dev.longboat.api.LeftAlone;
+import dev.longboat.api.LeftKey;
 import dev.longboat.api.RangeQuery;
 import dev.longboat.api.Revert;
 import dev.longboat.api.RevertPreview;
@@ -29,10 +31,8 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -51,15 +51,14 @@ final class EtcdPlan {
     /// Whether the source has only what a live copy has recorded.
     private final boolean isCopy;
 
-    private final Set<Key> leftKeys = new LinkedHashSet<>();
-    private long left;
+    private LeftAlone left = LeftAlone.NONE;
     private long unchanged;
 
     /// @param ranges the copied keys among those that were named
-    EtcdPlan(Call call, EtcdEditor etcd, CopiedKeys keys, List<KeyRange> ranges, boolean isUndo) {
+    EtcdPlan(Call call, EtcdEditor etcd, CopiedKeys keys, List<KeyRange> ranges, EtcdRevert.Kind kind) {
         this.call = call;
         this.ranges = ranges;
-        this.isUndo = isUndo;
+        this.isUndo = kind != EtcdRevert.Kind.REVERT;
         List<CopiedKeys> copies = call.backup().isEmpty() ? List.of(keys) : copiesIn(call.source());
         this.isCopy = !copies.isEmpty();
         CopiedKeys copied = copies.stream()
@@ -70,7 +69,7 @@ final class EtcdPlan {
         Checkpoint seen = EtcdIntoOptions.history(new ServerSource(call.client()), keys)
                 .checkpoint(0)
                 .orElseThrow(EtcdException.Fenced::new);
-        this.revert = new EtcdRevert(etcd, history, seen, isUndo);
+        this.revert = new EtcdRevert(etcd, history, seen, kind);
     }
 
     /// A backup may be from a time when other keys were followed. The last copy comes first.
@@ -87,9 +86,14 @@ final class EtcdPlan {
         return revert;
     }
 
-    /// Counts the keys that need no change, and those that the store itself would leave alone.
-    Undone passedOver() {
-        return new Undone(0, 0, unchanged, left, List.copyOf(leftKeys));
+    /// Counts the keys that need no change.
+    long unchanged() {
+        return unchanged + revert.unchanged();
+    }
+
+    /// Counts the keys that the store itself would leave alone.
+    LeftAlone passedOver() {
+        return left;
     }
 
     /// Refuses a time that the copy cannot turn into a revision for these keys.
@@ -142,8 +146,7 @@ final class EtcdPlan {
 
     private static UndoPreview page(RevertPreview preview) {
         Reverted it = preview.counts();
-        return new UndoPreview(
-                new Undone(0, it.keys(), it.unchanged(), it.unknown(), it.unknownKeys()), preview.items());
+        return new UndoPreview(new Undone(0, 0, it.keys(), it.unchanged(), it.leftAlone()), preview.items());
     }
 
     /// @param oldest no key goes back further, and an older revision may be trimmed
@@ -164,8 +167,11 @@ final class EtcdPlan {
                 long expected = page.counts().keys() - page.items().size();
                 page = pages.apply(keys.after(page.items().getLast().key()));
                 if (isUndo) { // A key that is written between two pages drops out of the later one.
-                    left += Math.max(0, expected - page.counts().keys());
-                    leftKeys.addAll(page.counts().leftKeys());
+                    List<LeftKey> named = page.counts().leftAlone().named().stream()
+                            .filter(it -> it.isConflict() && !left.named().contains(it))
+                            .toList();
+                    left = left.plus(
+                            new LeftAlone(Math.max(0, expected - page.counts().keys()), 0, 0, 0, named));
                 }
             }
         }
@@ -179,7 +185,7 @@ final class EtcdPlan {
     }
 
     private void addFromBackup(Revert part, boolean onlyMissing) throws IOException {
-        try (RevertPlan plan = new RevertPlan(call, part, onlyMissing, 0)) {
+        try (RevertPlan plan = new RevertPlan(call, part, onlyMissing, false, 0)) {
             Undone counts = page(plan.make()).counts();
             count(counts);
             List<Candidate> wanted = new ArrayList<>();
@@ -194,8 +200,7 @@ final class EtcdPlan {
 
     private void count(Undone counts) {
         unchanged += counts.unchanged();
-        left += counts.left();
-        leftKeys.addAll(counts.leftKeys());
+        left = left.plus(counts.leftAlone());
     }
 
     /// Returns the first keys of the plan, with their values.

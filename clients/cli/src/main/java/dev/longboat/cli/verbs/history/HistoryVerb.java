@@ -5,6 +5,7 @@ import dev.longboat.api.HistoryQuery;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.Note;
 import dev.longboat.api.View;
 import dev.longboat.cli.contexts.Target;
 import dev.longboat.cli.output.Detail;
@@ -17,29 +18,39 @@ import dev.longboat.cli.run.GlobalOptions;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.options.BackupOptions;
 import dev.longboat.cli.verbs.options.GapNotice;
+import dev.longboat.cli.verbs.options.KeyChoice;
 import dev.longboat.cli.verbs.options.ViewOptions;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /// Implements `lbclient history`. Confined to the main thread.
 @Command(
         name = "history",
-        description = "List what happened to a key, newest first: every version that is kept, and deletes.",
+        description = {
+            "List what happened to a key, newest first: every version that is kept, and deletes.",
+            "For many keys, list their changes, with the number that undo takes, and with who made them and why."
+        },
         footer = {
             "",
             "Examples:",
             "  lbclient history user/7",
+            "  lbclient history --prefix user/",
+            "  lbclient history --all --limit 100",
             "  lbclient history user/7 --limit 5 -o json",
             "  lbclient history user/7 --by ada       (what ada did)",
             "  lbclient history user/7 --as-of 1d     (what was known of it a day ago)"
         })
 public final class HistoryVerb implements Verb {
-    @Parameters(index = "0", paramLabel = "KEY", description = "The key.")
-    private String key = "";
+    private static final int CHANGES_DEFAULT = 20;
+
+    @Mixin
+    private KeyChoice keys = new KeyChoice();
 
     @Mixin
     private ViewOptions past = new ViewOptions();
@@ -47,10 +58,19 @@ public final class HistoryVerb implements Verb {
     @Mixin
     private BackupOptions backup = new BackupOptions();
 
-    @Option(names = "--limit", paramLabel = "N", description = "The most events; default all.")
-    private int limit;
+    @Option(
+            names = "--limit",
+            paramLabel = "N",
+            description = "The most rows, or 0 for all; default all versions of a key, and 20 changes of many keys.")
+    private @Nullable Integer most;
 
-    @Option(names = "--by", paramLabel = "NAME", description = "Only what this user did.")
+    @Option(names = "--before", paramLabel = "N", description = "For many keys: only the changes with a lower number.")
+    private long before;
+
+    @Option(
+            names = "--by",
+            paramLabel = "NAME",
+            description = "Only what this user did, or what was done for this person.")
     private String by = "";
 
     @Option(names = "--keys-only", description = "Leave the values out.")
@@ -62,15 +82,38 @@ public final class HistoryVerb implements Verb {
     }
 
     @Override
-    public ExitCode run(Call call) throws IOException {
-        if (limit < 0) {
-            throw new UsageException("--limit: a limit is never negative: %d", limit);
-        }
-        return backup.read(call, past, List.of(KeyRange.only(call.key(key))), this::list);
+    public boolean takesAll() {
+        return true;
     }
 
-    private ExitCode list(Call call) throws IOException {
-        Key asked = call.key(key);
+    @Override
+    public ExitCode run(Call call) throws IOException {
+        if (most != null && most < 0) {
+            throw new UsageException("--limit: a limit is never negative: %d", most);
+        } else if (before < 0) {
+            throw new UsageException("%s: a revision is never negative: %d", "--before", before);
+        }
+        KeyRange range = keys.keys(call);
+        Optional<Key> one = keys.key(call);
+        if (one.isPresent() && before > 0) {
+            throw new UsageException("%s takes no %s", "KEY", "--before");
+        }
+        return backup.read(
+                call,
+                past,
+                List.of(range),
+                reading -> one.isPresent()
+                        ? versions(reading, one.get(), Objects.requireNonNullElse(most, 0))
+                        : changes(reading, range));
+    }
+
+    private ExitCode changes(Call call, KeyRange range) throws IOException {
+        long revision = past.view(call).revision();
+        call.source().forgottenAt(range, 1).forEach(it -> TimelineVerb.sayWhereHistoryBegins(call, it));
+        return new ChangeLog(call, Objects.requireNonNullElse(most, CHANGES_DEFAULT), by).list(range, before, revision);
+    }
+
+    private ExitCode versions(Call call, Key asked, int limit) throws IOException {
         View view = past.view(call);
         HistoryQuery query = HistoryQuery.of(asked).in(view).limit(by.isEmpty() ? limit : 0);
         query = keysOnly ? query.withoutValues() : query;
@@ -80,20 +123,22 @@ public final class HistoryVerb implements Verb {
             new GapNotice(call).across(KeyRange.only(asked), 0, view.revision());
             return call.notFound(asked);
         }
-        Report.Rows rows = call.report().rows(keysOnly, Detail.LONG);
+        Report.Rows rows = call.report().rows(keysOnly, Detail.NOTED);
+        KeyNotes notes = new KeyNotes(call.source(), asked);
         long oldest = 0;
         long left = limit == 0 ? Long.MAX_VALUE : limit;
         while (true) {
             for (KeyEvent event : page.events()) {
-                if (left == 0 || !(by.isEmpty() || by.equals(author(event)))) {
+                Note note = left == 0 ? Note.NONE : notes.at(event.revision());
+                if (left == 0 || !(by.isEmpty() || by.equals(author(event)) || by.equals(note.onBehalfOf()))) {
                     continue;
                 }
                 left--;
                 oldest = event.revision();
                 switch (event) {
                     case KeyEvent.Put written ->
-                        rows.row(keysOnly ? written.pair() : call.report().complete(written.pair()));
-                    case KeyEvent.Deleted ended -> rows.ended(ended);
+                        rows.row(keysOnly ? written.pair() : call.report().complete(written.pair()), note);
+                    case KeyEvent.Deleted ended -> rows.ended(ended, note);
                 }
             }
             if (!page.more() || left <= 0) {

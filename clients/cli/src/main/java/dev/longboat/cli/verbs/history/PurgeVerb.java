@@ -1,9 +1,11 @@
 package dev.longboat.cli.verbs.history;
 
+import dev.longboat.api.Note;
 import dev.longboat.api.Sweep;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
+import dev.longboat.cli.verbs.options.NoteOptions;
 import dev.longboat.cli.verbs.options.SweepKeys;
 import java.io.IOException;
 import picocli.CommandLine.Command;
@@ -32,6 +34,14 @@ public final class PurgeVerb implements Verb {
 
     @Option(names = "--keep-history", description = "Delete the keys; their history stays.")
     private boolean keepHistory;
+
+    @Mixin
+    private NoteOptions note = new NoteOptions();
+
+    @Override
+    public Note note() {
+        return note.note();
+    }
 
     @Override
     public boolean takesAll() {

@@ -1,11 +1,14 @@
 package dev.longboat.cli.verbs.history;
 
 import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
+import dev.longboat.api.LeftKey;
 import dev.longboat.api.RangeQuery;
 import dev.longboat.api.Revert;
 import dev.longboat.api.RevertPreview;
+import dev.longboat.api.Reverted;
 import dev.longboat.api.View;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.StatusLine;
@@ -21,6 +24,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -42,7 +46,10 @@ final class RevertPlan implements AutoCloseable {
     ///
     /// @param revision that of the key at the server; 0 if it is missing there
     /// @param valueBytes the length of its value in the source; -1 if it is missing there
-    record Step(Key key, long revision, long valueBytes) {
+    /// @param deadlineMillis when it expires, by this machine's clock; 0 for never
+    /// @param seen is not 0 if only the server knows the deadline, and so reverts the key itself,
+    ///     unless it has changed after this revision
+    record Step(Key key, long revision, long valueBytes, long deadlineMillis, long seen) {
         boolean isDelete() {
             return valueBytes < 0;
         }
@@ -56,6 +63,7 @@ final class RevertPlan implements AutoCloseable {
     private final Call call;
     private final Revert revert;
     private final boolean onlyMissing;
+    private final boolean withDeadlines;
     private final int itemsMax;
     private final FileChannel file;
     private final DataOutputStream out;
@@ -66,7 +74,9 @@ final class RevertPlan implements AutoCloseable {
 
     /// @param revert has a revision of the call's source
     /// @param onlyMissing whether every key that exists stays as it is
-    RevertPlan(Call call, Revert revert, boolean onlyMissing, int itemsMax) throws IOException {
+    /// @param withDeadlines whether keys with a time to live can return
+    RevertPlan(Call call, Revert revert, boolean onlyMissing, boolean withDeadlines, int itemsMax) throws IOException {
+        this.withDeadlines = withDeadlines;
         this.onlyMissing = onlyMissing;
         this.call = call;
         this.revert = revert;
@@ -102,23 +112,44 @@ final class RevertPlan implements AutoCloseable {
         }
         out.flush();
         file.position(0);
-        return new RevertPreview(tally.reverted(0), items);
+        return new RevertPreview(tally.reverted(0, 0), items);
     }
 
     private static Optional<KeyValue> next(Iterator<KeyValue> pairs) {
         return pairs.hasNext() ? Optional.of(pairs.next()) : Optional.empty();
     }
 
-    /// A version with a lease does not come back, because its holder may be long gone.
     private void decide(Optional<KeyValue> live, Optional<KeyValue> old) throws IOException {
         boolean stays = live.isPresent()
                 && (onlyMissing || (old.isEmpty() ? revert.keepsNewer() : isSame(live.get(), old.get())));
         if (stays) {
             tally.keep();
         } else if (old.isPresent() && hasLease(old.get())) {
-            tally.leave(old.get().key());
+            decideLeased(live, old.get());
         } else {
-            add(item(call, live, old));
+            add(item(call, live, old), 0, 0);
+        }
+    }
+
+    /// A key of a granted lease does not come back, because its holder may be long gone. One with a
+    /// time to live does, until its deadline.
+    private void decideLeased(Optional<KeyValue> live, KeyValue old) throws IOException {
+        RevertPreview.Item item = item(call, live, Optional.of(old));
+        if (withDeadlines && call.backup().isEmpty()) {
+            Reverted alone = call.client()
+                    .foreseeRevert(Revert.to(KeyRange.only(old.key()), revert.revision()), 0)
+                    .counts();
+            tally.leave(alone.leftAlone());
+            if (alone.created() > 0) {
+                add(item, 0, alone.revision());
+            }
+            return;
+        }
+        Optional<Instant> deadline = withDeadlines ? call.source().deadline(old.version()) : Optional.empty();
+        if (deadline.filter(Instant.now()::isBefore).isPresent()) {
+            add(item, deadline.get().toEpochMilli(), 0);
+        } else {
+            tally.leave(old.key(), deadline.isPresent() ? LeftKey.Reason.EXPIRED : LeftKey.Reason.LEASED);
         }
     }
 
@@ -147,15 +178,19 @@ final class RevertPlan implements AutoCloseable {
                 : pair;
     }
 
-    private void add(RevertPreview.Item item) throws IOException {
+    private void add(RevertPreview.Item item, long deadlineMillis, long seen) throws IOException {
         Step step = new Step(
                 item.key(),
                 item.now().map(pair -> pair.version().revision()).orElse(0L),
-                item.after().map(pair -> pair.version().valueBytes()).orElse(-1L));
+                item.after().map(pair -> pair.version().valueBytes()).orElse(-1L),
+                deadlineMillis,
+                seen);
         out.writeInt(step.key().size());
         out.write(step.key().bytes());
         out.writeLong(step.revision());
         out.writeLong(step.valueBytes());
+        out.writeLong(deadlineMillis);
+        out.writeLong(seen);
         tally.count(step);
         bytes += step.bytes();
         if (items.size() < itemsMax) {
@@ -170,7 +205,8 @@ final class RevertPlan implements AutoCloseable {
 
     /// Returns the next step, in the order of the keys. There is one for each key that differs.
     Step nextStep() throws IOException {
-        return new Step(GivenKeys.key(in.readNBytes(in.readInt())), in.readLong(), in.readLong());
+        return new Step(
+                GivenKeys.key(in.readNBytes(in.readInt())), in.readLong(), in.readLong(), in.readLong(), in.readLong());
     }
 
     @Override

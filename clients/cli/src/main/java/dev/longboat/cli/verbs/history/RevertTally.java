@@ -1,20 +1,18 @@
 package dev.longboat.cli.verbs.history;
 
 import dev.longboat.api.Key;
+import dev.longboat.api.LeftAlone;
+import dev.longboat.api.LeftKey;
 import dev.longboat.api.Reverted;
-import java.util.ArrayList;
 import java.util.List;
 
-/// Counts what a [ClientRevert] does with its keys. Confined to the main thread.
+/// Counts what a plan of the client does with its keys. Confined to the main thread.
 final class RevertTally {
-    private static final int NAMED_MAX = 10;
-
-    private final List<Key> named = new ArrayList<>();
     private long created;
     private long changed;
     private long deleted;
     private long unchanged;
-    private long left;
+    private LeftAlone left = LeftAlone.NONE;
 
     void count(RevertPlan.Step step) {
         if (step.isDelete()) {
@@ -32,13 +30,15 @@ final class RevertTally {
     }
 
     /// Counts a key that differs, and is not written.
-    void leave(Key key) {
-        if (++left <= NAMED_MAX) {
-            named.add(key);
-        }
+    void leave(Key key, LeftKey.Reason reason) {
+        leave(LeftAlone.of(List.of(new LeftKey(key, reason))));
     }
 
-    Reverted reverted(long revision) {
-        return new Reverted(revision, created, changed, deleted, unchanged, left, named);
+    void leave(LeftAlone keys) {
+        left = left.plus(keys);
+    }
+
+    Reverted reverted(long change, long revision) {
+        return new Reverted(change, revision, created, changed, deleted, unchanged, left);
     }
 }

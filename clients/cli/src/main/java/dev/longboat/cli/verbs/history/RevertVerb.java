@@ -2,6 +2,7 @@ package dev.longboat.cli.verbs.history;
 
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
+import dev.longboat.api.Note;
 import dev.longboat.api.Revert;
 import dev.longboat.api.RevertPreview;
 import dev.longboat.api.Reverted;
@@ -17,12 +18,12 @@ import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.options.BackupOptions;
 import dev.longboat.cli.verbs.options.GapNotice;
 import dev.longboat.cli.verbs.options.KeyChoice;
+import dev.longboat.cli.verbs.options.NoteOptions;
 import dev.longboat.cli.verbs.options.SkipOption;
 import dev.longboat.cli.verbs.options.ViewOptions;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,11 +33,10 @@ import picocli.CommandLine.Option;
 @Command(
         name = "revert",
         description = {
-            "Bring keys back to what they were at a revision or a time, all of them in one new revision.",
-            "Keys that were not there then are deleted. The versions between stay in the history, and a revert can",
-            "be undone. A key is left alone if it had a lease or a time to live then, as a lock has, or if its old",
-            "value is no longer kept. If all keys are left alone, the exit code is 4.",
-            "With --backup, it shows its plan and asks. Many keys then take several revisions, and it can be run again."
+            "Bring keys back to what they were at a revision or a time, in one change that can be undone.",
+            "Keys that were not there then are deleted. Locks, keys of leases, keys whose time has run out and keys",
+            "whose old value is no longer kept are left alone. If that is all keys, the exit code is 4.",
+            "With --backup, it shows its plan and asks."
         },
         footer = {
             "",
@@ -69,8 +69,7 @@ public final class RevertVerb implements Verb {
 
     @Option(
             names = "--only-missing",
-            description =
-                    "Only create the keys that are missing now; change and delete none. Many keys take several revisions.")
+            description = "Only create the keys that are missing now; change and delete none.")
     private boolean onlyMissing;
 
     @Option(
@@ -96,6 +95,14 @@ public final class RevertVerb implements Verb {
             description = "With --dry-run: the most keys to list, up to 1000; default 100.")
     private int limit = LISTED;
 
+    @Mixin
+    private NoteOptions note = new NoteOptions();
+
+    @Override
+    public Note note() {
+        return note.note();
+    }
+
     @Override
     public boolean takesAll() {
         return true;
@@ -108,6 +115,9 @@ public final class RevertVerb implements Verb {
         }
         if (limit < 0) {
             throw new UsageException("--limit: a limit is never negative: %d", limit);
+        }
+        if (inEtcd) {
+            note.refuse("--in-etcd");
         }
         KeyRange range = keys.keysToChange(call, dryRun);
         boolean isByClient = backup.isGiven() || onlyMissing || inEtcd;
@@ -164,10 +174,14 @@ public final class RevertVerb implements Verb {
             }
             return code;
         }
-        Reverted reverted = call.client().revert(revert.without(call.leftOut()));
-        Records left = new Records("left", "key");
-        reverted.unknownKeys().forEach(left::row);
-        return told(call, revert, reverted, left);
+        Takeback work = new Takeback(call);
+        Reverted reverted = work.run(() -> call.client()
+                .revert(revert.without(call.leftOut()), it -> work.advanced(it.change(), it.revision(), it.keys())));
+        call.change().add(reverted.change(), reverted.revision());
+        ExitCode code = told(call, revert, reverted, new Receipt(call, reverted.leftAlone()).rows());
+        call.stdout().flush();
+        Takeback.sayHowToUndo(call);
+        return code;
     }
 
     /// Returns the revision after which no key may have changed; 0 if none was given.
@@ -222,14 +236,14 @@ public final class RevertVerb implements Verb {
         return version.isEmpty() || isLeftOut(version) ? "" : version.get().value();
     }
 
-    static Facts facts(Revert revert, Reverted reverted, long keysLeft) {
-        return new Facts()
+    static Facts facts(Call call, Revert revert, Reverted reverted) {
+        Facts facts = new Facts()
                 .change(reverted.revision())
                 .number("to_revision", revert.revision())
                 .number("keys_created", reverted.created())
                 .number("keys_changed", reverted.changed())
-                .number("keys_deleted", reverted.deleted())
-                .number("keys_left", keysLeft);
+                .number("keys_deleted", reverted.deleted());
+        return call.change().describe(call, new Receipt(call, reverted.leftAlone()).count(facts));
     }
 
     /// Writes what was done, or would be, and returns the exit code for it.
@@ -240,17 +254,14 @@ public final class RevertVerb implements Verb {
             return noKeys(call);
         }
         if (reverted.unknown() > 0) {
-            call.say(
-                    "keys left alone, because they had a lease then, or what they were is no longer kept: %d (%s)",
-                    reverted.unknown(),
-                    reverted.unknownKeys().stream().map(ShownText::of).collect(Collectors.joining(", ")));
+            new Receipt(call, reverted.leftAlone()).explain();
         } else if (reverted.keys() == 0) {
             call.say(
                     call.skipped().isEmpty()
                             ? "nothing to do: everything is as it was then"
                             : "nothing to do for the keys that are not left out");
         }
-        Facts head = facts(revert, reverted, reverted.unknown());
+        Facts head = facts(call, revert, reverted);
         boolean isJson = call.format() == OutputFormat.json || call.format() == OutputFormat.ndjson;
         if (isJson && reverted.keys() > 0 && revert.keys().single().isPresent()) {
             RevertedKey key =

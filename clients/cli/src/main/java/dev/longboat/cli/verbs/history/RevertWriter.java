@@ -4,9 +4,14 @@ import dev.longboat.api.Commit;
 import dev.longboat.api.Condition;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.LeftAlone;
+import dev.longboat.api.LeftKey;
+import dev.longboat.api.Lifetime;
 import dev.longboat.api.Operation;
 import dev.longboat.api.RangeCursor;
 import dev.longboat.api.RangeQuery;
+import dev.longboat.api.Revert;
 import dev.longboat.api.Reverted;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.Transaction;
@@ -14,10 +19,10 @@ import dev.longboat.api.View;
 import dev.longboat.cli.output.StatusLine;
 import dev.longboat.cli.run.Batches;
 import dev.longboat.cli.run.Call;
+import dev.longboat.cli.run.CommandChange;
 import dev.longboat.cli.source.GivenKeys;
 import dev.longboat.cli.source.ScratchDisk;
 import dev.longboat.cli.verbs.history.RevertPlan.Step;
-import dev.longboat.cli.verbs.options.RevisionRanges;
 import dev.longboat.client.LongboatException;
 import dev.longboat.client.Progress;
 import dev.longboat.formats.ImportPlan;
@@ -30,32 +35,31 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Carries out a [RevertPlan] in batches. Each write depends on the revision of its key, so a key
+/// Carries out a [RevertPlan] as one change. Each write depends on the revision of its key, so a key
 /// that somebody has written since the plan is left alone. Confined to the main thread.
 final class RevertWriter {
     private final Call call;
     private final View view;
-    private final RevisionRanges revisions = new RevisionRanges();
+    private final CommandChange change;
     private final RevertTally tally = new RevertTally();
+
+    /// Whether the whole plan is one batch.
+    private boolean isAlone;
 
     /// @param view the moment of the call's source
     RevertWriter(Call call, View view) {
         this.call = call;
         this.view = view;
+        this.change = call.change();
     }
 
     static boolean fitsOneRevision(long steps, long bytes) {
         return steps <= 1 || (steps <= ImportPlan.KEYS_MAX && bytes <= ImportPlan.BYTES_MAX);
     }
 
-    RevisionRanges revisions() {
-        return revisions;
-    }
-
-    /// Returns what was written so far. The keys that it has left alone are those of other writers.
-    /// It names a revision only if that is all of it, so that no script takes back just a part.
+    /// Returns what was written so far.
     Reverted written() {
-        return tally.reverted(revisions.count() == 1 ? revisions.last() : 0);
+        return tally.reverted(change.number(), change.revision());
     }
 
     void write(RevertPlan plan, long steps) throws IOException {
@@ -64,6 +68,10 @@ final class RevertWriter {
         try (StatusLine status = new StatusLine(call.here())) {
             for (long done = 0; done < steps; done++) {
                 Step step = plan.nextStep();
+                if (step.seen() != 0) {
+                    revertAtServer(step, steps == 1);
+                    continue;
+                }
                 if (!fitsOneRevision(batch.size() + 1L, bytes + step.bytes())) {
                     write(batch);
                     batch.clear();
@@ -73,11 +81,34 @@ final class RevertWriter {
                 batch.add(step);
                 bytes += step.bytes();
             }
+            isAlone = batch.size() == steps;
             write(batch);
         }
     }
 
-    private void write(List<Step> batch) throws IOException {
+    private void revertAtServer(Step step, boolean isLast) {
+        Revert one = new Revert(KeyRange.only(step.key()), view.revision(), true, step.seen());
+        try {
+            Reverted done = change.part(isLast, () -> call.client().revert(one));
+            change.add(done.revision());
+            tally.leave(done.leftAlone());
+            if (done.keys() > 0) {
+                tally.count(step);
+            }
+        } catch (LongboatException.Conflict _) {
+            tally.leave(step.key(), LeftKey.Reason.CHANGED);
+        }
+    }
+
+    private void write(List<Step> planned) throws IOException {
+        List<Step> batch = new ArrayList<>();
+        for (Step step : planned) {
+            if (step.deadlineMillis() != 0 && step.deadlineMillis() <= System.currentTimeMillis()) {
+                tally.leave(step.key(), LeftKey.Reason.EXPIRED);
+            } else {
+                batch.add(step);
+            }
+        }
         if (batch.size() == 1 && batch.getFirst().bytes() > ImportPlan.BYTES_MAX) {
             for (Step step : untouched(batch)) {
                 stream(step);
@@ -93,6 +124,7 @@ final class RevertWriter {
             if (!Batches.isTooLarge(open.size(), e)) {
                 throw e;
             }
+            isAlone = false;
             write(open.subList(0, open.size() / 2));
             write(open.subList(open.size() / 2, open.size()));
         }
@@ -102,13 +134,11 @@ final class RevertWriter {
         List<Condition> conditions = steps.stream()
                 .map(step -> Condition.on(step.key()).revision(Condition.Is.EQUAL, step.revision()))
                 .toList();
-        Commit commit = call.client()
-                .commitInBulk(new Transaction(
-                        conditions, steps.stream().map(this::operation).toList(), List.of()));
+        Transaction writes =
+                new Transaction(conditions, steps.stream().map(this::operation).toList(), List.of());
+        Commit commit = change.part(isAlone, () -> call.client().commitInBulk(writes));
         if (commit.succeeded()) {
-            if (commit.changed()) {
-                revisions.add(commit.revision());
-            }
+            change.add(commit.changed() ? commit.revision() : 0);
             steps.forEach(tally::count);
         }
         return commit.succeeded();
@@ -118,19 +148,27 @@ final class RevertWriter {
         return step.isDelete()
                 ? Operation.delete(step.key())
                 : Operation.put(
-                        step.key(),
-                        call.source()
-                                .get(step.key(), view)
-                                .orElseThrow(this::removed)
-                                .value());
+                                step.key(),
+                                call.source()
+                                        .get(step.key(), view)
+                                        .orElseThrow(this::removed)
+                                        .value())
+                        .living(lifetime(step));
+    }
+
+    private static Lifetime lifetime(Step step) {
+        return step.deadlineMillis() == 0
+                ? Lifetime.UNLIMITED
+                : new Lifetime(0, Math.max(1, step.deadlineMillis() - System.currentTimeMillis()));
     }
 
     /// An upload takes no condition, so its key is compared only before it begins.
     private void stream(Step step) throws IOException {
         try (InputStream value = openValue(step.key())) {
-            revisions.add(call.withProgress(
-                            progress -> call.client().putStream(step.key(), value, step.valueBytes(), progress))
-                    .revision());
+            KeyVersion written = call.withProgress(progress -> change.part(
+                    isAlone,
+                    () -> call.client().putStream(step.key(), lifetime(step), value, step.valueBytes(), progress)));
+            change.add(written.revision());
             tally.count(step);
         }
     }
@@ -177,7 +215,7 @@ final class RevertWriter {
             } else if (revision == 0 && step.isDelete()) {
                 tally.keep();
             } else {
-                tally.leave(step.key());
+                tally.leave(LeftAlone.of(List.of(new LeftKey(step.key(), LeftKey.Reason.CHANGED, revision, ""))));
             }
         }
         return untouched;

@@ -4,8 +4,9 @@ import dev.longboat.api.Lifetime;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Value;
 import dev.longboat.cli.run.Batches;
+import dev.longboat.cli.run.Call;
+import dev.longboat.cli.run.CommandChange;
 import dev.longboat.cli.source.GivenKeys;
-import dev.longboat.cli.verbs.options.RevisionRanges;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
 import dev.longboat.formats.ImportPlan;
@@ -20,7 +21,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
-/// Commits pairs in as few revisions as the server allows. An interrupt stops it between two
+/// Commits pairs as one change, in as few revisions as the server allows. An interrupt stops it between two
 /// batches, so that it knows every revision that it has made. Confined to the main thread.
 final class BatchWriter implements PairSink {
     static final int KEYS_MAX = ImportPlan.KEYS_MAX;
@@ -29,20 +30,19 @@ final class BatchWriter implements PairSink {
     static final int BYTES_MAX = ImportPlan.BYTES_MAX;
 
     private final LongboatClient client;
+    private final CommandChange change;
+    private final long keysTotal;
     private final LongConsumer progress;
     private final List<Operation.Put> batch = new ArrayList<>();
-    private final RevisionRanges revisions = new RevisionRanges();
     private long batchBytes;
     private int keysMax = KEYS_MAX;
     private long keysStored;
 
-    BatchWriter(LongboatClient client, LongConsumer progress) {
-        this.client = client;
+    BatchWriter(Call call, long keysTotal, LongConsumer progress) {
+        this.client = call.client();
+        this.change = call.change();
+        this.keysTotal = keysTotal;
         this.progress = progress;
-    }
-
-    RevisionRanges revisions() {
-        return revisions;
     }
 
     long keysStored() {
@@ -69,7 +69,8 @@ final class BatchWriter implements PairSink {
             }
             List<Operation.Put> puts = batch.subList(0, Math.min(keysMax, batch.size()));
             try {
-                revisions.add(uninterruptibly(() -> commit(puts), () -> {}));
+                boolean isLast = keysStored + puts.size() == keysTotal;
+                change.add(uninterruptibly(() -> change.part(isLast, () -> commit(puts)), () -> {}));
                 keysStored += puts.size();
                 puts.clear();
                 progress.accept(keysStored);

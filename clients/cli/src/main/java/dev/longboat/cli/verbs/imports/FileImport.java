@@ -10,10 +10,8 @@ import dev.longboat.cli.output.StatusLine;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.PathConverter;
 import dev.longboat.cli.process.ProcessEnvironment;
-import dev.longboat.cli.process.ShutdownGuard;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.source.GivenKeys;
-import dev.longboat.cli.verbs.options.RevisionRanges;
 import dev.longboat.client.LongboatException;
 import dev.longboat.formats.FormatException;
 import dev.longboat.formats.PairReader;
@@ -51,10 +49,8 @@ final class FileImport {
             preview();
             return ExitCode.OK;
         }
-        // The report is within the guard, because a signal ends the process after it.
-        try (ShutdownGuard _ = new ShutdownGuard()) {
-            return store();
-        }
+        call.change().guard();
+        return store();
     }
 
     /// Puts what was read in the place of the keys of the prefix.
@@ -67,9 +63,8 @@ final class FileImport {
             if (danger.isPresent()) {
                 Replacement.confirm(call, danger.get());
             }
-            try (ShutdownGuard _ = new ShutdownGuard()) {
-                replacement.store(facts);
-            }
+            call.change().guard();
+            replacement.store(facts);
         }
         return ExitCode.OK;
     }
@@ -180,7 +175,8 @@ final class FileImport {
 
     private ExitCode store() throws IOException {
         try {
-            report(commit());
+            commit();
+            report();
             return ExitCode.OK;
         } catch (ImportException e) {
             call.here().say(e.phrase());
@@ -188,27 +184,20 @@ final class FileImport {
         }
     }
 
-    private void report(RevisionRanges revisions) throws IOException {
+    private void report() throws IOException {
         facts.number("keys_copied", spool.count()).bytes("bytes", spool.bytes());
-        if (revisions.count() > 1) {
-            facts.text("revisions", revisions.toString());
-        } else if (revisions.count() == 1) {
-            facts.change(revisions.last());
-        }
-        call.report().facts(facts);
+        call.report()
+                .facts(call.change().describe(call, facts.change(call.change().revision())));
         tellLeftovers();
-        if (revisions.count() > 0) {
-            call.say("to undo it: lbclient undo %s", revisions);
-        }
+        call.change().sayHowToUndo(call.here());
     }
 
-    private RevisionRanges commit() throws IOException {
+    private void commit() throws IOException {
         try (StatusLine status = new StatusLine(call.here())) {
-            BatchWriter writer = new BatchWriter(call.client(), keys -> status.progress(keys, spool.count()));
+            BatchWriter writer = new BatchWriter(call, spool.count(), keys -> status.progress(keys, spool.count()));
             try {
                 spool.replay(spool.count(), writer);
                 writer.flush();
-                return writer.revisions();
             } catch (LongboatException e) {
                 if (writer.keysStored() == 0) {
                     throw e;
@@ -227,6 +216,6 @@ final class FileImport {
     private Phrase stopped(BatchWriter writer, Object cause) {
         return Phrase.of(
                 "the import has stopped after %d of %d keys: %s. Repeat the import, or undo it: lbclient undo %s",
-                writer.keysStored(), spool.count(), cause, writer.revisions());
+                writer.keysStored(), spool.count(), cause, call.change().name());
     }
 }

@@ -1,6 +1,7 @@
 package dev.longboat.cli.verbs.imports;
 
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.Note;
 import dev.longboat.api.RangeQuery;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.ShownText;
@@ -12,6 +13,7 @@ import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.source.etcd.EtcdSnapshot;
 import dev.longboat.cli.verbs.etcd.EtcdImportOptions;
 import dev.longboat.cli.verbs.options.KeyChoice;
+import dev.longboat.cli.verbs.options.NoteOptions;
 import dev.longboat.cli.verbs.options.SnapshotOpening;
 import dev.longboat.formats.ImportPlan;
 import java.io.IOException;
@@ -30,7 +32,7 @@ import picocli.CommandLine.Parameters;
             "Copy keys from a file, a directory or a running etcd into the server.",
             "Files: .env, .properties, JSON, YAML, TOML, INI, CSV, and exports of lbclient, Consul and etcdctl.",
             "Nested names are joined by /, values stay as written, and existing keys are overwritten.",
-            "After a bad line nothing is stored. Up to 10,000 keys and 4 MiB are one revision.",
+            "After a bad line nothing is stored. An import is one change, which one undo takes back.",
             "Limits: 16 MiB for a value, and 100 levels of nesting.",
             "From etcd, leases are copied too, but no users or history. Stop etcd's writers first.",
             "The server's revision then moves past etcd's, and earlier revisions count as compacted.",
@@ -83,6 +85,14 @@ public final class ImportVerb implements Verb {
     @Mixin
     private EtcdImportOptions etcd = new EtcdImportOptions();
 
+    @Mixin
+    private NoteOptions note = new NoteOptions();
+
+    @Override
+    public Note note() {
+        return note.note();
+    }
+
     @Override
     public boolean takesAll() {
         return true;
@@ -122,6 +132,7 @@ public final class ImportVerb implements Verb {
 
     private ExitCode fromEtcd(Call call) throws IOException {
         file.requireNone();
+        etcd.liveOption().ifPresent(note::refuse);
         return etcd.run(call, source, prefix(call), replace, dryRun);
     }
 

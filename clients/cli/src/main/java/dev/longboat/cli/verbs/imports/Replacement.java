@@ -53,13 +53,13 @@ final class Replacement {
     void store(Facts facts) throws IOException {
         isCancelled = Thread.currentThread().isInterrupted();
         Transacted<Difference> done = BatchWriter.uninterruptibly(
-                () -> call.client().transactAndReport(this::apply), () -> isCancelled = true);
+                () -> call.change().whole(() -> call.client().transactAndReport(this::apply)),
+                () -> isCancelled = true);
         describe(done.result(), facts.number("keys_copied", spool.count()));
         call.report().facts(facts.change(done.revision()));
         call.stdout().flush();
-        if (done.revision() > 0) {
-            call.say("to undo it: lbclient undo %s", Long.toString(done.revision()));
-        }
+        call.change().add(done.revision());
+        call.change().sayHowToUndo(call.here());
     }
 
     /// Reads the folder only if the answer depends on it.

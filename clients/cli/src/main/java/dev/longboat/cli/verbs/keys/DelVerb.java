@@ -1,6 +1,8 @@
 package dev.longboat.cli.verbs.keys;
 
+import dev.longboat.api.Commit;
 import dev.longboat.api.Key;
+import dev.longboat.api.Note;
 import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
 import dev.longboat.api.Sweep;
@@ -11,6 +13,7 @@ import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.SweepStoppedException;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.options.KeyChoice;
+import dev.longboat.cli.verbs.options.NoteOptions;
 import dev.longboat.cli.verbs.options.SweepKeys;
 import dev.longboat.client.LongboatException;
 import dev.longboat.client.internal.SweepQuery;
@@ -19,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -29,7 +33,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Delete keys. Their history stays readable at earlier revisions.",
             "Up to 128 keys are deleted all at one revision or not at all; more of them in groups of 128.",
-            "With --prefix any number, in batches of up to 1,024 keys, each at one revision."
+            "With --prefix any number, in batches of up to 1,024 keys. All batches are one change, which one undo takes back."
         },
         footer = {
             "",
@@ -37,7 +41,7 @@ import picocli.CommandLine.Parameters;
             "  lbclient del user/7",
             "  lbclient del a b c",
             "  lbclient del --prefix tmp/ --dry-run  (how many it would be)",
-            "  lbclient del --prefix tmp/"
+            "  lbclient del --prefix tmp/ -m 'clean up after the test'"
         })
 public final class DelVerb implements Verb {
     /// The most operations that a transaction may have.
@@ -51,6 +55,14 @@ public final class DelVerb implements Verb {
 
     @Option(names = "--dry-run", description = "With --prefix: change nothing; say how many keys would be deleted.")
     private boolean dryRun;
+
+    @Mixin
+    private NoteOptions note = new NoteOptions();
+
+    @Override
+    public Note note() {
+        return note.note();
+    }
 
     @Override
     public boolean takesAll() {
@@ -91,27 +103,33 @@ public final class DelVerb implements Verb {
         List<Key> asked = keys.stream().map(call::key).distinct().toList();
         List<Key> deleted = new ArrayList<>();
         if (asked.size() == 1) {
-            if (call.client().delete(asked.getFirst())) {
+            if (call.change().whole(() -> call.client().delete(asked.getFirst()))) {
                 deleted.add(asked.getFirst());
             }
         } else {
+            asked.forEach(TransactionScript::notEmpty);
+            call.change().guard();
             for (int from = 0; from < asked.size(); from += GROUP_KEYS_MAX) {
-                deleteGroup(call, asked.subList(from, Math.min(asked.size(), from + GROUP_KEYS_MAX)), deleted);
+                int to = Math.min(asked.size(), from + GROUP_KEYS_MAX);
+                deleteGroup(call, asked.subList(from, to), to == asked.size(), deleted);
             }
         }
         call.report().deleted(asked, deleted);
         asked.stream().filter(key -> !deleted.contains(key)).forEach(call::notFound);
+        if (call.change().tookSeveral()) {
+            call.stdout().flush();
+            call.change().sayHowToUndo(call.here());
+        }
         return deleted.isEmpty() ? ExitCode.NOT_FOUND : ExitCode.OK;
     }
 
-    private static void deleteGroup(Call call, List<Key> group, List<Key> deleted) {
-        Operation[] deletes = group.stream()
-                .map(TransactionScript::notEmpty)
-                .map(Operation::delete)
-                .toArray(Operation[]::new);
+    private static void deleteGroup(Call call, List<Key> group, boolean isLast, List<Key> deleted) {
+        Operation[] deletes = group.stream().map(Operation::delete).toArray(Operation[]::new);
         List<OperationResult> results;
         try {
-            results = call.client().commit(Transaction.of(deletes)).results();
+            Commit commit = call.change().part(isLast, () -> call.client().commit(Transaction.of(deletes)));
+            call.change().add(commit.changed() ? commit.revision() : 0);
+            results = commit.results();
         } catch (LongboatException e) {
             throw SweepStoppedException.after(deleted.size(), e);
         }

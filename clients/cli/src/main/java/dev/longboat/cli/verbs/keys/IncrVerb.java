@@ -1,16 +1,19 @@
 package dev.longboat.cli.verbs.keys;
 
 import dev.longboat.api.Key;
+import dev.longboat.api.Note;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.OutputFormat;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
+import dev.longboat.cli.verbs.options.NoteOptions;
 import dev.longboat.client.LongboatException;
 import dev.longboat.concurrent.Transacted;
 import dev.longboat.concurrent.TransactionContext;
 import java.io.IOException;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /// Implements `lbclient incr`. Confined to the main thread.
@@ -35,6 +38,14 @@ public final class IncrVerb implements Verb {
     @Parameters(index = "1", arity = "0..1", paramLabel = "BY", description = "How much to add; default 1.")
     private long by = 1;
 
+    @Mixin
+    private NoteOptions note = new NoteOptions();
+
+    @Override
+    public Note note() {
+        return note.note();
+    }
+
     @Override
     public ExitCode run(Call call) throws IOException {
         Key counter = call.key(key);
@@ -44,7 +55,8 @@ public final class IncrVerb implements Verb {
         }
         while (true) {
             try {
-                Transacted<Long> sum = call.client().transactAndReport(tx -> add(call, tx, counter));
+                Transacted<Long> sum =
+                        call.change().whole(() -> call.client().transactAndReport(tx -> add(call, tx, counter)));
                 say(call, sum.result(), sum.revision());
                 return ExitCode.OK;
             } catch (NumberFormatException _) {

@@ -5,6 +5,7 @@ import dev.longboat.api.Condition.Is;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Lifetime;
+import dev.longboat.api.Note;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.Value;
@@ -13,6 +14,7 @@ import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.options.LifetimeOptions;
+import dev.longboat.cli.verbs.options.NoteOptions;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -73,6 +75,14 @@ public final class SetVerb implements Verb {
             description = "Only if the key was last written at this revision; otherwise the exit code is 5.")
     private @Nullable Long ifRevision;
 
+    @Mixin
+    private NoteOptions note = new NoteOptions();
+
+    @Override
+    public Note note() {
+        return note.note();
+    }
+
     @Override
     public ExitCode run(Call call) throws IOException {
         if (ifAbsent && ifRevision != null) {
@@ -81,7 +91,7 @@ public final class SetVerb implements Verb {
         if (ifRevision != null && ifRevision < 1) {
             throw new UsageException("%s: revisions begin at 1, not at %d", "--if-rev", ifRevision);
         }
-        Optional<KeyVersion> written = write(call, call.key(key));
+        Optional<KeyVersion> written = call.change().whole(() -> write(call, call.key(key)));
         if (written.isPresent()) {
             call.report().written(written.get());
             return ExitCode.OK;

@@ -4,6 +4,7 @@ import dev.longboat.api.Commit;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
+import dev.longboat.api.Note;
 import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
 import dev.longboat.api.Transaction;
@@ -15,12 +16,14 @@ import dev.longboat.cli.process.ProcessEnvironment;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
+import dev.longboat.cli.verbs.options.NoteOptions;
 import dev.longboat.text.TextReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -53,6 +56,14 @@ public final class TxnVerb implements Verb {
     @Option(names = "--file", paramLabel = "FILE", description = "Read the lines of a file instead.")
     private @Nullable Path file;
 
+    @Mixin
+    private NoteOptions note = new NoteOptions();
+
+    @Override
+    public Note note() {
+        return note.note();
+    }
+
     @Override
     public boolean takesAll() {
         return true;
@@ -61,7 +72,7 @@ public final class TxnVerb implements Verb {
     @Override
     public ExitCode run(Call call) throws IOException {
         Transaction transaction = script(call).transaction();
-        Commit result = call.client().commit(transaction);
+        Commit result = call.change().whole(() -> call.client().commit(transaction));
         call.report()
                 .records(
                         head(result),

@@ -1,5 +1,6 @@
 package dev.longboat.cli.verbs.kube;
 
+import dev.longboat.api.Commit;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.RangeQuery;
@@ -7,6 +8,7 @@ import dev.longboat.api.View;
 import dev.longboat.api.Watch;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.cli.run.CommandChange;
 import dev.longboat.cli.source.ServerSource;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
@@ -31,16 +33,18 @@ final class ClientStorage extends SourceStorage implements Target {
 
     private final LongboatClient client;
     private final ServerSource server;
+    private final CommandChange change;
 
-    ClientStorage(LongboatClient client, String prefix) {
+    ClientStorage(LongboatClient client, CommandChange change, String prefix) {
         super(new ServerSource(client), prefix);
         this.client = client;
+        this.change = change;
         this.server = new ServerSource(client);
     }
 
     @Override
     public Storage root() {
-        return new ClientStorage(client, "");
+        return new ClientStorage(client, change, "");
     }
 
     /// A read tells the revision to whoever may read the prefix, and does not lag as statistics do.
@@ -162,6 +166,11 @@ final class ClientStorage extends SourceStorage implements Target {
 
     @Override
     public Target.Outcome commit(List<Write> writes) {
-        return Target.commitIn(writes, this::key, client::commit);
+        change.guard();
+        return Target.commitIn(writes, this::key, transaction -> {
+            Commit commit = change.part(false, () -> client.commit(transaction));
+            change.add(commit.changed() ? commit.revision() : 0);
+            return commit;
+        });
     }
 }

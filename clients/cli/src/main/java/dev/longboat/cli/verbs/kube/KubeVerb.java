@@ -1,6 +1,7 @@
 package dev.longboat.cli.verbs.kube;
 
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.Note;
 import dev.longboat.cli.output.OutputFormat;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
@@ -9,6 +10,7 @@ import dev.longboat.cli.run.GlobalOptions;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.etcd.EtcdIntoOptions;
 import dev.longboat.cli.verbs.options.BackupOptions;
+import dev.longboat.cli.verbs.options.NoteOptions;
 import dev.longboat.cli.verbs.options.RevisionViews;
 import dev.longboat.cli.verbs.options.ViewOptions;
 import dev.longboat.client.LongboatException;
@@ -199,6 +201,14 @@ public final class KubeVerb implements Verb {
     @Option(names = "--etcd-prefix", paramLabel = "PREFIX", description = "As at the API server; default /registry.")
     private String prefix = Storage.USUAL_PREFIX;
 
+    @Mixin
+    private NoteOptions note = new NoteOptions();
+
+    @Override
+    public Note note() {
+        return note.note();
+    }
+
     @Override
     public dev.longboat.cli.contexts.Target target(GlobalOptions options) {
         return writesToServer() ? options.target() : backup.target(options);
@@ -211,7 +221,10 @@ public final class KubeVerb implements Verb {
     @Override
     public ExitCode run(Call call) throws IOException {
         checkOptions();
-        ClientStorage server = new ClientStorage(call.client(), Storage.normalized(prefix));
+        if (!writesToServer()) {
+            note.refuse(into.isGiven() ? "--into" : action.toString());
+        }
+        ClientStorage server = new ClientStorage(call.client(), call.change(), Storage.normalized(prefix));
         if (backup.isGiven() && writesToServer()) {
             long _ = server.revision(); // A server that does not answer shows before the download.
         }
@@ -277,10 +290,16 @@ public final class KubeVerb implements Verb {
 
     private ExitCode takeBackAtServer(Call call, Storage source, ClientStorage server, KubeProgress progress)
             throws IOException {
-        return EtcdIntoOptions.isWrittenBack(call, server)
-                ? EtcdIntoOptions.runThroughServer(
-                        call, source, (etcd, check) -> takeBack(call, source, etcd, check, progress))
-                : takeBack(call, source, server, () -> requireNoCopy(call, server), progress);
+        if (EtcdIntoOptions.isWrittenBack(call, server)) {
+            note.refuse("etcd");
+            return EtcdIntoOptions.runThroughServer(
+                    call, source, (etcd, check) -> takeBack(call, source, etcd, check, progress));
+        }
+        ExitCode code = takeBack(call, source, server, () -> requireNoCopy(call, server), progress);
+        if (call.change().tookSeveral()) {
+            call.change().sayHowToUndo(call.here());
+        }
+        return code;
     }
 
     /// @param check fails if a plan from the source must not be written to the target

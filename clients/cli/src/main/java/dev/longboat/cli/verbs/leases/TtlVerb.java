@@ -8,6 +8,7 @@ import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.api.LeaseStatus;
 import dev.longboat.api.Lifetime;
+import dev.longboat.api.Note;
 import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
 import dev.longboat.api.Transaction;
@@ -20,6 +21,7 @@ import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.keys.KeyLease;
 import dev.longboat.cli.verbs.options.LifetimeOptions;
+import dev.longboat.cli.verbs.options.NoteOptions;
 import dev.longboat.client.SiteCalls.KeySharing;
 import java.io.IOException;
 import java.time.Duration;
@@ -27,6 +29,7 @@ import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -62,10 +65,20 @@ public final class TtlVerb implements Verb {
     @Option(names = "--none", description = "Take the time to live away.")
     private boolean none;
 
+    @Mixin
+    private NoteOptions note = new NoteOptions();
+
+    @Override
+    public Note note() {
+        return note.note();
+    }
+
     @Override
     public ExitCode run(Call call) throws IOException {
         if (time != null && none) {
             throw new UsageException("give either a TIME or --none, not both");
+        } else if (time == null && !none) {
+            note.refuse("ttl KEY");
         }
         Key asked = call.key(key);
         Optional<KeyVersion> now = call.client().version(asked, View.NEWEST);
@@ -122,9 +135,11 @@ public final class TtlVerb implements Verb {
             return changedMeanwhile(call);
         }
         long revision = seen.get().version().revision();
-        Commit result = call.client()
-                .commit(Transaction.when(Condition.on(now.key()).revision(Is.EQUAL, revision))
-                        .then(Operation.put(now.key(), seen.get().value()).living(lifetime)));
+        Commit result = call.change()
+                .whole(() -> call.client()
+                        .commit(Transaction.when(Condition.on(now.key()).revision(Is.EQUAL, revision))
+                                .then(Operation.put(now.key(), seen.get().value())
+                                        .living(lifetime))));
         if (!result.succeeded()) {
             return changedMeanwhile(call);
         }

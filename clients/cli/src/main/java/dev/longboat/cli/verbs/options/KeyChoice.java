@@ -6,6 +6,7 @@ import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -37,6 +38,16 @@ public final class KeyChoice {
         whole.addAll(behind);
         key = null;
         return whole;
+    }
+
+    /// Whether no option and no argument names keys.
+    public boolean isEmpty() {
+        return key == null && prefix == null && from == null && to == null;
+    }
+
+    /// Returns the key, if the keys are named by one.
+    public Optional<Key> key(Call call) {
+        return Optional.ofNullable(key).map(call::key);
     }
 
     /// Returns the chosen keys for a verb that changes them, or with `isDryRun` only counts them.

@@ -1,11 +1,13 @@
 package dev.longboat.cli.verbs.options;
 
+import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Sweep;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
+import dev.longboat.cli.run.CommandChange;
 import dev.longboat.cli.run.SweepStoppedException;
 import dev.longboat.client.LongboatException;
 import dev.longboat.client.internal.SweepQuery;
@@ -29,26 +31,27 @@ public final class SweepKeys {
 
     /// Runs a given sweep, batch by batch, and reports how many keys were changed.
     public static ExitCode run(Call call, SweepQuery sweep) throws IOException {
-        SweepQuery.Batch batch = call.client().sweepBatch(sweep, Optional.empty());
-        long changed = 0;
-        RevisionRanges revisions = new RevisionRanges();
-        while (true) {
-            changed += batch.keys();
-            if (batch.keys() > 0 && !sweep.dryRun()) {
-                revisions.add(batch.revision());
-            }
-            if (batch.next().isEmpty()) {
-                break;
-            }
-            batch = next(call, sweep, batch, changed);
+        CommandChange change = call.change();
+        boolean canBeUndone = sweep.sweep() instanceof Sweep.Delete && !sweep.dryRun();
+        if (canBeUndone) {
+            change.guard();
         }
+        long changed = 0;
+        Optional<Key> from = Optional.empty();
+        do {
+            SweepQuery.Batch batch = batch(call, sweep, from, changed);
+            changed += batch.keys();
+            change.add(batch.keys() > 0 && !sweep.dryRun() ? batch.revision() : 0);
+            from = batch.next();
+        } while (from.isPresent());
         Facts facts = new Facts()
                 .number(sweep.dryRun() ? "keys_that_would_change" : "keys_changed", changed)
-                .change(revisions.count() == 0 ? 0 : revisions.last());
-        if (revisions.count() > 1) {
-            facts.text("revisions", revisions.toString());
+                .change(change.last());
+        call.report().facts(canBeUndone ? change.describe(call, facts) : change.list(facts));
+        if (canBeUndone && change.tookSeveral()) {
+            call.stdout().flush();
+            change.sayHowToUndo(call.here());
         }
-        call.report().facts(facts);
         if (changed == 0 && isLikeAFolder(sweep.keys())) {
             call.say("this was taken for one key; --prefix names all keys that begin with it");
         }
@@ -61,10 +64,14 @@ public final class SweepKeys {
                 .isPresent();
     }
 
-    private static SweepQuery.Batch next(Call call, SweepQuery sweep, SweepQuery.Batch before, long changed)
-            throws IOException {
+    /// The server itself marks the first batch of a delete that needs more.
+    private static SweepQuery.Batch batch(Call call, SweepQuery sweep, Optional<Key> from, long changed) {
+        CommandChange.Writing<SweepQuery.Batch, RuntimeException> batch =
+                () -> call.client().sweepBatch(sweep, from);
         try {
-            return call.client().sweepBatch(sweep, before.next());
+            return sweep.sweep() instanceof Sweep.Delete
+                    ? call.change().part(true, batch)
+                    : call.change().whole(batch);
         } catch (LongboatException e) {
             throw SweepStoppedException.after(sweep.dryRun() ? 0 : changed, e);
         }

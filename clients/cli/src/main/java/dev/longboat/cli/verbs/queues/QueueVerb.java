@@ -1,5 +1,6 @@
 package dev.longboat.cli.verbs.queues;
 
+import dev.longboat.api.Note;
 import dev.longboat.cli.contexts.Target;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.Facts;
@@ -10,6 +11,7 @@ import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.GlobalOptions;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.options.BackupOptions;
+import dev.longboat.cli.verbs.options.NoteOptions;
 import dev.longboat.cli.verbs.options.ViewOptions;
 import dev.longboat.cli.verbs.queues.ListedJob.State;
 import dev.longboat.client.LongboatException;
@@ -76,6 +78,14 @@ public final class QueueVerb implements Verb {
     @Mixin
     private BackupOptions backup = new BackupOptions();
 
+    @Mixin
+    private NoteOptions note = new NoteOptions();
+
+    @Override
+    public Note note() {
+        return note.note();
+    }
+
     @Override
     public Target target(GlobalOptions options) {
         return backup.target(options);
@@ -104,6 +114,9 @@ public final class QueueVerb implements Verb {
             throw new UsageException(
                     "%s changes the queue, and --backup only reads. For a stopped embedded store, start lbserver --data DIRECTORY, repeat this command without --backup, and stop the server",
                     action);
+        }
+        if (!changes) {
+            note.refuse(action.toString());
         }
         refuseIf(!changes && !ids.isEmpty(), "ID");
         refuseIf(action != Action.list && limit != null, "--limit");
@@ -198,7 +211,7 @@ public final class QueueVerb implements Verb {
         long changed = 0;
         try {
             for (String id : jobs) {
-                if (change.test(id)) {
+                if (call.change().part(jobs.size() == 1, () -> change.test(id))) {
                     changed++;
                 } else {
                     left.add(id);
@@ -208,9 +221,20 @@ public final class QueueVerb implements Verb {
             if (changed > 0) {
                 call.say("stopped midway: jobs changed: %d; run it again to resume", changed);
             }
+            sayHowToUndo(call);
             throw e;
         }
         call.report().facts(new Facts().number("jobs_changed", changed));
+        call.stdout().flush();
+        if (changed > 1) {
+            sayHowToUndo(call);
+        }
         return left;
+    }
+
+    private static void sayHowToUndo(Call call) {
+        if (call.change().isOne()) {
+            call.change().sayHowToUndo(call.here());
+        }
     }
 }

@@ -20,6 +20,9 @@ import java.util.zip.CRC32C;
 /// to the copy, judges that against etcd, and writes what remains. Each write depends on the
 /// revision that its key had in the plan. Confined to one thread.
 ///
+/// A whole undo checks all keys before it writes the first, and stops at a later conflict. etcd
+/// takes only small transactions, so what it has written until then stays.
+///
 /// A key with a lease belongs to its holder, and is neither deleted nor brought back. Only an undo
 /// takes back its edit. The leases of the past are in the [LeaseRecords]. Where the copy has none,
 /// etcd is asked, and may have compacted them.
@@ -42,7 +45,14 @@ public final class EtcdRevert {
         }
     }
 
-    /// Why a key is left alone.
+    /// What is carried out.
+    public enum Kind {
+        WHOLE_UNDO,
+        UNDO_SKIPPING_CONFLICTS,
+        REVERT
+    }
+
+    /// Why a key is left alone. All reasons but a lease are conflicts.
     public enum Obstacle {
         CHANGED,
         LEASE,
@@ -65,18 +75,22 @@ public final class EtcdRevert {
     private final CopyHistory history;
     private final Checkpoint seen;
     private final boolean isUndo;
+    private final boolean isWhole;
     private final List<Step> steps = new ArrayList<>();
     private final List<Candidate> written = new ArrayList<>();
     private final Map<ByteString, Obstacle> left = new LinkedHashMap<>();
     private final List<ByteString> leasesUnknown = new ArrayList<>();
     private final Map<Long, Past> pasts = new HashMap<>();
+    private long conflicts;
+    private long unchanged;
 
     /// @param seen the copy's checkpoint before the candidates were found
-    public EtcdRevert(EtcdEditor etcd, CopyHistory history, Checkpoint seen, boolean isUndo) {
+    public EtcdRevert(EtcdEditor etcd, CopyHistory history, Checkpoint seen, Kind kind) {
         this.etcd = etcd;
         this.history = history;
         this.seen = seen;
-        this.isUndo = isUndo;
+        this.isUndo = kind != Kind.REVERT;
+        this.isWhole = kind == Kind.WHOLE_UNDO;
     }
 
     /// Adds keys to the plan, or leaves them alone.
@@ -85,7 +99,7 @@ public final class EtcdRevert {
     public void plan(List<Candidate> candidates, long moment) {
         candidates.stream()
                 .filter(it -> history.standIns().has(it.key(), Math.max(moment, it.revision()), !isUndo))
-                .forEach(it -> left.put(it.key(), Obstacle.STAND_IN));
+                .forEach(it -> conflict(it.key(), Obstacle.STAND_IN));
         candidates.stream()
                 .filter(it -> !left.containsKey(it.key()))
                 .gather(Gatherers.windowFixed(PAGE_KEYS))
@@ -143,7 +157,11 @@ public final class EtcdRevert {
                 ? lease != 0 && (candidate.isDelete() || lease != now.getLease())
                 : lease != 0 || now.getLease() != 0;
         if (now.getModRevision() > seen.revision() || candidate.exists() != (now.getModRevision() != 0)) {
-            left.put(candidate.key(), Obstacle.CHANGED);
+            if (isAsWanted(candidate, now)) {
+                unchanged++;
+            } else {
+                conflict(candidate.key(), Obstacle.CHANGED);
+            }
         } else if (isHeld) {
             left.put(candidate.key(), Obstacle.LEASE);
         } else {
@@ -152,6 +170,36 @@ public final class EtcdRevert {
                 leasesUnknown.add(candidate.key());
             }
         }
+    }
+
+    private boolean isAsWanted(Candidate candidate, KeyValue now) {
+        return candidate.isDelete()
+                ? now.getModRevision() == 0
+                : now.getModRevision() != 0
+                        && history.versions()
+                                .get(candidate.key(), candidate.revision())
+                                .filter(it -> it.value().equals(now.getValue()))
+                                .isPresent();
+    }
+
+    private void conflict(ByteString key, Obstacle why) {
+        conflicts++;
+        left.put(key, why);
+    }
+
+    /// Whether a whole undo has met a conflict, and so writes nothing more.
+    public boolean isStopped() {
+        return isWhole && conflicts > 0;
+    }
+
+    /// How many of the keys that are left alone are conflicts.
+    public long conflicts() {
+        return conflicts;
+    }
+
+    /// How many keys somebody else has brought back in etcd meanwhile.
+    public long unchanged() {
+        return unchanged;
     }
 
     public List<Candidate> planned() {
@@ -192,9 +240,12 @@ public final class EtcdRevert {
 
     /// Writes the plan, in as few transactions as etcd takes.
     public void write() {
+        if (isWhole) {
+            steps.stream().gather(Gatherers.windowFixed(PAGE_KEYS)).forEach(this::checkAgain);
+        }
         List<Loaded> batch = new ArrayList<>();
         long batchBytes = 0;
-        for (int first = 0; first < steps.size(); first += EtcdKeys.VALUES_MAX) {
+        for (int first = 0; first < steps.size() && !isStopped(); first += EtcdKeys.VALUES_MAX) {
             for (Loaded it : load(steps.subList(first, Math.min(steps.size(), first + EtcdKeys.VALUES_MAX)))) {
                 if (batch.size() == KEYS_MAX || batchBytes + it.bytes() > BYTES_MAX) {
                     commit(batch);
@@ -206,6 +257,18 @@ public final class EtcdRevert {
             }
         }
         commit(batch);
+    }
+
+    /// A plan may be as old as the question whether to carry it out.
+    private void checkAgain(List<Step> some) {
+        Function<ByteString, KeyValue> current =
+                etcd.current(some.stream().map(it -> it.candidate().key()).toList());
+        for (Step step : some) {
+            KeyValue now = current.apply(step.candidate().key());
+            if (now.getModRevision() != step.etcdRevision() && !isAsWanted(step.candidate(), now)) {
+                conflict(step.candidate().key(), Obstacle.CHANGED);
+            }
+        }
     }
 
     private List<Loaded> load(List<Step> some) {
@@ -229,7 +292,7 @@ public final class EtcdRevert {
     /// Halves a batch that is too large, and sends one that has met a conflict again without the
     /// keys that have changed.
     private void commit(List<Loaded> batch) {
-        if (batch.isEmpty()) {
+        if (batch.isEmpty() || isStopped()) {
             return;
         }
         Optional<Boolean> held = etcd.edit(batch.stream().map(Loaded::edit).toList());
@@ -241,7 +304,7 @@ public final class EtcdRevert {
         if (rest.size() < batch.size()) {
             commit(rest);
         } else if (batch.size() == 1) {
-            left.put(batch.getFirst().candidate().key(), held.isEmpty() ? Obstacle.TOO_LARGE : Obstacle.CHANGED);
+            conflict(batch.getFirst().candidate().key(), held.isEmpty() ? Obstacle.TOO_LARGE : Obstacle.CHANGED);
         } else {
             commit(batch.subList(0, batch.size() / 2));
             commit(batch.subList(batch.size() / 2, batch.size()));
@@ -261,7 +324,7 @@ public final class EtcdRevert {
             } else if (it.edit().isDone(now)) {
                 written.add(it.candidate());
             } else {
-                left.put(it.edit().key(), Obstacle.CHANGED);
+                conflict(it.edit().key(), Obstacle.CHANGED);
             }
         }
         return rest;

@@ -8,6 +8,7 @@ import dev.longboat.etcdproto.RequestOp;
 import dev.longboat.etcdproto.TxnRequest;
 import dev.longboat.etcdproto.TxnResponse;
 import dev.longboat.etcdproto.internal.copy.EtcdRevert.Candidate;
+import dev.longboat.etcdproto.internal.copy.EtcdRevert.Kind;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 /// A plan meets an etcd in memory that loses answers, or has another writer.
 final class EtcdRevertTest {
     private static final ByteString OLD = ByteString.copyFromUtf8("old");
+    private static final ByteString THEIRS = ByteString.copyFromUtf8("theirs");
 
     private final Map<ByteString, KeyValue> etcd = new HashMap<>();
     private long revision = 1;
@@ -61,7 +63,7 @@ final class EtcdRevertTest {
     }
 
     /// Plans to delete the first of 200 keys, and to create the others.
-    private EtcdRevert planned(Function<TxnRequest, TxnResponse> calls) {
+    private EtcdRevert planned(Kind kind, Function<TxnRequest, TxnResponse> calls) {
         put(key(0), OLD);
         CopyHistory backup = new CopyHistory(
                 new CopiedKeys(ByteString.EMPTY),
@@ -69,7 +71,7 @@ final class EtcdRevertTest {
                         .filter(_ -> !key.startsWith(Sides.STATE)),
                 new StandIns(List.of(), List.of(), (_, _) -> List.of()));
         EtcdRevert revert = new EtcdRevert(
-                new EtcdEditor(calls), backup, new Checkpoint(Checkpoint.Stage.FOLLOWING, revision, 0, 1, 1, 1), true);
+                new EtcdEditor(calls), backup, new Checkpoint(Checkpoint.Stage.FOLLOWING, revision, 0, 1, 1, 1), kind);
         revert.plan(
                 IntStream.range(0, 200)
                         .mapToObj(i -> new Candidate(key(i), i == 0, i == 0 ? 0 : 5))
@@ -80,7 +82,7 @@ final class EtcdRevertTest {
 
     @Test
     void transaction_thatIsSentAgainAfterALostAnswer_countsAsWritten() {
-        EtcdRevert revert = planned(request -> {
+        EtcdRevert revert = planned(Kind.WHOLE_UNDO, request -> {
             var _ = apply(request);
             return apply(request);
         });
@@ -93,16 +95,55 @@ final class EtcdRevertTest {
     }
 
     @Test
+    void wholeUndo_writesNothing_ifItsLastKeyHasChangedSinceThePlan() {
+        EtcdRevert revert = planned(Kind.WHOLE_UNDO, this::apply);
+        put(key(199), THEIRS);
+
+        revert.write();
+
+        assertThat(revert.isStopped()).isTrue();
+        assertThat(revert.left()).containsOnlyKeys(key(199));
+        assertThat(etcd).containsOnlyKeys(key(0), key(199));
+    }
+
+    @Test
+    void wholeUndo_stopsAtALaterConflict() {
+        EtcdRevert revert = planned(Kind.WHOLE_UNDO, request -> {
+            if (etcd.containsKey(key(1)) && !etcd.containsKey(key(150))) {
+                put(key(150), THEIRS);
+            }
+            return apply(request);
+        });
+
+        revert.write();
+
+        assertThat(revert.isStopped()).isTrue();
+        assertThat(revert.written()).hasSize(128);
+        assertThat(etcd).hasSize(128).doesNotContainKeys(key(128), key(199));
+    }
+
+    @Test
+    void keysThatOthersHaveBroughtBack_areNoConflict() {
+        EtcdRevert revert = planned(Kind.WHOLE_UNDO, this::apply);
+        etcd.remove(key(0));
+        put(key(199), OLD);
+
+        revert.write();
+
+        assertThat(revert.left()).isEmpty();
+        assertThat(etcd).hasSize(199);
+    }
+
+    @Test
     void keysOfAnotherWriter_areLeftAlone_atTheCostOfOneConflictForEachTransaction() {
-        EtcdRevert revert = planned(this::apply);
-        ByteString theirs = ByteString.copyFromUtf8("theirs");
-        IntStream.range(0, 50).forEach(i -> put(key(4 * i), theirs));
+        EtcdRevert revert = planned(Kind.UNDO_SKIPPING_CONFLICTS, this::apply);
+        IntStream.range(0, 50).forEach(i -> put(key(4 * i), THEIRS));
 
         revert.write();
 
         assertThat(revert.left()).hasSize(50);
         assertThat(revert.written()).hasSize(150);
-        assertThat(etcd.values()).filteredOn(it -> it.getValue().equals(theirs)).hasSize(50);
+        assertThat(etcd.values()).filteredOn(it -> it.getValue().equals(THEIRS)).hasSize(50);
         assertThat(conflicts).isEqualTo(2);
     }
 }

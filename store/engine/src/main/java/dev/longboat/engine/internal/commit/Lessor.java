@@ -413,7 +413,7 @@ public final class Lessor implements Leases.Listener {
     }
 
     /// The time by which the deadlines of puts are judged.
-    long realMillis() {
+    public long realMillis() {
         return uptime.real().millis();
     }
 

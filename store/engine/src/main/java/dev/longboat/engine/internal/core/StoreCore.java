@@ -5,6 +5,7 @@ import dev.longboat.api.Freshness;
 import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Lease;
 import dev.longboat.api.LeaseStatus;
 import dev.longboat.api.Operation;
@@ -138,6 +139,20 @@ public final class StoreCore {
                 return id;
             }
         }
+    }
+
+    /// Returns how long a version has left that was put with a time to live, also if it has been
+    /// replaced. It is empty for a granted lease, and if the deadline is forgotten.
+    public Optional<Duration> timeLeft(KeyVersion version) {
+        checkOpen();
+        return parts.lease(version.lease())
+                .filter(it ->
+                        it.lease().holds(version) && parts.state().leases().expires(version.lease()))
+                .map(LeaseStatus::remaining)
+                .or(() -> parts.reads()
+                        .formerLease(version)
+                        .map(it -> Duration.ofMillis(
+                                it.deadlineMillis() - parts.lessor().realMillis())));
     }
 
     /// Like `Store.renew`, without waiting. A lease that the rights do not allow counts as missing.

@@ -3,6 +3,7 @@ package dev.longboat.engine.internal.read;
 import dev.longboat.api.Freshness;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Lease;
 import dev.longboat.api.PointInTime;
 import dev.longboat.api.RevisionException;
@@ -22,6 +23,7 @@ import dev.longboat.engine.internal.lsm.ValueReader;
 import dev.longboat.engine.internal.space.SpaceGuard;
 import dev.longboat.manifest.Past;
 import dev.longboat.rows.Change;
+import dev.longboat.rows.FormerLease;
 import dev.longboat.rows.LeaseRows;
 import dev.longboat.rows.Moment;
 import dev.longboat.rows.Reach;
@@ -172,6 +174,15 @@ public record ReadPath(
                 throw Failures.ofRead(e);
             }
             Thread.onSpinWait(); // The first entry of a second is being applied.
+        }
+    }
+
+    /// Returns the lease of a version, if that has ended early because its last key has left it.
+    public Optional<FormerLease> formerLease(KeyVersion version) {
+        try (ReadState read = begin(View.NEWEST)) {
+            return FormerLease.of(version.lease(), version.revision(), read.set());
+        } catch (IOException e) {
+            throw Failures.ofRead(e);
         }
     }
 

@@ -40,16 +40,18 @@ const leftAlone = (/** @type {{ left: number, left_keys: { key: string }[] }} */
 
 /**
  * Shows what an undo or a revert would write to etcd, and writes exactly that.
- * @param {{ question: { prefix?: string, key?: string }, line: string, moment?: Moment, onClose: () => void, onDone: () => void }} props
+ * @param {{ question: { prefix?: string, key?: string, skip_conflicts?: boolean }, line: string, moment?: Moment, onClose: () => void, onDone: () => void }} props
  */
 export function EtcdPlan({ question, line, moment, onClose, onDone }) {
   const [{ isBusy, error }, setState] = useState({});
+  const [skips, setSkips] = useState(false);
   const preview = useAnswer('/etcd/revert', question);
   const plan = preview.error ? undefined : preview.data;
+  const isInDoubt = plan?.conflicts > 0 && !question.skip_conflicts;
   const write = async () => {
     setState({ isBusy: true });
     try {
-      const done = await post('/etcd/revert', { ...question, all: question.prefix === '', plan: plan.plan });
+      const done = await post('/etcd/revert', { ...question, ...(skips && { skip_conflicts: true }), all: question.prefix === '', plan: plan.plan });
       onDone();
       tell({ message: `${text.etcd.done(done.keys)} ${leftAlone(done)}` });
     } catch (failure) {
@@ -72,9 +74,14 @@ export function EtcdPlan({ question, line, moment, onClose, onDone }) {
           ${plan.keys > plan.items.length && html`<p class="quiet">${text.revert.more(plan.keys - plan.items.length)}</p>`}
           ${plan.left > 0 && html`<p class="quiet">${leftAlone(plan)}</p>`}
         </div>`}
-      <${Command} line=${line} />
+      ${isInDoubt && html`
+        <label class="check">
+          <input type="checkbox" name="skip-in-etcd" checked=${skips} onChange=${(event) => setSkips(event.target.checked)} />
+          ${text.etcd.skip(plan.conflicts)}
+        </label>`}
+      <${Command} line=${isInDoubt && skips ? `${line} --skip-conflicts` : line} />
       <${Footer} error=${error ?? preview.error} note=${text.etcd.note} onCancel=${onClose}>
-        <${Button} kind="main" disabled=${isBusy || !plan?.keys} onClick=${write}>
+        <${Button} kind="main" disabled=${isBusy || !plan?.keys || (isInDoubt && !skips)} onClick=${write}>
           ${isBusy ? text.revert.busy : text.etcd.act(plan?.keys ?? 0)}
         </>
       </>

@@ -111,6 +111,7 @@ export default {
     leases: (count, names) => `It is unknown whether these keys had leases, and they come back without any (${number(count)}): ${names}.`,
     kubernetes: 'This writes objects of Kubernetes as plain bytes. The page of its changes knows their rules.',
     left: (count, names) => `Left alone, because they changed since, have or had a lease, or are too large, no longer kept or lost in a salvage (${number(count)}): ${names}.`,
+    skip: (count) => `Skip the keys that have changed since or cannot go back (${number(count)}), and undo the others`,
     act: (count) => `Write ${keys(count)} to etcd`,
     done: (count) => `Written to etcd: ${keys(count)}.`,
   },

@@ -115,6 +115,7 @@ export default {
     leases: (count, names) => `No se sabe si estas claves tenían leases, y vuelven sin ninguno (${number(count)}): ${names}.`,
     kubernetes: 'Esto escribe objetos de Kubernetes como simples bytes. La página de sus cambios conoce sus reglas.',
     left: (count, names) => `Sin tocar, porque cambiaron después, tienen o tenían un lease, son demasiado grandes, ya no se conservan o se perdieron en un rescate (${number(count)}): ${names}.`,
+    skip: (count) => `Omitir las claves que cambiaron después o no pueden volver (${number(count)}) y deshacer las demás`,
     act: (count) => `Escribir ${keys(count)} en etcd`,
     done: (count) => `Escrito en etcd: ${keys(count)}.`,
   },

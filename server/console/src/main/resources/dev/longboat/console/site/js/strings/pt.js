@@ -115,6 +115,7 @@ export default {
     leases: (count, names) => `Não se sabe se estas chaves tinham leases, e elas voltam sem nenhum (${number(count)}): ${names}.`,
     kubernetes: 'Isto escreve objetos do Kubernetes como simples bytes. A página das suas alterações conhece as suas regras.',
     left: (count, names) => `Deixadas como estão, porque mudaram depois, têm ou tinham um lease, são grandes demais, já não são guardadas ou se perderam num resgate (${number(count)}): ${names}.`,
+    skip: (count) => `Pular as chaves que mudaram depois ou não podem voltar (${number(count)}) e desfazer as demais`,
     act: (count) => `Escrever ${keys(count)} no etcd`,
     done: (count) => `Escrito no etcd: ${keys(count)}.`,
   },

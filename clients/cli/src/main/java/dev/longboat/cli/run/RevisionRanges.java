@@ -1,4 +1,4 @@
-package dev.longboat.cli.verbs.options;
+package dev.longboat.cli.run;
 
 import dev.longboat.api.Revisions;
 import dev.longboat.api.Revisions.Span;
