@@ -26,12 +26,14 @@ record CallCounts(CallStatistics statistics) {
             "PUT /value/raw", CallStatistics::sets,
             "DELETE /value", CallStatistics::deletes,
             "DELETE /value/raw", CallStatistics::deletes,
+            "DELETE /folder", CallStatistics::deletes,
             "POST /transaction", CallStatistics::transactions,
             "POST /import", CallStatistics::transactions,
             "GET /export", CallStatistics::prefixes);
 
     private static final Set<String> OTHERS = Set.of(
             "GET /history",
+            "DELETE /log/message",
             "POST /revert",
             "POST /undo",
             "POST /etcd/revert",

@@ -34,6 +34,9 @@ final class ConsoleSite implements Site {
     private static final Set<String> LONG_READS = Set.of(
             "GET /revert",
             "GET /undo",
+            "GET /log",
+            "GET /log/last",
+            "GET /diff",
             "GET /etcd/revert",
             "GET /kube/restore",
             "GET /kube/changes",
@@ -45,6 +48,7 @@ final class ConsoleSite implements Site {
     private static final Set<String> REVERTS = Set.of(
             "POST /revert",
             "POST /undo",
+            "DELETE /folder",
             "POST /etcd/revert",
             "POST /kube/restore",
             "POST /kube/undo",
@@ -88,6 +92,7 @@ final class ConsoleSite implements Site {
         this.counts = new CallCounts(resources.statistics());
         this.calls = Map.ofEntries(
                 route("GET /moment", Call.stored(start, moments::moment)),
+                route("GET /moment/parse", Call.live(MomentCalls::parse)),
                 route("GET /timeline", Call.stored(start, moments::timeline)),
                 route("GET /large-changes", Call.stored(start, moments::largeChanges)),
                 route("GET /tree", Call.stored(start, FolderCalls::tree)),
@@ -98,6 +103,7 @@ final class ConsoleSite implements Site {
                 route("DELETE /value/raw", sessions.changing(ValueCalls::deleteRaw)),
                 route("PUT /value", sessions.changing(ValueCalls::put)),
                 route("DELETE /value", sessions.changing(ValueCalls::delete)),
+                route("DELETE /folder", sessions.changing(FolderCalls::delete)),
                 route("POST /transaction", sessions.changing(TransactionCall::commit)),
                 route("POST /lease", sessions.changing(LeaseCalls::grant)),
                 route("POST /lease/renew", sessions.changing(LeaseCalls::renew)),
@@ -107,6 +113,10 @@ final class ConsoleSite implements Site {
                 route("GET /export/preview", Call.live(Export::preview)),
                 route("GET /export", Export::download),
                 route("GET /history", Call.stored(start, ValueCalls::history)),
+                route("GET /log", Call.stored(start, LogCalls::log)),
+                route("GET /log/last", Call.stored(start, LogCalls::last)),
+                route("DELETE /log/message", sessions.changing(LogCalls::eraseMessage)),
+                route("GET /diff", Call.stored(start, LogCalls::diff)),
                 route("GET /revert", Call.stored(start, reverts::plan)),
                 route("POST /revert", sessions.changing(RevertCalls::revert)),
                 route("POST /undo", sessions.changing(RevertCalls::undo)),

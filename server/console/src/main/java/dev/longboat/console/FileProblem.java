@@ -11,9 +11,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/// What is wrong with an import or an export, or worth a warning. The API says it in a sentence
-/// that names its parameters. The page makes its own sentence of the [#details], which names its
-/// fields, in the user's language. Immutable.
+/// What is wrong with an import, an export or a typed list, or worth a warning. The API says it in
+/// a sentence that names its parameters. The page makes its own sentence of the [#details], which
+/// names its fields, in the user's language. Immutable.
 ///
 /// @param name as in the page's `strings/files-*.js`
 /// @param line of the file; 0 if it is about none

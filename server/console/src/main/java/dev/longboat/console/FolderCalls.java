@@ -5,7 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.Sweep;
 import dev.longboat.api.Tally;
+import dev.longboat.api.UnfinishedChangeException;
+import dev.longboat.api.internal.ChangeChain;
+import dev.longboat.api.internal.SweptBatch;
+import dev.longboat.engine.internal.shared.Caller;
 import dev.longboat.survey.Child;
 import dev.longboat.survey.KeyFilter;
 import dev.longboat.survey.LazyChild;
@@ -19,9 +25,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 
-/// Answers what is, or was, in a folder. Immutable; holds no state.
+/// Answers what is, or was, in a folder, and deletes one. Immutable; holds no state.
 final class FolderCalls {
     private static final int ROWS = 200;
 
@@ -153,6 +160,41 @@ final class FolderCalls {
                     next.map(Question::token),
                     LeftOut.of(survey, prefix).shown());
         }
+    }
+
+    /// What the delete of a folder has done.
+    ///
+    /// @param change the number that undoes it; empty if there were no keys (I5)
+    /// @param revision the last of its revisions
+    private record Emptied(Optional<Long> change, Optional<Long> revision, long keys) {}
+
+    /// Deletes any number of keys as one change. The caller's rights are checked for each revision.
+    static Object delete(Question question) {
+        question.requireNamedKeys();
+        Caller caller = question.request().visitor().connectionBudget().caller();
+        ChangeChain chain = new ChangeChain(question.note());
+        long keys = 0;
+        long last = 0;
+        try {
+            for (Optional<KeyRange> rest = Optional.of(question.keys()); rest.isPresent(); ) {
+                SweptBatch batch = question.renewed()
+                        .store()
+                        .noting(chain.note())
+                        .sweepBatchAsync(rest.get(), new Sweep.Delete(), SweptBatch.KEYS_MAX, caller, _ -> {})
+                        .join();
+                if (batch.keys() > 0) {
+                    chain.join(batch.revision());
+                    keys += batch.keys();
+                    last = batch.revision();
+                }
+                rest = batch.rest();
+            }
+        } catch (RuntimeException e) {
+            RuntimeException cause =
+                    e instanceof CompletionException && e.getCause() instanceof RuntimeException it ? it : e;
+            throw keys == 0 ? cause : new UnfinishedChangeException(chain.number(), keys, cause);
+        }
+        return new Emptied(Json.ifNotZero(chain.number()), Json.ifNotZero(last), keys);
     }
 
     /// Returns what has become of a key, as a word.

@@ -6,9 +6,15 @@ import dev.longboat.access.GuardedStore;
 import dev.longboat.api.View;
 import dev.longboat.api.internal.Activity;
 import dev.longboat.survey.Timeline;
+import dev.longboat.text.PastTimes;
+import java.time.DateTimeException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// Answers what the slider asks: where a moment lies, how much has changed, and when. Safe for
 /// concurrent use.
@@ -16,6 +22,7 @@ record MomentCalls(CommitTimes times, GuardedStore whole, LiveCopies copies) {
     private static final int PARTS = 240;
     private static final int LARGE = 5;
     private static final int LARGE_MAX = 200;
+    private static final Pattern REVISION = Pattern.compile("[rR][1-9]\\d{0,17}");
 
     /// A point in time.
     ///
@@ -69,6 +76,28 @@ record MomentCalls(CommitTimes times, GuardedStore whole, LiveCopies copies) {
                 ShownOutage.of(question, whole),
                 copies.shown(),
                 horizons(store));
+    }
+
+    /// What a typed text means.
+    ///
+    /// @param at empty if it is no moment of the past, or is ambiguous
+    private record Parsed(Optional<String> at) {}
+
+    static Object parse(Question question) {
+        String text = question.text("text").orElse("").strip();
+        if (REVISION.matcher(text).matches()) {
+            return new Parsed(Optional.of(text.toLowerCase(Locale.ROOT)));
+        }
+        ZoneId zone;
+        try {
+            zone = ZoneId.of(question.text("zone").orElse("UTC"));
+        } catch (DateTimeException _) {
+            throw Json.malformed("zone must be a time zone such as Europe/Madrid or +01:00");
+        }
+        Instant now = question.store().clock().now();
+        return new Parsed(PastTimes.parse(text, now.atZone(zone))
+                .filter(time -> !time.isAfter(now) && !time.isBefore(Instant.EPOCH))
+                .map(Instant::toString));
     }
 
     private static boolean isForward(String step) {

@@ -7,6 +7,7 @@ import dev.longboat.access.UnauthenticatedException;
 import dev.longboat.api.Commit;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.Note;
 import dev.longboat.api.PointInTime;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.internal.Utf8;
@@ -32,6 +33,8 @@ import java.util.stream.Stream;
 ///
 /// @param parameters by their names; from the address or a JSON body, as the tables below say
 record Question(Request request, Map<String, String> parameters) {
+    static final List<String> NOTE = List.of("message", "on_behalf_of");
+
     private static final String BASE64 = "_base64";
     private static final int MANY_FOLDERS = 20;
     private static final List<String> IMPORT = List.of(
@@ -61,12 +64,13 @@ record Question(Request request, Map<String, String> parameters) {
 
     /// The fields of each call that has a JSON body.
     static final Map<String, List<String>> FIELDS = Map.ofEntries(
-            Map.entry(
-                    "PUT /value", List.of("key", "key_base64", "value", "value_base64", "lease", "ttl", "if_revision")),
-            Map.entry("DELETE /value", List.of("key", "key_base64", "if_revision")),
+            Map.entry("PUT /value", noted("key", "key_base64", "value", "value_base64", "lease", "ttl", "if_revision")),
+            Map.entry("DELETE /value", noted("key", "key_base64", "if_revision")),
+            Map.entry("DELETE /folder", noted("prefix", "prefix_base64", "all")),
+            Map.entry("DELETE /log/message", List.of("change")),
             Map.entry(
                     "POST /revert",
-                    List.of(
+                    noted(
                             "key",
                             "key_base64",
                             "prefix",
@@ -76,7 +80,16 @@ record Question(Request request, Map<String, String> parameters) {
                             "keep_newer",
                             "skip_forgotten",
                             "unchanged_since")),
-            Map.entry("POST /undo", List.of("revision", "revisions", "skip_forgotten", "prefix", "prefix_base64")),
+            Map.entry(
+                    "POST /undo",
+                    noted(
+                            "change",
+                            "revision",
+                            "revisions",
+                            "skip_conflicts",
+                            "skip_forgotten",
+                            "prefix",
+                            "prefix_base64")),
             Map.entry(
                     "POST /etcd/revert",
                     List.of(
@@ -95,12 +108,12 @@ record Question(Request request, Map<String, String> parameters) {
             Map.entry(
                     "POST /kube/undo",
                     List.of("burst", "namespace", "etcd_prefix", "replace", "exclude", "revert_secrets", "plan")),
-            Map.entry("POST /transaction", TransactionBody.LISTS),
+            Map.entry("POST /transaction", noted("if", "then", "else")),
             Map.entry("POST /lease", List.of("ttl")),
             Map.entry("POST /lease/renew", List.of("lease")),
             Map.entry("DELETE /lease", List.of("lease")),
             Map.entry("POST /cluster/leader", List.of("node")),
-            Map.entry("POST /conflicts/bring-back", List.of("key", "key_base64", "site", "ordinal", "stamp_ms")),
+            Map.entry("POST /conflicts/bring-back", noted("key", "key_base64", "site", "ordinal", "stamp_ms")),
             Map.entry("POST /session", List.of("name", "password")),
             Map.entry("POST /access/user", List.of("name", "password", "roles")),
             Map.entry("PUT /access/user", List.of("name", "password", "roles", "if_roles")),
@@ -117,6 +130,7 @@ record Question(Request request, Map<String, String> parameters) {
             Map.entry(
                     "GET /timeline",
                     List.of("from_ms", "to_ms", "parts", "key", "key_base64", "prefix", "prefix_base64")),
+            Map.entry("GET /moment/parse", List.of("text", "zone")),
             Map.entry("GET /large-changes", List.of("limit")),
             Map.entry("GET /tree", List.of("at", "open", "seen_from", "seen_to", "deleted", "exact")),
             Map.entry(
@@ -134,15 +148,22 @@ record Question(Request request, Map<String, String> parameters) {
                             "exact")),
             Map.entry("GET /value", List.of("key", "key_base64", "at")),
             Map.entry("GET /value/raw", List.of("key", "key_base64", "at")),
-            Map.entry("PUT /value/raw", List.of("key", "key_base64", "lease", "ttl", "if_revision")),
-            Map.entry("DELETE /value/raw", List.of("key", "key_base64", "if_revision")),
+            Map.entry("PUT /value/raw", noted("key", "key_base64", "lease", "ttl", "if_revision")),
+            Map.entry("DELETE /value/raw", noted("key", "key_base64", "if_revision")),
             Map.entry(
                     "POST /import",
-                    Stream.concat(IMPORT.stream(), Stream.of("yes", "all", "unchanged_since"))
+                    Stream.concat(IMPORT.stream(), noted("yes", "all", "unchanged_since").stream())
                             .toList()),
             Map.entry("POST /import/preview", IMPORT),
             Map.entry("GET /export", EXPORT),
             Map.entry("GET /export/preview", EXPORT),
+            Map.entry(
+                    "GET /log",
+                    List.of("key", "key_base64", "prefix", "prefix_base64", "at", "before", "from", "limit")),
+            Map.entry("GET /log/last", List.of("key", "key_base64", "prefix", "prefix_base64", "at")),
+            Map.entry(
+                    "GET /diff",
+                    List.of("key", "key_base64", "prefix", "prefix_base64", "change", "since", "at", "from", "limit")),
             Map.entry("GET /history", List.of("key", "key_base64", "at", "before", "limit")),
             Map.entry(
                     "GET /revert",
@@ -180,6 +201,11 @@ record Question(Request request, Map<String, String> parameters) {
                             "from_revision",
                             "recent",
                             "skip_forgotten")));
+
+    /// Returns the fields of a write, and those of its [#note].
+    private static List<String> noted(String... fields) {
+        return Stream.concat(Stream.of(fields), NOTE.stream()).toList();
+    }
 
     static Question of(Request request) {
         String route = request.method() + " " + request.path();
@@ -241,9 +267,15 @@ record Question(Request request, Map<String, String> parameters) {
         return new Question(request.renewed(), parameters);
     }
 
-    /// The store as the caller may use it.
+    /// The store as the caller may use it. What is written through it carries the [#note].
     GuardedStore store() {
-        return request.visitor().store();
+        return request.visitor().store().noting(note());
+    }
+
+    /// Returns why a write is made, and for whom.
+    Note note() {
+        return Note.of(text("message").orElse(""))
+                .forPerson(text("on_behalf_of").orElse(""));
     }
 
     /// Commits a transaction, and waits until it is durable. The visitor's connection is the caller
@@ -435,8 +467,12 @@ record Question(Request request, Map<String, String> parameters) {
 
     /// Returns the time of a question that [#isAtTime].
     Instant time() {
+        return time(text("at").orElseThrow());
+    }
+
+    private static Instant time(String text) {
         try {
-            return Instant.parse(text("at").orElseThrow());
+            return Instant.parse(text);
         } catch (DateTimeException _) {
             throw malformedMoment();
         }
@@ -452,7 +488,8 @@ record Question(Request request, Map<String, String> parameters) {
         return Survey.of(store(), at(), flag("exact"));
     }
 
-    private long revision(String at) {
+    /// Returns the revision of a moment that is written like `at`. May block on disk.
+    long revision(String at) {
         if (at.startsWith("r")) {
             long revision = number("at", at.substring(1));
             if (revision < 1) {
@@ -460,6 +497,6 @@ record Question(Request request, Map<String, String> parameters) {
             }
             return revision;
         }
-        return store().findRevision(time()).revision();
+        return store().findRevision(time(at)).revision();
     }
 }

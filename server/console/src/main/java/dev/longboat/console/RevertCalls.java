@@ -11,10 +11,16 @@ import dev.longboat.api.Undone;
 import dev.longboat.survey.Previews;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Brings keys back to what they were, and first tells what that would do. Safe for concurrent use.
 record RevertCalls(CommitTimes times) {
     private static final int ITEMS_MAX = 1000;
+
+    /// Matches what may be one number with its thousands set apart, or several.
+    private static final Pattern GROUPED = Pattern.compile("(?<![\\d,])\\d{1,3}(?:,\\d{3}){1,5}(?![\\d,])");
 
     /// What a revert would do.
     ///
@@ -24,7 +30,7 @@ record RevertCalls(CommitTimes times) {
     /// @param created how many keys would exist again
     /// @param changed how many keys would have another value again
     /// @param deleted how many keys would be deleted
-    /// @param unknown how many keys would be left alone, because it is forgotten what they were
+    /// @param unknown how many keys would be left alone
     /// @param unknownKeys the first of these keys
     /// @param items the first of the keys that would change
     private record Plan(
@@ -36,6 +42,7 @@ record RevertCalls(CommitTimes times) {
             long deleted,
             long unknown,
             Rows unknownKeys,
+            Optional<ShownLeftAlone> leftAlone,
             Rows items,
             Optional<List<PrefixName>> leftOut) {}
 
@@ -61,6 +68,7 @@ record RevertCalls(CommitTimes times) {
                 counts.deleted(),
                 counts.unknown(),
                 Rows.names(counts.unknownKeys()),
+                ShownLeftAlone.of(counts.leftAlone()),
                 items,
                 out.shown());
     }
@@ -84,10 +92,12 @@ record RevertCalls(CommitTimes times) {
 
     /// What a revert has done.
     ///
-    /// @param revision that of the change; empty if nothing changed, so that nobody can undo the
-    ///     change of somebody else
+    /// @param change the number that undoes it; empty if nothing changed, so that nobody can undo
+    ///     the change of somebody else
+    /// @param revision the last of its revisions
     /// @param keys how many keys were changed
     private record Done(
+            Optional<Long> change,
             Optional<Long> revision,
             long keys,
             long created,
@@ -95,6 +105,7 @@ record RevertCalls(CommitTimes times) {
             long deleted,
             long unknown,
             Rows unknownKeys,
+            Optional<ShownLeftAlone> leftAlone,
             Optional<List<PrefixName>> leftOut) {}
 
     static Object revert(Question question) {
@@ -103,58 +114,100 @@ record RevertCalls(CommitTimes times) {
         LeftOut out = LeftOut.ifAsked(question, revert.revision());
         Reverted reverted = question.store().revert(revert.without(out.prefixes()));
         return new Done(
-                made(reverted.revision()),
+                Json.ifNotZero(reverted.change()),
+                Json.ifNotZero(reverted.revision()),
                 reverted.keys(),
                 reverted.created(),
                 reverted.changed(),
                 reverted.deleted(),
                 reverted.unknown(),
                 Rows.names(reverted.unknownKeys()),
+                ShownLeftAlone.of(reverted.leftAlone()),
                 out.shown());
-    }
-
-    /// Returns the revision of a change; empty if nothing has changed.
-    private static Optional<Long> made(long revision) {
-        return revision == 0 ? Optional.empty() : Optional.of(revision);
     }
 
     /// What an undo has done.
     ///
-    /// @param revision that of the undo; empty if nothing changed
-    /// @param keys how many keys are again what they were
+    /// @param change the number that takes the undo back; empty if nothing changed
+    /// @param revision the last of its revisions
+    /// @param keys how many keys were changed back
     /// @param left how many keys were left alone
     /// @param leftKeys the first of these keys
     private record Back(
-            Optional<Long> revision, long keys, long left, Rows leftKeys, Optional<List<PrefixName>> leftOut) {}
+            Optional<Long> change,
+            Optional<Long> revision,
+            long keys,
+            long left,
+            Rows leftKeys,
+            Optional<ShownLeftAlone> leftAlone,
+            Optional<List<PrefixName>> leftOut) {}
 
     static Object undo(Question question) {
         question.requireNoEmptyPrefix();
-        LeftOut out = LeftOut.ifAsked(question, revisions(question).first() - 1);
-        Undone undone = question.store().undos().run(new Undo(revisions(question), question.keys(), out.prefixes()));
+        Revisions revisions = revisions(question);
+        LeftOut out = LeftOut.ifAsked(question, revisions.first() - 1);
+        Undo undo = Undo.of(revisions).within(question.keys()).without(out.prefixes());
+        Undone undone = question.store().undos().run(question.flag("skip_conflicts") ? undo.skippingConflicts() : undo);
         return new Back(
-                made(undone.revision()), undone.keys(), undone.left(), Rows.names(undone.leftKeys()), out.shown());
+                Json.ifNotZero(undone.change()),
+                Json.ifNotZero(undone.revision()),
+                undone.keys(),
+                undone.left(),
+                Rows.names(undone.leftKeys()),
+                ShownLeftAlone.of(undone.leftAlone()),
+                out.shown());
     }
 
     /// What an undo would do, as in [Back], with the first of the keys that would change.
-    private record UndoPlan(long keys, long left, Rows leftKeys, Rows items, Optional<List<PrefixName>> leftOut) {}
+    ///
+    /// @param conflicts how many keys refuse it, unless they are skipped
+    private record UndoPlan(
+            long keys,
+            long conflicts,
+            long left,
+            Rows leftKeys,
+            Optional<ShownLeftAlone> leftAlone,
+            Rows items,
+            Optional<List<PrefixName>> leftOut) {}
 
     static Object undoPlan(Question question) {
-        LeftOut out = LeftOut.ifAsked(question, revisions(question).first() - 1);
+        Revisions revisions = revisions(question);
+        LeftOut out = LeftOut.ifAsked(question, revisions.first() - 1);
         UndoPreview preview = Previews.ofUndo(
-                question.store(), new Undo(revisions(question), question.keys(), out.prefixes()), ITEMS_MAX);
+                question.store(), Undo.of(revisions).within(question.keys()).without(out.prefixes()), ITEMS_MAX);
         ValueReading values = ValueReading.whole();
         Rows items = Rows.main();
         boolean _ = preview.items().stream().map(item -> item(item, values)).allMatch(items::add);
         Undone counts = preview.counts();
-        return new UndoPlan(counts.keys(), counts.left(), Rows.names(counts.leftKeys()), items, out.shown());
+        return new UndoPlan(
+                counts.keys(),
+                counts.leftAlone().conflicts(),
+                counts.left(),
+                Rows.names(counts.leftKeys()),
+                ShownLeftAlone.of(counts.leftAlone()),
+                items,
+                out.shown());
     }
 
     static Revisions revisions(Question question) {
-        if (question.has("revision") && question.has("revisions")) {
-            throw Json.malformed("give revision or revisions, not both");
+        if (Stream.of("change", "revision", "revisions").filter(question::has).count() > 1) {
+            throw Json.malformed("give change, revision or revisions, not both");
         }
-        return question.text("revisions")
-                .map(Revisions::parse)
-                .orElseGet(() -> Revisions.of(question.number("revision", 0, 1, Long.MAX_VALUE)));
+        Optional<String> text = question.text("revisions");
+        if (text.isEmpty()) {
+            return Revisions.of(question.number(question.has("change") ? "change" : "revision", 0, 1, Long.MAX_VALUE));
+        }
+        GROUPED.matcher(text.get()).results().map(MatchResult::group).forEach(digits -> {
+            long asOne = Long.parseLong(digits.replace(",", ""));
+            if (digits.contains(",0") || asOne <= question.store().revision()) {
+                throw FileProblem.of(
+                                "REVISIONS_AMBIGUOUS",
+                                "%s is ambiguous; write %s for one revision, or a space after each comma for several",
+                                digits,
+                                asOne)
+                        .malformed();
+            }
+        });
+        return Revisions.parse(text.get());
     }
 }

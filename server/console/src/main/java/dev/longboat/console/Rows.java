@@ -39,7 +39,16 @@ final class Rows {
 
     /// Returns one of several lists of an answer, or its first rows if they are too long.
     static Rows beside(Stream<?> rows) {
-        Rows list = new Rows(NAMES_BYTES_MAX);
+        return first(rows, NAMES_BYTES_MAX);
+    }
+
+    /// Like [#beside], for a list that an answer has in addition to a main one and one of names.
+    static Rows few(Stream<?> rows) {
+        return first(rows, NAMES_BYTES_MAX / 2);
+    }
+
+    private static Rows first(Stream<?> rows, int bytesMax) {
+        Rows list = new Rows(bytesMax);
         boolean _ = rows.allMatch(list::add);
         return list;
     }

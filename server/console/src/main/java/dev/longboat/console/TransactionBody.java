@@ -16,10 +16,10 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
 /// Reads the transaction in the body of a request: an object with the lists `if`, `then` and
-/// `else`, whose items are flat objects. Whatever would be ignored is refused. Confined to one
+/// `else`, whose items are flat objects, and with a note. Whatever would be ignored is refused. Confined to one
 /// thread.
 final class TransactionBody {
-    static final List<String> LISTS = List.of("if", "then", "else");
+    private static final List<String> LISTS = List.of("if", "then", "else");
 
     private static final List<String> CONDITION =
             List.of("key", "key_base64", "is", "exists", "revision", "version", "value", "value_base64");
@@ -29,6 +29,7 @@ final class TransactionBody {
 
     private final Question question;
     private final Map<String, List<Question>> lists = new HashMap<>();
+    private final Map<String, String> note = new HashMap<>();
     private int steps;
 
     private TransactionBody(Question question) {
@@ -43,15 +44,24 @@ final class TransactionBody {
     private Transaction transaction(JsonParser parser) {
         while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
             String name = parser.currentName();
-            if (!LISTS.contains(name) || lists.containsKey(name)) {
-                throw Json.malformed("a transaction has the fields " + LISTS + ", each once; not " + name);
+            if (LISTS.contains(name) && !lists.containsKey(name)) {
+                lists.put(name, items(name, parser));
+            } else if (Question.NOTE.contains(name) && !note.containsKey(name)) {
+                JsonToken value = parser.nextToken();
+                if (!value.isScalarValue()) {
+                    throw Json.malformed("the field " + name + " must be a text");
+                }
+                note.put(name, value == JsonToken.VALUE_NULL ? "" : parser.getString());
+            } else {
+                throw Json.malformed(
+                        "a transaction has the fields " + LISTS + " and " + Question.NOTE + ", each once; not " + name);
             }
-            lists.put(name, items(name, parser));
         }
         Transaction transaction = new Transaction(
-                each("if", TransactionBody::condition),
-                each("then", TransactionBody::operation),
-                each("else", TransactionBody::operation));
+                        each("if", TransactionBody::condition),
+                        each("then", TransactionBody::operation),
+                        each("else", TransactionBody::operation))
+                .noting(new Question(question.request(), note).note());
         return hasGet(transaction) ? transaction.keepingPrevious() : transaction;
     }
 

@@ -3,7 +3,7 @@
 /// **Nouns.** [ConsoleSites] is the entry point of the module. [ConsoleSite] has the table of the
 /// API: each [Call] answers a [Question] with a document, which is a record that [Json] writes.
 /// Calls stand together by subject: [MomentCalls] for the slider, [FolderCalls], [ValueCalls],
-/// [TransactionCall], [LeaseCalls], [ImportCalls], [Export], [RevertCalls],
+/// [TransactionCall], [LeaseCalls], [ImportCalls], [Export], [LogCalls], [RevertCalls],
 /// [EtcdRevertCalls], [ServerCalls],
 /// [ClusterCalls], [SiteCalls], [StorageCalls], [AccessCalls], [SessionCalls], and [PulseCalls] and
 /// [WatchCall] for what is told as a stream. [Rows] are a list that ends before it gets too long.

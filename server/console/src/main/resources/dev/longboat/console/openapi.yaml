@@ -51,6 +51,18 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/Moment'}}}
         default: {$ref: '#/components/responses/Refusal'}
 
+  /moment/parse:
+    get:
+      summary: Reads a moment as people type it, such as `1.5h`, `yesterday 14:03` or `r48210`.
+      parameters:
+        - {name: text, in: query, schema: {type: string}}
+        - {name: zone, in: query, description: 'For times of the day, such as Europe/Madrid.', schema: {type: string, default: UTC}}
+      responses:
+        '200':
+          description: the moment
+          content: {application/json: {schema: {$ref: '#/components/schemas/Parsed'}}}
+        default: {$ref: '#/components/responses/Refusal'}
+
   /timeline:
     get:
       summary: Counts changes in equal parts of a time.
@@ -163,6 +175,8 @@ paths:
                   description: The lease that the key belongs to afterwards. Without it, the key belongs to none.
                 ttl: {$ref: '#/components/schemas/Ttl'}
                 if_revision: {$ref: '#/components/schemas/IfRevision'}
+                message: {$ref: '#/components/schemas/Message'}
+                on_behalf_of: {$ref: '#/components/schemas/OnBehalfOf'}
       responses:
         '200':
           description: it is durable
@@ -182,6 +196,8 @@ paths:
                 key: {type: string}
                 key_base64: {type: string}
                 if_revision: {$ref: '#/components/schemas/IfRevision'}
+                message: {$ref: '#/components/schemas/Message'}
+                on_behalf_of: {$ref: '#/components/schemas/OnBehalfOf'}
       responses:
         '200':
           description: it is durable
@@ -210,6 +226,8 @@ paths:
         - {name: lease, in: query, description: The lease that the key belongs to afterwards., schema: {type: integer}}
         - {name: ttl, in: query, schema: {$ref: '#/components/schemas/Ttl'}}
         - $ref: '#/components/parameters/if_revision'
+        - $ref: '#/components/parameters/message'
+        - $ref: '#/components/parameters/on_behalf_of'
       requestBody:
         description: The value. Its `Content-Type` does not count.
         content: {application/octet-stream: {}}
@@ -225,10 +243,35 @@ paths:
         - $ref: '#/components/parameters/key'
         - $ref: '#/components/parameters/key_base64'
         - $ref: '#/components/parameters/if_revision'
+        - $ref: '#/components/parameters/message'
+        - $ref: '#/components/parameters/on_behalf_of'
       responses:
         '200':
           description: it is durable
           content: {application/json: {schema: {$ref: '#/components/schemas/Written'}}}
+        default: {$ref: '#/components/responses/Refusal'}
+
+  /folder:
+    delete:
+      summary: Deletes the keys with a prefix, however many they are, as one change. Their history stays.
+      parameters:
+        - $ref: '#/components/parameters/own'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                prefix: {type: string}
+                prefix_base64: {type: string}
+                all: {type: boolean, description: 'Means every key, in place of a prefix.'}
+                message: {$ref: '#/components/schemas/Message'}
+                on_behalf_of: {$ref: '#/components/schemas/OnBehalfOf'}
+      responses:
+        '200':
+          description: it is durable
+          content: {application/json: {schema: {$ref: '#/components/schemas/Emptied'}}}
         default: {$ref: '#/components/responses/Refusal'}
 
   /transaction:
@@ -274,6 +317,8 @@ paths:
                       lease: {type: integer}
                       ttl: {$ref: '#/components/schemas/Ttl'}
                 else: {$ref: '#/paths/~1transaction/post/requestBody/content/application~1json/schema/properties/then'}
+                message: {$ref: '#/components/schemas/Message'}
+                on_behalf_of: {$ref: '#/components/schemas/OnBehalfOf'}
       responses:
         '200':
           description: one of the two lists was run
@@ -352,6 +397,8 @@ paths:
             The `at_revision` of a preview. If a key of the file exists and was written since, nothing is done, and the
             answer is 409. With 0, no key is overwritten. With `replace`, this holds for every key of the prefix.
           schema: {type: integer}
+        - $ref: '#/components/parameters/message'
+        - $ref: '#/components/parameters/on_behalf_of'
       requestBody:
         required: true
         description: The file, in UTF-8 or UTF-16. Its `Content-Type` does not count.
@@ -448,6 +495,75 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/History'}}}
         default: {$ref: '#/components/responses/Refusal'}
 
+  /log:
+    get:
+      summary: Lists the changes of a folder or a key, newest first.
+      parameters:
+        - $ref: '#/components/parameters/key'
+        - $ref: '#/components/parameters/key_base64'
+        - $ref: '#/components/parameters/prefix'
+        - $ref: '#/components/parameters/prefix_base64'
+        - $ref: '#/components/parameters/at'
+        - {name: before, in: query, description: Lists only changes with lower numbers., schema: {type: integer}}
+        - {name: from, in: query, description: The `next` of the page before., schema: {type: string}}
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
+      responses:
+        '200':
+          description: the changes
+          content: {application/json: {schema: {$ref: '#/components/schemas/Log'}}}
+        default: {$ref: '#/components/responses/Refusal'}
+
+  /log/last:
+    get:
+      summary: Tells what was done last to a folder or a key, and the moment before it.
+      description: Deletes of one author that follow each other like the batches of a script count as one.
+      parameters:
+        - $ref: '#/components/parameters/key'
+        - $ref: '#/components/parameters/key_base64'
+        - $ref: '#/components/parameters/prefix'
+        - $ref: '#/components/parameters/prefix_base64'
+        - $ref: '#/components/parameters/at'
+      responses:
+        '200':
+          description: the change, or the sum of the batches
+          content: {application/json: {schema: {$ref: '#/components/schemas/Last'}}}
+        default: {$ref: '#/components/responses/Refusal'}
+
+  /log/message:
+    delete:
+      summary: Erases the message of a change, and the name of its person, for good. Only for administrators.
+      parameters:
+        - $ref: '#/components/parameters/own'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [change], properties: {change: {type: integer}}}
+      responses:
+        '200':
+          description: it is durable
+          content: {application/json: {schema: {$ref: '#/components/schemas/Erased'}}}
+        default: {$ref: '#/components/responses/Refusal'}
+
+  /diff:
+    get:
+      summary: Lists the keys that one change has made differ, or that differ between two moments. Values above 8 KiB are left out.
+      parameters:
+        - $ref: '#/components/parameters/key'
+        - $ref: '#/components/parameters/key_base64'
+        - $ref: '#/components/parameters/prefix'
+        - $ref: '#/components/parameters/prefix_base64'
+        - {name: change, in: query, schema: {type: integer}}
+        - {name: since, in: query, description: 'In place of `change`, the first moment. The second is `at`.', schema: {type: string}}
+        - $ref: '#/components/parameters/at'
+        - {name: from, in: query, description: The `next` of the page before., schema: {type: string}}
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 200}}
+      responses:
+        '200':
+          description: the keys in their order
+          content: {application/json: {schema: {$ref: '#/components/schemas/Diff'}}}
+        default: {$ref: '#/components/responses/Refusal'}
+
   /revert:
     get:
       summary: Tells what it would do to bring keys back to a moment. Nothing is changed.
@@ -465,7 +581,7 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/Plan'}}}
         default: {$ref: '#/components/responses/Refusal'}
     post:
-      summary: Brings keys back to what they were, all in one revision.
+      summary: Brings keys back to what they were, as one change.
       parameters:
         - $ref: '#/components/parameters/own'
       requestBody:
@@ -489,6 +605,8 @@ paths:
                   description: |
                     The `at_revision` of a preview or of another answer. If one of the keys has changed since,
                     nothing is done, and the answer is 409.
+                message: {$ref: '#/components/schemas/Message'}
+                on_behalf_of: {$ref: '#/components/schemas/OnBehalfOf'}
       responses:
         '200':
           description: what was done
@@ -509,10 +627,10 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/UndoPlan'}}}
         default: {$ref: '#/components/responses/Refusal'}
     post:
-      summary: Undoes what revisions did, in one new revision. Keys that others have changed since are left alone.
+      summary: Undoes changes whole. If a key has changed since, nothing is written, and the 409 names keys and authors.
       description: |
-        With `revisions` or a prefix, keys that do not fit into one revision take several. If one of these fails, those
-        before it have taken effect, and the same call does the rest.
+        Keys that do not fit into one revision take several, which are one change. If one of these fails, the refusal
+        names that change, and the same call continues it.
       parameters:
         - $ref: '#/components/parameters/own'
       requestBody:
@@ -522,11 +640,15 @@ paths:
             schema:
               type: object
               properties:
-                revision: {type: integer}
-                revisions: {type: string, description: 'In place of `revision`, such as 7-9,12.'}
+                change: {type: integer}
+                revision: {type: integer, description: The same as `change`. Any revision of a change names all of it.}
+                revisions: {type: string, description: 'Several changes, such as 7-9,12.'}
+                skip_conflicts: {type: boolean, description: Leaves conflicts alone and undoes the rest.}
                 skip_forgotten: {type: boolean}
                 prefix: {type: string}
                 prefix_base64: {type: string}
+                message: {$ref: '#/components/schemas/Message'}
+                on_behalf_of: {$ref: '#/components/schemas/OnBehalfOf'}
       responses:
         '200':
           description: what was done
@@ -814,6 +936,8 @@ paths:
                 site: {type: string, description: The site that wrote the version.}
                 ordinal: {type: integer, description: 'Without it, the newest conflict in which the site has a part.'}
                 stamp_ms: {type: integer, description: 'That of the version. Without it, the best loser of the site, or else its winner.'}
+                message: {$ref: '#/components/schemas/Message'}
+                on_behalf_of: {$ref: '#/components/schemas/OnBehalfOf'}
       responses:
         '200':
           description: the revision of the new version
@@ -1118,6 +1242,8 @@ components:
       description: Leaves out the prefixes whose history begins later. A transaction may then be undone only in part.
       schema: {type: boolean}
     if_revision: {name: if_revision, in: query, schema: {$ref: '#/components/schemas/IfRevision'}}
+    message: {name: message, in: query, schema: {$ref: '#/components/schemas/Message'}}
+    on_behalf_of: {name: on_behalf_of, in: query, schema: {$ref: '#/components/schemas/OnBehalfOf'}}
     import_prefix: {name: prefix, in: query, description: Is put before each key of the file., schema: {type: string}}
     file_name: {name: name, in: query, description: Its extension tells the format., schema: {type: string}}
     import_format:
@@ -1233,6 +1359,10 @@ components:
       type: string
       description: A time to live, after which the keys are deleted unless their lease is renewed.
       examples: [30s, 1h30m, 7d]
+
+    Message: {type: string, description: 'Why the change is made, in 1 KiB at most. The log shows it.'}
+
+    OnBehalfOf: {type: string, description: 'The person for whom a service acts. The log shows it beside the user.'}
 
     KeyName:
       type: object
@@ -1553,6 +1683,95 @@ components:
         events: {type: array, items: {$ref: '#/components/schemas/Event'}}
         more: {type: boolean, description: There are older events.}
 
+    Parsed:
+      type: object
+      properties:
+        at: {type: string, description: 'For the parameter `at`. Missing if the text is no moment of the past, or is ambiguous.'}
+
+    Emptied:
+      type: object
+      required: [keys]
+      properties:
+        change: {type: integer, description: The number that undoes it; missing if there were no keys.}
+        revision: {type: integer, description: The last of its revisions.}
+        keys: {type: integer}
+
+    LogEntry:
+      type: object
+      description: A change, as far as it has touched the keys that were asked for and that the caller may read.
+      required: [change, revision, stamp_ms, added, changed, deleted]
+      properties:
+        change: {type: integer, description: 'Its number, which is its first revision.'}
+        revision: {type: integer, description: The last of its revisions.}
+        stamp_ms: {type: integer}
+        by: {type: string, description: The authenticated user.}
+        on_behalf_of: {type: string}
+        message: {type: string}
+        undoes: {type: string, description: 'What an undo has taken back, such as 7-9,12.'}
+        reverts_to: {type: integer, description: The revision to which a revert has gone back.}
+        added: {type: integer}
+        changed: {type: integer}
+        deleted: {type: integer}
+
+    Log:
+      type: object
+      required: [changes]
+      properties:
+        changes: {type: array, items: {$ref: '#/components/schemas/LogEntry'}}
+        next: {type: string, description: Stands for the next page; missing on the last one.}
+
+    Last:
+      type: object
+      properties:
+        last: {$ref: '#/components/schemas/LogEntry'}
+        before: {type: integer, description: 'The revision before it, or else the oldest that can be read.'}
+
+    Erased:
+      type: object
+      required: [erased]
+      properties:
+        erased: {type: boolean, description: False if the change had neither a message nor a person.}
+
+    Diff:
+      type: object
+      required: [revision, items]
+      properties:
+        revision: {type: integer, description: 'The second moment, or the last revision of the change.'}
+        items:
+          type: array
+          items:
+            allOf:
+              - $ref: '#/components/schemas/KeyName'
+              - type: object
+                required: [kind]
+                properties:
+                  kind: {type: string, enum: [created, changed, deleted]}
+                  before: {$ref: '#/components/schemas/Event'}
+                  after: {$ref: '#/components/schemas/Event'}
+        next: {type: string, description: Stands for the next page; missing on the last one.}
+
+    LeftAlone:
+      type: object
+      description: How many keys do not return, for each reason. Missing if all return.
+      required: [changed, lost, leased, expired, keys]
+      properties:
+        changed: {type: integer, description: Somebody has changed them since. This is a conflict.}
+        lost: {type: integer, description: Their old versions are purged or damaged. This is a conflict.}
+        leased: {type: integer, description: 'They were locks, claims or other keys of a granted lease.'}
+        expired: {type: integer, description: Their time to live or their lease has ended.}
+        keys:
+          type: array
+          description: Up to 100 of them, conflicts first.
+          items:
+            allOf:
+              - $ref: '#/components/schemas/KeyName'
+              - type: object
+                required: [reason]
+                properties:
+                  reason: {type: string, enum: [changed, lost, leased, expired]}
+                  revision: {type: integer, description: That of the later change.}
+                  by: {type: string, description: Who has made it.}
+
     Plan:
       type: object
       required: [revision, at_revision, created, changed, deleted, unknown, unknown_keys, items]
@@ -1568,7 +1787,8 @@ components:
         deleted: {type: integer, description: How many keys would be deleted.}
         unknown:
           type: integer
-          description: 'How many would stay as they are, because it is forgotten what they were.'
+          description: How many would stay as they are.
+        left_alone: {$ref: '#/components/schemas/LeftAlone'}
         unknown_keys:
           type: array
           description: The first of these keys.
@@ -1590,12 +1810,14 @@ components:
       type: object
       required: [keys, created, changed, deleted, unknown, unknown_keys]
       properties:
-        revision: {type: integer, description: The revision that did it; missing if nothing changed.}
+        change: {type: integer, description: The number that undoes it; missing if nothing changed.}
+        revision: {type: integer, description: The last of its revisions.}
         keys: {type: integer}
         created: {type: integer}
         changed: {type: integer}
         deleted: {type: integer}
-        unknown: {type: integer, description: 'How many stayed as they are, because it is forgotten what they were.'}
+        unknown: {type: integer, description: How many stayed as they are.}
+        left_alone: {$ref: '#/components/schemas/LeftAlone'}
         unknown_keys:
           type: array
           description: The first of these keys.
@@ -1693,6 +1915,8 @@ components:
       required: [keys, left, left_keys, items]
       properties:
         keys: {type: integer, description: How many keys would change.}
+        conflicts: {type: integer, description: How many keys refuse the undo without `skip_conflicts`.}
+        left_alone: {$ref: '#/components/schemas/LeftAlone'}
         left: {type: integer, description: How many keys would be left alone.}
         left_keys: {type: array, items: {$ref: '#/components/schemas/KeyName'}}
         items:
@@ -1729,8 +1953,10 @@ components:
       type: object
       required: [keys, left, left_keys]
       properties:
-        revision: {type: integer, description: The revision that did it; missing if nothing changed.}
+        change: {type: integer, description: The number that undoes it; missing if nothing changed.}
+        revision: {type: integer, description: The last of its revisions.}
         keys: {type: integer, description: How many keys are again what they were.}
+        left_alone: {$ref: '#/components/schemas/LeftAlone'}
         left: {type: integer, description: How many keys were left alone.}
         left_keys:
           type: array

@@ -204,7 +204,28 @@ final class OpenApiTest {
                 send(root, "POST", "/revert", "all", true, "at", "r" + then).number("/revision");
         send(root, "PUT", "/value", "key", "changed", "value", "4");
         send(root, "PUT", "/value", "key_base64", "/w==", "value", "4");
-        send(root, "POST", "/undo", "revision", reverted);
+        get(root, "/undo", "revisions", reverted);
+        send(root, "POST", "/undo", "revision", reverted, "skip_conflicts", true, "message", "m", "on_behalf_of", "p");
+        get(root, "/log", "limit", 4);
+        get(root, "/log/last");
+        get(root, "/diff", "since", "r" + then, "limit", 1);
+        get(root, "/moment/parse", "text", "5m");
+        send(root, "DELETE", "/log/message", "change", reverted);
+        send(root, "PUT", "/value", "key", "folder/1", "value", "1");
+        send(
+                root,
+                "PUT",
+                "/value",
+                "key",
+                "folder/2",
+                "value",
+                "1",
+                "lease",
+                send(root, "POST", "/lease", "ttl", "1h").at("/lease"));
+        String full = "r" + console.store.revision();
+        send(root, "DELETE", "/folder", "prefix", "folder/");
+        get(root, "/revert", "prefix", "folder/", "at", full);
+        send(root, "POST", "/revert", "prefix", "folder/", "at", full);
     }
 
     /// Reads and restores an encrypted Secret, but only by the plan that was shown.

@@ -43,7 +43,7 @@ final class ConsoleTest {
             client.commit(Transaction.of(new Operation.Delete(KeyRange.prefix("harbour/"))));
             page.sees("td", "Somebody deleted 6 keys");
             page.open("browse?prefix=harbour/");
-            page.sees(".empty", "The last keys were deleted");
+            page.sees(".empty", "6 keys were deleted");
             page.click("See before");
             page.sees(".folder .title", "6 keys");
             page.click("Bring this folder back");

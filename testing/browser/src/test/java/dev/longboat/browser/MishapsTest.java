@@ -127,17 +127,19 @@ final class MishapsTest {
     }
 
     @Test
-    void keyThatHadALease_isNamedInThePlan_andIsNotBroughtBack() {
+    void keyWithATimeToLive_returns_andOneOfAGrantedLeaseIsNamedInThePlanAndTheReceipt() {
         try (LongboatClient client = workplace.server().client()) {
-            client.put("harbour/boat", "a boat");
-            client.put(Operation.put("harbour/pilot", "on duty").living(Lifetime.of(Duration.ofHours(1))));
+            client.put("harbour/boat", "a boat", Duration.ofHours(1));
+            client.put(Operation.put("harbour/pilot", "on duty")
+                    .living(Lifetime.ofLease(client.grant(Duration.ofHours(1)).id())));
             long before = client.stat().revision();
             client.commit(Transaction.of(new Operation.Delete(KeyRange.prefix("harbour/"))));
             page.open("browse?prefix=harbour/&revert=1&at=r" + before);
-            page.sees(".plan-items .quiet", "had a lease then or their past is no longer kept: harbour/pilot.");
+            page.sees("dialog .left-alone", "which never return (1): harbour/pilot");
 
             page.click("Bring back 1 key");
-            page.sees(".receipt", "harbour/ is back");
+            page.sees(".receipt", "harbour/ is only partly back: 1 key");
+            page.sees(".receipt .left-alone", "harbour/pilot");
             assertThat(value(client, "harbour/boat")).isEqualTo("a boat");
             assertThat(client.get("harbour/pilot")).isEmpty();
         }

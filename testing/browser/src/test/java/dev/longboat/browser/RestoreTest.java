@@ -67,7 +67,7 @@ final class RestoreTest {
         page.open("browse?prefix=a/");
         page.click("Undo revisions");
         page.type("[name=revisions]", first + "-" + last);
-        page.click("Bring back 1 key");
+        page.click("Undo 1 key");
         page.sees(".receipt", "Undone");
         assertThat(client.get("a/k").orElseThrow().value().text()).isEqualTo("good");
         assertThat(client.get("b/k")).isPresent();

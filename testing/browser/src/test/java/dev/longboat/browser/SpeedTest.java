@@ -31,9 +31,9 @@ final class SpeedTest {
     /// The page asks every few whole seconds. With this length, that falls into all slices alike.
     private static final Duration SLICE = Duration.ofMillis(730);
 
-    /// Answers how long after its address was opened the page first shows keys.
+    /// Answers how long after its address was opened the page first shows what a selector finds.
     private static final String FIRST_SCREEN = """
-            while (!document.querySelector('.folder a.row')) await new Promise(requestAnimationFrame);
+            while (!document.querySelector(given)) await new Promise(requestAnimationFrame);
             return performance.now();
             """;
 
@@ -115,6 +115,18 @@ final class SpeedTest {
         }
     }
 
+    /// The folder has 100,000 keys with ten versions each.
+    @Test
+    void folderAndItsLog_areTimed() {
+        server.awaitRest();
+        print("the folder opens", IntStream.range(0, 9).mapToDouble(_ -> firstScreen()));
+        print("its log opens", IntStream.range(0, 9).mapToDouble(_ -> {
+            browser.forget();
+            page.open(FOLDER + "&view=log");
+            return run(FIRST_SCREEN, ".log a");
+        }));
+    }
+
     @Test
     void revertOfAFolder_isTimed() throws IOException {
         server.awaitRest();
@@ -150,7 +162,7 @@ final class SpeedTest {
     private double firstScreen() {
         browser.forget();
         page.open(FOLDER);
-        return run(FIRST_SCREEN, 0);
+        return run(FIRST_SCREEN, ".folder a.row");
     }
 
     /// Loads the server in slices, in turn with the page hidden and as it is to be measured. They

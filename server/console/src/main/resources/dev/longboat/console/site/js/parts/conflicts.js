@@ -1,10 +1,12 @@
-import { html } from '../view.js';
+import { html, useState } from '../view.js';
 import { post, useAnswer } from '../api.js';
 import { go, linkTo } from '../address.js';
 import { text } from '../strings.js';
 import * as format from '../format.js';
 import { Answered, Button, KeyName, When } from './basics.js';
-import { attempt, tell } from './receipt.js';
+import { useAction } from './action.js';
+import { MessageField } from './form.js';
+import { tell, tellFailure } from './receipt.js';
 import { preview } from './value.js';
 
 /** What sites wrote without knowing of each other: to the key `of`, or to any. Nothing is shown if there is none. */
@@ -29,7 +31,7 @@ export function Conflicts({ of }) {
               <${Rival} rival=${winner} head=${words.won} isReplaced=${replaced} />
               <${Rival} rival=${loser} head=${words.lost} />
               <td class="action number">
-                <${Button} icon="back" onClick=${() => bringBack(key, loser, ordinal)}>${words.bringBack}</>
+                <${BringBack} of=${key} rival=${loser} ordinal=${ordinal} />
               </td>
             </tr>`))}
           </tbody>
@@ -46,8 +48,16 @@ const Rival = ({ rival, head, isReplaced }) => html`
     </div>
   </td>`;
 
-const bringBack = (key, { site, stamp_ms }, ordinal) => attempt(async () => {
-  const { revision } = await post('/conflicts/bring-back', { key, site, ordinal, stamp_ms });
-  go({ at: '' }, { soft: true });
-  tell({ message: text.conflicts.broughtBack(site), undo: revision });
-});
+function BringBack({ of: key, rival: { site, stamp_ms }, ordinal }) {
+  const [message, setMessage] = useState('');
+  const { run, isBusy } = useAction(async () => {
+    const { revision } = await post('/conflicts/bring-back', { key, site, ordinal, stamp_ms, message });
+    go({ at: '' }, { soft: true });
+    tell({ message: text.conflicts.broughtBack(site), undo: revision });
+  }, tellFailure);
+  return html`
+    <div class="tools">
+      <${MessageField} isInline value=${message} onType=${setMessage} />
+      <${Button} icon="back" disabled=${isBusy} onClick=${run}>${text.conflicts.bringBack}</>
+    </div>`;
+}

@@ -3,9 +3,10 @@ import { get, put } from '../api.js';
 import { briefName } from '../bytes.js';
 import { isBrokenJson } from '../json.js';
 import { text } from '../strings.js';
+import { useAction } from './action.js';
 import { Button, Choice, Dialog, Done } from './basics.js';
 import { CopyNotice } from './copy.js';
-import { closeDialog, FileField, Footer, showWritten, TextField } from './form.js';
+import { closeDialog, FileField, Footer, MessageField, showWritten, TextField } from './form.js';
 import { tell } from './receipt.js';
 import { preview } from './value.js';
 
@@ -24,15 +25,14 @@ export function NewKey({ address, moment }) {
   const [file, setFile] = useState();
   const [ttl, setTtl] = useState('');
   const [found, setFound] = useState();
-  const [error, setError] = useState();
-  const [isBusy, setBusy] = useState(false);
+  const [message, setMessage] = useState('');
   const existing = found?.key === key && !found.deleted ? found : undefined;
   const isBroken = source === 'text' && isBrokenJson(value);
   const isReady = key !== '' && key !== folder && (source === 'text' || Boolean(file));
 
   const write = async () => {
     const body = source === 'text' ? new Blob([value]) : file.body;
-    const wish = { key, ttl: ttl.trim() || undefined, if_revision: existing?.revision ?? 0, body };
+    const wish = { key, ttl: ttl.trim() || undefined, if_revision: existing?.revision ?? 0, message, body };
     const { revision } = await put('/value/raw', wish);
     showWritten({ key });
     tell({ message: text.value.saved(revision), undo: revision });
@@ -42,13 +42,9 @@ export function NewKey({ address, moment }) {
     if (failure.status !== 409) throw failure;
     setFound(undefined);
     setFound(await get('/value', { key }));
+    return false;
   };
-  const create = async () => {
-    setBusy(true);
-    setError(undefined);
-    await write().catch(showExisting).catch(setError);
-    setBusy(false);
-  };
+  const { run: create, isBusy, error, setError } = useAction(() => write().catch(showExisting));
   /** @param {ChosenFile} [chosen] */
   const choose = (chosen) => {
     setFile(chosen);
@@ -75,6 +71,7 @@ export function NewKey({ address, moment }) {
         : html`<${FileField} label=${text.create.file} onChoose=${choose} onFail=${setError} />`}
       ${isBroken && html`<p class="notice" role="status">${text.value.brokenJson}</p>`}
       <${TextField} label=${text.create.ttl} name="ttl" placeholder="30s, 5m, 7d" value=${ttl} onType=${setTtl} />
+      <${MessageField} value=${message} onType=${setMessage} />
       ${existing && html`
         <p class="notice" role="alert">
           ${text.create.exists} <span class="key">${preview(existing)}</span> · <${Done} what=${existing} />

@@ -13,7 +13,7 @@ import { Button, explained } from './basics.js';
 
 export const fileMax = 16 * 1_048_576; // the longest body of a request
 
-/** @param {'new' | 'import' | 'export' | 'undo' | 'restore'} dialog */
+/** @param {'new' | 'import' | 'export' | 'undo' | 'restore' | 'delete'} dialog */
 export const openDialog = (dialog) => go({ dialog }, { soft: true });
 
 /** A dialog also reports its end when the address has closed it. A late write could then undo a click on a link. */
@@ -24,7 +24,7 @@ export const closeDialog = () => Object(here()).dialog && go({ dialog: undefined
  * @param {Place} place
  */
 export const showWritten = ({ key, prefix }) =>
-  go({ screen: 'browse', key, prefix: prefix || undefined, search: undefined, dialog: undefined });
+  go({ screen: 'browse', key, prefix: prefix || undefined, search: undefined, dialog: undefined, view: undefined });
 
 /** The buttons that bring keys into the store. */
 export const WriteButtons = () => html`
@@ -40,6 +40,20 @@ export const TextField = ({ label, onType, ...rest }) => html`
     <input autocomplete="off" autocapitalize="off" spellcheck=${false} ...${rest}
       onInput=${(/** @type {FieldEvent} */ event) => onType(event.currentTarget.value)} />
   </label>`;
+
+/**
+ * The message that a write carries into the log. `isInline` beside a button that writes without a dialog.
+ * @param {{ value: string, onType: (value: string) => void, isInline?: boolean }} props
+ */
+export const MessageField = ({ value, onType, isInline }) => (isInline
+  ? html`
+    <input class="inline-message" name="message" autocomplete="off" maxlength="1024" aria-label=${text.log.message}
+      placeholder=${text.log.message} value=${value}
+      onInput=${(/** @type {FieldEvent} */ event) => onType(event.currentTarget.value)} />`
+  : html`<${TextField} label=${text.log.message} name="message" maxlength="1024" value=${value} onType=${onType} />`);
+
+/** The option of lbclient for that message. */
+export const messageWords = (/** @type {string} */ message) => (message ? ['-m', message] : []);
 
 /**
  * A checkbox with its label.

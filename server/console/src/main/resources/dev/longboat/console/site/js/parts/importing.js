@@ -4,9 +4,10 @@ import { brief } from '../bytes.js';
 import { inOwnWords, sentenceOf } from '../problems.js';
 import { text } from '../strings.js';
 import * as format from '../format.js';
+import { useAction } from './action.js';
 import { Button, Dialog, KeyName, Waiting } from './basics.js';
 import { CopyNotice } from './copy.js';
-import { CheckField, closeDialog, FileField, Footer, showWritten, TextField } from './form.js';
+import { CheckField, closeDialog, FileField, Footer, MessageField, showWritten, TextField } from './form.js';
 import { tell } from './receipt.js';
 import { preview } from './value.js';
 
@@ -70,8 +71,7 @@ export function Import({ address, moment }) {
   const [replace, setReplace] = useState(false);
   const [confirmed, setConfirmed] = useState(); // the plan whose deletes were agreed to
   const [round, setRound] = useState(0);
-  const [error, setError] = useState();
-  const [isBusy, setBusy] = useState(false);
+  const [message, setMessage] = useState('');
   const wish = { ...file, ...options, prefix, replace, format: named || undefined, columns: columns || undefined };
   const { plan, refusal } = usePlan(wish, round);
   const count = plan ? keysOf(plan) : 0;
@@ -79,21 +79,13 @@ export function Import({ address, moment }) {
   const isRisky = deleted > 0 && (count === 0 || !prefix.endsWith('/'));
   const writes = plan && replace ? plan.created + plan.changed + deleted : count;
 
-  const store = async () => {
-    setBusy(true);
-    setError(undefined);
-    try {
-      const { revision, keys } = await post('/import', {
-        ...wish, yes: replace, all: replace && !prefix, unchanged_since: plan?.at_revision,
-      });
-      showWritten({ prefix });
-      tell({ message: revision ? text.importing.done(keys, revision) : text.revert.nothing, undo: revision });
-    } catch (failure) {
-      setError(failure);
-      setRound(round + 1);
-    }
-    setBusy(false);
-  };
+  const { run: store, isBusy, error, setError } = useAction(async () => {
+    const { revision, keys } = await post('/import', {
+      ...wish, yes: replace, all: replace && !prefix, unchanged_since: plan?.at_revision, message,
+    });
+    showWritten({ prefix });
+    tell({ message: revision ? text.importing.done(keys, revision) : text.revert.nothing, undo: revision });
+  }, () => setRound(round + 1));
   /** @param {unknown} chosen */
   const choose = (chosen) => {
     setFile(chosen);
@@ -122,6 +114,7 @@ export function Import({ address, moment }) {
       ${isRisky && html`
         <${CheckField} label=${text.importing.confirm(deleted, count === 0)} name="yes" checked=${confirmed === plan}
           onCheck=${(/** @type {boolean} */ checked) => setConfirmed(checked ? plan : undefined)} />`}
+      ${plan && html`<${MessageField} value=${message} onType=${setMessage} />`}
       <${Footer} error=${inOwnWords(refusal ?? error)} note=${text.revert.promise}>
         <${Button} kind="main" disabled=${isBusy || writes === 0 || (isRisky && confirmed !== plan)} onClick=${store}>
           ${plan ? text.importing.act(count) : text.importing.open}${deleted > 0 && text.importing.andDelete(deleted)}

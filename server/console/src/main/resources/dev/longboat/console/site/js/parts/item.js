@@ -9,19 +9,22 @@ export const signs = { created: '+', changed: '~', deleted: '−' };
 /** @typedef {{ value_bytes: number }} Version */
 
 /**
- * One key of a plan; opened, what it is now beside what it will be.
- * @param {{ item: { key: string, kind: keyof typeof signs, now: Version, after?: Version }, from?: number }} props
+ * One key of a plan; opened, what it is now beside what it will be. If it `isDone`, it is one key of a change.
+ * @param {{ item: { key: string, kind: keyof typeof signs, now: Version, before: Version, after?: Version }, from?: number,
+ *   isDone?: boolean, isAlone?: boolean }} props
  */
-export function Item({ item, from }) {
-  const [isOpen, setOpen] = useState(false);
+export function Item({ item, from, isDone, isAlone = false }) {
+  const [isOpen, setOpen] = useState(isAlone);
+  const before = isDone ? item.before : item.now;
   return html`
     <div class=${classes('plan-item', item.kind)}>
       <button type="button" aria-expanded=${String(isOpen)} onClick=${() => setOpen(!isOpen)}>
-        <b role="img" aria-label=${text.revert[item.kind]}>${signs[item.kind]}</b>
+        <b role="img" aria-label=${(isDone ? text.log.kinds : text.revert)[item.kind]}>${signs[item.kind]}</b>
         <${KeyName} name=${item.key} from=${from} />
-        <span class="quiet">${format.bytes((item.after ?? item.now).value_bytes)}</span>
+        <span class="quiet">${format.bytes((item.after ?? before).value_bytes)}</span>
         <${Icon} name="open" />
       </button>
-      ${isOpen && html`<${Diff} before=${item.now} after=${item.after} titles=${[text.time.now, text.revert.after]} />`}
+      ${isOpen && html`
+        <${Diff} before=${before} after=${item.after} titles=${[isDone ? text.log.before : text.time.now, text.revert.after]} />`}
     </div>`;
 }

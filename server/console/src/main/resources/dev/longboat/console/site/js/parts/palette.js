@@ -1,6 +1,7 @@
-import { classes, html, useState } from '../view.js';
+import { classes, html, useEffect, useState } from '../view.js';
+import { useAnswer } from '../api.js';
 import { go, linkTo } from '../address.js';
-import { parseMoment } from '../moment.js';
+import { momentQuestion } from '../moment.js';
 import { text } from '../strings.js';
 import * as format from '../format.js';
 import { Dialog, Icon, KeyName } from './basics.js';
@@ -15,9 +16,15 @@ export function Palette({ address, screens, onClose }) {
   const isLong = typed.length > 1;
   const found = usePages(isLong && '/entries', { search: typed, ignore_case: 1, at: address.at });
   const keys = isLong && found.answer.isCurrent ? found.rows : [];
-  const at = typed && parseMoment(typed);
+  const beginning = useAnswer(typed && '/entries', { prefix: typed, at: address.at });
+  const parsed = useAnswer(typed && '/moment/parse', momentQuestion(typed));
+  const isSettled = !typed || (beginning.isCurrent && parsed.isCurrent);
+  const isKey = typed && isSettled && beginning.data?.rows[0]?.key === typed;
+  const at = typed && isSettled && !parsed.error && parsed.data?.at;
+  const [isEntered, setEntered] = useState(false);
 
-  const results = [];
+  const keyResult = (key) => ({ icon: 'browse', name: html`<${KeyName} name=${key} />`, act: goTo('browse', { key }) });
+  const results = isKey ? [keyResult(typed)] : [];
   if (at) {
     const name = at[0] === 'r' ? text.time.revision(Number(at.slice(1))) : format.moment(Date.parse(at), true);
     results.push({ icon: 'slow', name: text.palette.moment(name), act: () => go({ at }) });
@@ -26,24 +33,26 @@ export function Palette({ address, screens, onClose }) {
     const name = text.screens[screen];
     if (name.toLowerCase().includes(typed.toLowerCase())) results.push({ icon: screen, name, act: goTo(screen) });
   }
-  for (const { key } of keys.slice(0, 8)) {
-    results.push({ icon: 'browse', name: html`<${KeyName} name=${key} />`, act: goTo('browse', { key }) });
-  }
+  results.push(...keys.filter(({ key }) => key !== typed).slice(0, 8).map(({ key }) => keyResult(key)));
 
   const run = (result) => {
     onClose();
     result.act();
   };
+  useEffect(() => { // Enter waits for the server, which may know a better result
+    if (isEntered && isSettled && results[chosen]) run(results[chosen]);
+  }, [isEntered, isSettled, results.length]);
   const press = (event) => {
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
     if (step && results.length > 0) setChosen((chosen + step + results.length) % results.length);
     else if (event.key !== 'Enter') return;
-    else if (results[chosen]) run(results[chosen]);
+    else setEntered(true);
     event.preventDefault();
   };
   const type = (event) => {
     setTyped(event.target.value);
     setChosen(0);
+    setEntered(false);
   };
 
   return html`

@@ -1,17 +1,29 @@
 import { classes, html, useEffect, useState } from '../view.js';
 import { post } from '../api.js';
-import { brief } from '../bytes.js';
+import { linkTo } from '../address.js';
 import { text } from '../strings.js';
+import { useAction } from './action.js';
 import { Button, explained, Icon } from './basics.js';
+import { LeftAlone } from './leftalone.js';
 
 let show;
+let count = 0;
 
-/** How long a receipt stays: a minute if it offers Undo or has much to read. A failure stays until it is closed. */
+/** How long a receipt stays: a minute if it offers Undo or has much to read. One of a failure, or of keys that did not return, stays. */
 const lifetime = (/** @type {{ undo?: number, message: string }} */ { undo, message }) =>
   (undo || message.length > 80 ? 60_000 : 10_000);
 
-/** Tells what has just been done, or an `error`. `undo` is the revision that did it, if it can be taken back. */
-export const tell = (receipt) => show?.(receipt);
+/**
+ * Tells what has just been done, or an `error`. `undo` is the change that did it, if it can be taken back, and `left`
+ * has the keys that did not return.
+ */
+export const tell = (receipt) => show?.({ ...receipt, id: ++count });
+
+export const tellFailure = (error) => tell({ error });
+
+/** The receipt for the server's answer to an undo. */
+export const undoneReceipt = ({ change, keys, left, left_alone: leftAlone }) =>
+  ({ message: text.undoing.done(keys, left, change), undo: change, left: leftAlone });
 
 /** Does something, and tells if it fails. */
 export async function attempt(act) {
@@ -30,26 +42,38 @@ export function Receipt({ screen }) {
   }, []);
   useEffect(() => setReceipt((shown) => (shown?.undo || shown?.isBusy ? shown : undefined)), [screen]);
   useEffect(() => {
-    if (!receipt || receipt.error || receipt.isBusy) return undefined;
+    if (!receipt || receipt.error || receipt.left || receipt.isBusy) return undefined;
     const timer = setTimeout(() => setReceipt((shown) => (shown === receipt ? undefined : shown)), lifetime(receipt));
     return () => clearTimeout(timer);
   }, [receipt]);
-  const undo = async () => {
-    const begun = { ...receipt, undo: undefined, isBusy: true }; // one click is enough
-    const end = (next) => setReceipt((shown) => (shown === begun ? next : shown)); // unless there is a newer one
-    setReceipt(begun);
-    try {
-      const { revision, left, left_keys: keys } = await post('/undo', { revision: receipt.undo });
-      end({ message: text.revert.undone(revision, left, keys.map(({ key }) => brief(key, 60))) });
-    } catch (error) {
-      end({ error, undo: receipt.undo });
-    }
-  };
+  const isBad = receipt?.error || receipt?.left;
   return html`
-    <div class=${classes('receipt', receipt?.error && 'refused')} role="status" hidden=${!receipt}>${receipt && html`
-      <${Icon} name=${receipt.error ? 'alert' : 'done'} />
-      <span>${receipt.error ? explained(receipt.error) : receipt.message}</span>
-      ${receipt.undo && html`<${Button} icon="back" onClick=${undo}>${text.undo}</>`}
-      <${Button} kind="plain" icon="close" label=${text.close} onClick=${() => setReceipt(undefined)} />`}
+    <div class=${classes('receipt', receipt?.error && 'refused', receipt?.left && 'partial')} role="status" hidden=${!receipt}>
+      ${receipt && html`
+        <${Icon} name=${isBad ? 'alert' : 'done'} />
+        <div><span>${receipt.error ? explained(receipt.error) : receipt.message}</span><${LeftAlone} left=${receipt.left} /></div>
+        ${receipt.undo && html`<${UndoButton} key=${receipt.id} receipt=${receipt} setReceipt=${setReceipt} />`}
+        <${Button} kind="plain" icon="close" label=${text.close} onClick=${() => setReceipt(undefined)} />`}
     </div>`;
 }
+
+/** Takes the change of a receipt back. If that is refused because of conflicts, it leads to them instead. */
+function UndoButton({ receipt, setReceipt }) {
+  const { id, undo: change } = receipt;
+  const replace = (next) => setReceipt((shown) => (shown?.id === id ? next : shown)); // unless there is a newer one
+  const undo = useAction(
+    async () => {
+      replace({ ...receipt, isBusy: true });
+      replace({ ...undoneReceipt(await post('/undo', { change })), id: ++count });
+    },
+    (error) => replace({ id, undo: change, error: isConflict(error) ? { status: 409 } : error }),
+  );
+  return undo.error && isConflict(undo.error)
+    ? html`
+      <a class="button" href=${linkTo('browse', { at: '', view: 'log', change })} onClick=${() => setReceipt(undefined)}>
+        ${text.undoing.seeConflicts}
+      </a>`
+    : html`<${Button} icon="back" disabled=${undo.isBusy} onClick=${undo.run}>${text.undo}</>`;
+}
+
+const isConflict = ({ reason }) => reason === 'CONFLICT';

@@ -3,8 +3,9 @@ import { put, rawAddress } from '../api.js';
 import { brief } from '../bytes.js';
 import { nameStart } from '../paths.js';
 import { text } from '../strings.js';
+import { useAction } from './action.js';
 import { Button, Dialog } from './basics.js';
-import { FileField, fileMax, Footer } from './form.js';
+import { FileField, fileMax, Footer, MessageField } from './form.js';
 import { tell } from './receipt.js';
 
 /**
@@ -13,21 +14,13 @@ import { tell } from './receipt.js';
  */
 export function ReplaceByFile({ version: { key, revision: seen, value_bytes: size, lease }, onClose }) {
   const [file, setFile] = useState();
-  const [error, setError] = useState();
-  const [isBusy, setBusy] = useState(false);
+  const [message, setMessage] = useState('');
 
-  const replace = async () => {
-    setBusy(true);
-    setError(undefined);
-    try {
-      const { revision } = await put('/value/raw', { key, lease, if_revision: seen, body: file.body });
-      tell({ message: text.value.saved(revision), undo: revision });
-      onClose();
-    } catch (failure) {
-      setError(failure);
-    }
-    setBusy(false);
-  };
+  const { run: replace, isBusy, error, setError } = useAction(async () => {
+    const { revision } = await put('/value/raw', { key, lease, if_revision: seen, message, body: file.body });
+    tell({ message: text.value.saved(revision), undo: revision });
+    onClose();
+  });
 
   return html`
     <${Dialog} isSticky title=${text.value.byFile} onClose=${onClose}>
@@ -38,6 +31,7 @@ export function ReplaceByFile({ version: { key, revision: seen, value_bytes: siz
           <a class="button" href=${rawAddress(key)} download=${brief(key.slice(nameStart(key)), 100)}>${text.value.download}</a>`}
       </div>
       <${FileField} label=${text.create.file} onChoose=${setFile} onFail=${setError} />
+      <${MessageField} value=${message} onType=${setMessage} />
       <${Footer} error=${error} note=${text.value.careful} onCancel=${onClose}>
         <${Button} kind="main" disabled=${isBusy || !file} onClick=${replace}>${text.value.save}</>
       </>

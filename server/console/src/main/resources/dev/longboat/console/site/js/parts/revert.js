@@ -4,12 +4,15 @@ import { go } from '../address.js';
 import { brief } from '../bytes.js';
 import { text } from '../strings.js';
 import * as format from '../format.js';
+import { useAction } from './action.js';
 import { Answered, Button, Dialog, explained } from './basics.js';
 import { Command, commandLine } from './command.js';
 import { CopyNotice, copyOf, EtcdPlan, momentWords } from './copy.js';
+import { MessageField, messageWords } from './form.js';
 import { Gaps } from './gaps.js';
 import { LeftOut, skipWords } from './horizons.js';
 import { Item, signs } from './item.js';
+import { LeftAlone } from './leftalone.js';
 import { tell } from './receipt.js';
 
 /** Brings a folder back to the moment that is looked at: first what would change, then at once. */
@@ -27,8 +30,7 @@ export function Revert({ address: { prefix = '', at } }) {
 function Plan({ plan, prefix, at, close, onOutdated }) {
   const [kind, setKind] = useState();
   const [keepsNewer, setKeepsNewer] = useState(false);
-  const [isBusy, setBusy] = useState(false);
-  const [error, setError] = useState();
+  const [message, setMessage] = useState('');
   const present = useAnswer('/moment').data;
   const [isInEtcd, setInEtcd] = useState(false);
   const copy = copyOf(present, prefix);
@@ -40,23 +42,13 @@ function Plan({ plan, prefix, at, close, onOutdated }) {
   const count = plan.created + plan.changed + (keepsNewer ? 0 : plan.deleted);
   const unlisted = plan.created + plan.changed + plan.deleted - plan.items.length;
   const items = plan.items.filter((item) => (!kind || item.kind === kind) && !(keepsNewer && item.kind === 'deleted'));
-  const names = plan.unknown_keys.map(({ key }) => brief(key, 60));
-  const leftAlone = [...names, ...(plan.unknown > names.length ? ['…'] : [])].join(', ');
   const moment = format.moment(at[0] === 'r' ? plan.stamp_ms : Date.parse(at), true);
 
-  const revert = async () => {
-    setBusy(true);
-    setError(undefined);
-    try {
-      const { revision, keys } = await post('/revert', { ...wish, all: !prefix, unchanged_since: plan.at_revision });
-      go({ at: '', revert: undefined });
-      tell({ message: text.revert.done(brief(prefix), keys, revision), undo: revision });
-    } catch (failure) {
-      setError(failure);
-      if (failure.status === 409) onOutdated();
-    }
-    setBusy(false);
-  };
+  const { run: revert, isBusy, error } = useAction(async () => {
+    const done = await post('/revert', { ...wish, all: !prefix, unchanged_since: plan.at_revision, message });
+    go({ at: '', revert: undefined });
+    tell({ message: text.revert.done(brief(prefix), done.keys, done.unknown, done.change), undo: done.change, left: done.left_alone });
+  }, ({ status }) => status === 409 && onOutdated());
 
   return html`
     <h2>${text.revert.title(brief(prefix), moment)}</h2>
@@ -74,14 +66,15 @@ function Plan({ plan, prefix, at, close, onOutdated }) {
       ${items.map((item) => html`<${Item} key=${item.key} item=${item} from=${prefix.length} />`)}
       ${count === 0 && html`<p class="quiet">${text.revert.nothing}</p>`}
       ${unlisted > 0 && html`<p class="quiet">${text.revert.more(unlisted)}</p>`}
-      ${plan.unknown > 0 && html`<p class="quiet">${text.revert.unknown(plan.unknown, leftAlone)}</p>`}
     </div>
+    <${LeftAlone} left=${plan.left_alone} />
     ${plan.deleted > 0 && html`
       <label class="check">
         <input type="checkbox" checked=${keepsNewer} onChange=${(event) => setKeepsNewer(event.target.checked)} />
         ${text.revert.keepNewer(plan.deleted)}
       </label>`}
-    <${Command} line=${commandLine(...words)} />
+    <${MessageField} value=${message} onType=${setMessage} />
+    <${Command} line=${commandLine(...words, ...messageWords(message))} />
     <footer>
       ${error
         ? html`<p class="refused" role="alert">${explained(error)}</p>`

@@ -71,9 +71,9 @@ function Clock({ address, time }) {
   const [isWrong, setWrong] = useState(false);
   const shown = address.at ? format.sentence(format.moment(time, true)) : text.time.now;
 
-  const submit = (event) => {
+  const submit = async (event) => {
     event.preventDefault();
-    const at = typed === undefined ? address.at : parseMoment(typed);
+    const at = typed === undefined ? address.at ?? '' : await parseMoment(typed).catch(() => undefined);
     setWrong(at === undefined);
     if (at === undefined) return;
     go({ at });

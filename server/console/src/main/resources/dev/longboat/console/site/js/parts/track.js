@@ -1,6 +1,6 @@
 import { classes, html, isNarrow, useRef, useState } from '../view.js';
 import { get } from '../api.js';
-import { go, here } from '../address.js';
+import { go, here, linkTo } from '../address.js';
 import { brief } from '../bytes.js';
 import { text } from '../strings.js';
 import * as format from '../format.js';
@@ -47,7 +47,8 @@ export function Track({ address, moment, scope, time, magnify, whole, from, span
   };
   const largeNear = (wanted) => {
     const reach = (magnet / track.current.clientWidth) * span;
-    return timeline?.large.find((large) => Math.abs(large.stamp_ms - wanted) < reach);
+    const distance = (large) => Math.abs(large.stamp_ms - wanted);
+    return timeline?.large.filter((large) => distance(large) < reach).sort((one, other) => distance(one) - distance(other))[0];
   };
 
   const begin = (event) => {
@@ -65,10 +66,15 @@ export function Track({ address, moment, scope, time, magnify, whole, from, span
     drag.current.time += ((event.clientX - drag.current.x) / box.width) * span / (1 + below / finer);
     drag.current.x = event.clientX;
     const large = below === 0 && largeNear(drag.current.time);
+    drag.current.large = large;
     if (large) go({ at: justBefore(large, moment) }, { soft: true });
     else show(drag.current.time);
   };
-  const end = () => { drag.current = undefined; };
+  const end = () => {
+    const large = drag.current?.large;
+    drag.current = undefined;
+    if (large) goBefore(large, scope.key || scope.prefix ? scope : { prefix: large.prefix }, (at) => go({ at }, { soft: true }));
+  };
 
   const step = (direction) => stepTo(direction, scope, address.at);
   const press = (event) => {
@@ -114,7 +120,21 @@ export function Track({ address, moment, scope, time, magnify, whole, from, span
     </div>`;
 }
 
-/** The moment before a large change; if the store has forgotten that, the oldest that it knows. */
+/** Finds the moment before all of the change to which a large revision belongs, unless somebody goes elsewhere meanwhile. */
+const goBefore = ({ revision }, scope, show) => attempt(async () => {
+  const begun = here();
+  const { before = revision - 1 } = await get('/log/last', { ...scope, at: `r${revision}` });
+  if (here() === begun) show(`r${before}`);
+});
+
+/** Leads from a large revision to its folder as it was before the whole change. */
+export function SeeBefore({ change }) {
+  const { prefix } = change;
+  const see = () => goBefore(change, { prefix }, (at) => { location.hash = linkTo('browse', { prefix, at }); });
+  return html`<button type="button" class="link" onClick=${see}>${text.overview.before}</button>`;
+}
+
+/** The moment before a large revision; if the store has forgotten that, the oldest that it knows. */
 export const justBefore = ({ revision }, { oldest = 1 } = {}) => `r${Math.max(oldest, revision - 1)}`;
 
 /**

@@ -3,7 +3,9 @@ import { get, put } from '../api.js';
 import { brief, isText } from '../bytes.js';
 import { isBrokenJson } from '../json.js';
 import { text } from '../strings.js';
+import { useAction } from '../parts/action.js';
 import { Button, explained } from '../parts/basics.js';
+import { MessageField } from '../parts/form.js';
 import { tell } from '../parts/receipt.js';
 import { Diff } from '../parts/value.js';
 
@@ -46,8 +48,7 @@ export function Editor({ version: found, onDone }) {
   const { key } = found;
   const [{ version, value }, setDraft] = useState(() => drafts.get(key) ?? draftOf(found));
   const [theirs, setTheirs] = useState();
-  const [error, setError] = useState();
-  const [isBusy, setBusy] = useState(false);
+  const [message, setMessage] = useState('');
   const mine = value.replaceAll('\n', breakOf(version.value));
   const isBroken = isBrokenJson(value, version.value);
   const action = theirs ? text.value.replace : isBroken ? text.value.saveAnyway : text.value.save;
@@ -65,29 +66,24 @@ export function Editor({ version: found, onDone }) {
   const write = async (draft) => {
     const over = theirs ?? version;
     const seen = over.deleted ? 0 : over.revision;
-    const { revision } = await put('/value', { key, value: mine, lease: over.lease, if_revision: seen });
+    const { revision } = await put('/value', { key, value: mine, lease: over.lease, if_revision: seen, message });
     tell({ message: text.value.saved(revision), undo: revision });
     leave(draft);
   };
-  const save = async () => {
-    setBusy(true);
-    setError(undefined);
+  const { run: save, isBusy, error } = useAction(() => {
     const draft = drafts.get(key);
-    try {
-      await write(draft).catch(async (failure) => {
-        if (failure.status !== 409) throw failure;
-        const now = await get('/value', { key }).catch(unlessGone);
-        if (now.value === mine) leave(draft); // saved before, by an answer that did not arrive
-        else setTheirs(now);
-      });
-    } catch (failure) {
-      setError(failure);
-    }
-    setBusy(false);
-  };
+    return write(draft).catch(async (failure) => {
+      if (failure.status !== 409) throw failure;
+      const now = await get('/value', { key }).catch(unlessGone);
+      if (now.value === mine) leave(draft); // saved before, by an answer that did not arrive
+      else setTheirs(now);
+      return false;
+    });
+  });
 
   return html`
     <div class="tools">
+      <${MessageField} isInline value=${message} onType=${setMessage} />
       <${Button} kind="main" disabled=${isBusy} onClick=${save}>${action}</>
       <${Button} disabled=${isBusy} onClick=${() => leave(drafts.get(key))}>${text.cancel}</>
       ${error

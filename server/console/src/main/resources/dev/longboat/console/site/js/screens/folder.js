@@ -3,14 +3,16 @@ import { useAnswer, useExact } from '../api.js';
 import { go, linkTo } from '../address.js';
 import { briefName } from '../bytes.js';
 import { foldersOf, nameStart } from '../paths.js';
+import { IfWritable } from '../session.js';
 import { text } from '../strings.js';
 import * as format from '../format.js';
 import { Answered, Button, Done, Empty, Icon, KeyName, Search, Waiting } from '../parts/basics.js';
+import { DeleteFolder } from '../parts/deleting.js';
 import { openDialog, WriteButtons } from '../parts/form.js';
 import { VirtualList } from '../parts/list.js';
 import { usePages } from '../parts/pages.js';
-import { justBefore } from '../parts/track.js';
 import { preview } from '../parts/value.js';
+import { Log } from './log.js';
 
 /** Where one is; each folder is a link. The last name is that of a key, or what a prefix has behind its last slash. */
 export function Path({ path, isKey }) {
@@ -25,8 +27,23 @@ export function Path({ path, isKey }) {
     </h1>`;
 }
 
+/** A folder: its keys, or its log. */
+export const Folder = ({ address, moment }) => (address.view === 'log'
+  ? html`
+    <section class="folder">
+      <div class="title"><${Path} path=${address.prefix ?? ''} /></div>
+      <div class="tools"><${Views} address=${address} /></div>
+      <${Log} address=${address} moment=${moment} />
+    </section>`
+  : html`<${Keys} address=${address} moment=${moment} />`);
+
+const Views = ({ address: { prefix, view = '' } }) => html`
+  <div class="choice" role="group" aria-label=${text.log.view}>${text.log.views.map(([name, label]) => html`
+    <a href=${linkTo('browse', { prefix, view: name })} aria-current=${name === view ? 'page' : undefined}>${label}</a>`)}
+  </div>`;
+
 /** Every key under a prefix with its value, as many pages as one scrolls through. */
-export function Folder({ address, moment }) {
+function Keys({ address, moment }) {
   const { prefix = '', at, search, deleted, differs } = address;
   const question = { prefix, at, search, ignore_case: 1, in_values: 1, deleted, differs: at ? differs : undefined };
   const { answer, rows, more, rewind } = usePages('/entries', question, { every: at ? undefined : 2000 });
@@ -36,7 +53,7 @@ export function Folder({ address, moment }) {
   const list = () => {
     if (rows.length > 0) return html`<${Entries} rows=${rows} onTop=${rewind} onEnd=${more} from=${prefix.length} />`;
     if (more) return html`<${Waiting} />`;
-    if (!search && !at) return html`<${Emptied} prefix=${prefix} moment=${moment} />`;
+    if (!search && !at) return html`<${Emptied} prefix=${prefix} />`;
     return html`<${Empty} title=${search ? text.browse.notFound(search) : text.browse.empty}>${text.browse.emptyHint(at)}</>`;
   };
   return html`
@@ -46,6 +63,7 @@ export function Folder({ address, moment }) {
         <span class="quiet">${answer.data && text.browse.holds(exact ?? answer.data)}</span>
       </div>
       <div class="tools">
+        <${Views} address=${address} />
         <${Search} label=${text.browse.search} value=${search} onSearch=${(words) => go({ search: words }, { soft: true })} />
         <label class="check">
           <input type="checkbox" checked=${Boolean(address[filter])}
@@ -57,23 +75,25 @@ export function Folder({ address, moment }) {
           ${!at && html`<${WriteButtons} />`}
           <${Button} onClick=${() => openDialog('export')}>${text.exporting.open}</>
           ${!at && html`<${Button} onClick=${() => openDialog('undo')}>${text.undoing.open}</>`}
+          ${!at && prefix && answer.data?.keys > 0 && html`
+            <${IfWritable} of=${{ prefix }}><${Button} kind="danger" onClick=${() => openDialog('delete')}>${text.deleting.open}</></>`}
         </div>
       </div>
       <${Answered} of=${answer}>${list}</>
+      ${address.dialog === 'delete' && !at && prefix && html`<${DeleteFolder} holds=${exact ?? answer.data} ...${{ prefix, moment }} />`}
     </section>`;
 }
 
 /**
- * A folder without keys. If it had some, the moment before the newest delete among the first of them is offered.
- * @param {{ prefix: string, moment?: { oldest: number } }} props
+ * A folder without keys. If it had some, the moment before the whole of their delete is offered.
+ * @param {{ prefix: string }} props
  */
-function Emptied({ prefix, moment }) {
-  const rows = useAnswer('/entries', { prefix, deleted: 1 }, { every: 5000 }).data?.rows ?? [];
-  const [last] = rows.filter((row) => row.deleted).sort((one, other) => other.revision - one.revision);
+function Emptied({ prefix }) {
+  const { last, before } = useAnswer('/log/last', { prefix }, { every: 5000 }).data ?? {};
   return html`
-    <${Empty} title=${text.browse.empty}>${last && html`
-      <p>${text.browse.emptied} <${Done} what=${last} /></p>
-      <a class="button" href=${linkTo('browse', { prefix, at: justBefore(last, moment) })}>${text.overview.before}</a>`}
+    <${Empty} title=${text.browse.empty}>${last?.deleted > 0 && html`
+      <p>${text.browse.emptied(last.deleted)} <${Done} what=${last} />${last.message && html`<br /><q>${last.message}</q>`}</p>
+      <a class="button" href=${linkTo('browse', { prefix, at: `r${before}` })}>${text.overview.before}</a>`}
     </>`;
 }
 

@@ -3,13 +3,15 @@ import { post, useAnswer } from '../api.js';
 import { go, linkTo } from '../address.js';
 import { text } from '../strings.js';
 import * as format from '../format.js';
+import { useAction } from '../parts/action.js';
 import { Answered, Button, Choice, Empty, KeyName, When } from '../parts/basics.js';
 import { Command, keyCommand } from '../parts/command.js';
 import { Conflicts } from '../parts/conflicts.js';
 import { CopyNotice, copyOf, EtcdPlan, momentWords } from '../parts/copy.js';
+import { MessageField } from '../parts/form.js';
 import { Gaps, Outage } from '../parts/gaps.js';
 import { oldestOf } from '../parts/horizons.js';
-import { attempt, tell } from '../parts/receipt.js';
+import { tell, tellFailure } from '../parts/receipt.js';
 import { stepTo } from '../parts/track.js';
 import { Diff } from '../parts/value.js';
 
@@ -28,6 +30,8 @@ export function History({ address, moment }) {
   const answer = isFurther ? older : newest;
   const events = answer.data?.events ?? [];
   const now = newest.data?.events[0];
+  const log = useAnswer(key && '/log', { key, at: isFurther ? `r${shown}` : undefined, limit: page }, { every: 3000 }).data;
+  const messageOf = ({ revision }) => log?.changes.find((change) => change.revision === revision)?.message;
   const found = events.findIndex((event) => event.revision <= shown);
   const chosen = found < 0 ? events.length : found; // behind all if the key did not exist yet, or that is forgotten
   const oldest = oldestOf(moment, key);
@@ -64,6 +68,7 @@ export function History({ address, moment }) {
                 class=${classes(event.deleted && 'deletes', index === chosen && 'chosen', index < chosen && 'later')}>
               <button type="button" aria-pressed=${String(index === chosen)} onClick=${() => choose(event)}>
                 <b>${whatHappened(event)}</b>
+                ${messageOf(event) && html`<q>${messageOf(event)}</q>`}
                 <span class="quiet"><${When} time=${event.stamp_ms}>${format.moment(event.stamp_ms)}</> · r${event.revision}</span>
                 <span class="quiet number">${!event.deleted && format.bytes(event.value_bytes)}</span>
               </button>
@@ -92,18 +97,18 @@ function whatHappened({ deleted, version, ordinal, by }) {
  */
 function Compared({ event, before, now, address, place, seen, moment }) {
   const [isInEtcd, setInEtcd] = useState(false);
+  const [message, setMessage] = useState('');
   const { key, as = 'auto', with: other = 'before' } = address;
   const isNow = event.revision === now.revision;
   const sides = other === 'now' ? [event, now] : [before, event];
   const title = (side) => (side ? `${whatHappened(side)}, ${format.moment(side.stamp_ms)}` : text.value.none);
 
-  const revert = () =>
-    attempt(async () => {
-      const { revision, unknown } = await post('/revert', { key, at: place, unchanged_since: seen });
-      go({ at: '' });
-      const whyNot = event.lease ? text.history.leased : text.history.unreadable;
-      tell({ message: unknown > 0 ? whyNot : text.history.reverted(revision), undo: revision });
-    });
+  const revert = useAction(async () => {
+    const { change, left_alone: left } = await post('/revert', { key, at: place, unchanged_since: seen, message });
+    setMessage('');
+    go({ at: '' });
+    tell({ message: left ? text.history.notReverted : text.history.reverted(change), undo: change, left });
+  }, tellFailure);
   const inEtcd = address.at?.[0] === 'r' ? place : address.at || place; // Only the server can tell whether a time is in doubt.
   const command = isNow ? keyCommand('history', key) : keyCommand('revert', key, '--at-rev', place.slice(1));
   return html`
@@ -114,7 +119,8 @@ function Compared({ event, before, now, address, place, seen, moment }) {
         <${Choice} label=${text.value.as} options=${text.value.types} chosen=${as}
           onChoose=${(type) => go({ as: type === 'auto' ? '' : type }, { soft: true })} />
         ${!isNow && html`
-          <${Button} kind="past" icon="back" onClick=${revert}>
+          <${MessageField} isInline value=${message} onType=${setMessage} />
+          <${Button} kind="past" icon="back" disabled=${revert.isBusy} onClick=${revert.run}>
             ${event.deleted ? text.history.deleteAgain : text.history.revert}
           </>`}
         ${!isNow && copyOf(moment, key)?.writes_back && html`<${Button} onClick=${() => setInEtcd(true)}>${text.etcd.open}</>`}

@@ -12,7 +12,7 @@ import { Chart } from '../parts/chart.js';
 import { Command, commandLine } from '../parts/command.js';
 import { WriteButtons } from '../parts/form.js';
 import { Verdict } from '../parts/stale.js';
-import { justBefore } from '../parts/track.js';
+import { SeeBefore } from '../parts/track.js';
 import { Dot, Standing } from './cluster.js';
 import { KubernetesNews } from './kubernetes.js';
 
@@ -26,7 +26,7 @@ export function Overview({ address, moment }) {
   const cluster = useAnswer(!address.at && '/cluster', {}, { every: 2000, restAfter: steadyRest });
   const health = useAnswer(!address.at && '/health', {}, { every: 2000, restAfter: steadyRest });
   if (address.at) {
-    return html`<${Answered} of=${status} isScreen>${(store) => html`<${Past} store=${exact ?? store} moment=${moment} />`}</>`;
+    return html`<${Answered} of=${status} isScreen>${(store) => html`<${Past} store=${exact ?? store} />`}</>`;
   }
   return html`<${Answered} of=${health} isScreen>${(report) => {
     const isWell = report.conditions.length === 0;
@@ -121,10 +121,10 @@ const Present = ({ store, report, moment, cluster }) => html`
     <${Keys} store=${store} />
     ${store.disk && html`<${Disk} disk=${store.disk} />`}
   </div>
-  <div class="columns"><${Nodes} cluster=${cluster} /><${LargeChanges} moment=${moment} /></div>`;
+  <div class="columns"><${Nodes} cluster=${cluster} /><${LargeChanges} /></div>`;
 
 /** Of the past only the store is known, not the machine. */
-const Past = ({ store, moment }) => html`
+const Past = ({ store }) => html`
   <div class="verdict">
     <h1>${text.overview.held(store)}</h1>
     <p class="quiet">${text.overview.pastHint}</p>
@@ -133,7 +133,7 @@ const Past = ({ store, moment }) => html`
     <${Keys} store=${store} isEstimated=${store.estimated} />
     <${Figure} parts=${format.bytesParts(store.value_bytes)} label=${text.overview.values} />
   </div>
-  <div class="columns"><${LargeChanges} moment=${moment} /></div>`;
+  <div class="columns"><${LargeChanges} /></div>`;
 
 const Keys = ({ store: { keys, changes }, isEstimated }) => html`
   <${Figure} parts=${[isEstimated ? text.count.about(keys) : format.number(keys)]} label=${text.overview.keys}
@@ -197,7 +197,7 @@ const Nodes = ({ cluster }) => html`
   </section>`;
 
 /** Large changes, each with a way to the moment before it. */
-const LargeChanges = ({ moment }) => html`
+const LargeChanges = () => html`
   <section>
     <h2>${text.overview.large}</h2>
     <${Answered} of=${useAnswer('/large-changes', {}, { every: 5000 })}>${({ large }) => (large.length === 0
@@ -213,7 +213,7 @@ const LargeChanges = ({ moment }) => html`
               </div>
             </td>
             <td class="number">
-              <a href=${linkTo('browse', { prefix: change.prefix, at: justBefore(change, moment) })}>${text.overview.before}</a>
+              <${SeeBefore} change=${change} />
             </td>
           </tr>`)}
         </tbody></table>`)}</>

@@ -3,11 +3,12 @@ import { remove, useAnswer } from '../api.js';
 import { go, linkTo } from '../address.js';
 import { text } from '../strings.js';
 import * as format from '../format.js';
+import { useAction } from '../parts/action.js';
 import { Answered, Button, Choice, Done, Empty } from '../parts/basics.js';
 import { Command, keyCommand } from '../parts/command.js';
-import { openDialog } from '../parts/form.js';
+import { MessageField, openDialog } from '../parts/form.js';
 import { isRestorable } from '../parts/kube.js';
-import { attempt, tell } from '../parts/receipt.js';
+import { tell, tellFailure } from '../parts/receipt.js';
 import { ReplaceByFile } from '../parts/replace.js';
 import { Value } from '../parts/value.js';
 import { drafted, Editor, whyNotEditable } from './editor.js';
@@ -52,14 +53,15 @@ function commandFor({ key, at_revision: read, value_omitted: isLong }, at) {
 function Tools({ version, at, as = 'auto', onEdit }) {
   const { key, revision: seen, deleted } = version;
   const [replaced, setReplaced] = useState();
+  const [message, setMessage] = useState('');
   const isChangeable = !at && !deleted && onEdit;
   const obstacle = isChangeable && whyNotEditable(version);
   /** Asks nothing: whatever is deleted here can be brought back. */
-  const end = () =>
-    attempt(async () => {
-      const { revision } = await remove('/value', { key, if_revision: seen });
-      tell({ message: text.value.removed(revision), undo: revision });
-    });
+  const end = useAction(async () => {
+    const { revision } = await remove('/value', { key, if_revision: seen, message });
+    setMessage('');
+    tell({ message: text.value.removed(revision), undo: revision });
+  }, tellFailure);
   return html`
     <div class="tools">
       <${Choice} label=${text.value.as} options=${text.value.types} chosen=${as}
@@ -71,7 +73,9 @@ function Tools({ version, at, as = 'auto', onEdit }) {
       ${isRestorable(version) && html`
         <${Button} kind="past" icon="back" onClick=${() => openDialog('restore')}>${text.kube.open}</>`}
       ${!at && deleted && html`<${Create} />`}
-      ${!at && !deleted && html`<${Button} kind="danger" onClick=${end}>${text.value.remove}</>`}
+      ${!at && !deleted && html`
+        <${MessageField} isInline value=${message} onType=${setMessage} />
+        <${Button} kind="danger" disabled=${end.isBusy} onClick=${end.run}>${text.value.remove}</>`}
       ${obstacle && html`<span class="quiet">${obstacle}</span>`}
     </div>
     ${replaced && html`<${ReplaceByFile} version=${replaced} onClose=${() => setReplaced(undefined)} />`}`;

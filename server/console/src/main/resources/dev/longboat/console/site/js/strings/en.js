@@ -85,7 +85,7 @@ export default {
     field: 'Show the store as it was at',
     now: 'Now',
     hint: '10m, yesterday 14:03, r48210',
-    wrong: 'Not a moment in the past',
+    wrong: 'Not one moment of the past. Try 1.5h, 14:03 or r48210',
     past: 'You are in the past.',
     leave: 'Back to now',
     oldest: 'Show the oldest moment',
@@ -100,7 +100,50 @@ export default {
     open: 'Undo revisions',
     revisions: 'Revisions, such as 7-9,12',
     prefix: 'Only keys that begin with',
-    left: (count, names) => `Left alone, because they changed since or their lease has ended (${number(count)}): ${names}.`,
+    leftAlone: 'Keys that do not return',
+    reasons: {
+      changed: (count) => `Changed since (${number(count)}):`,
+      lost: (count) => `The old version is purged or damaged (${number(count)}):`,
+      leased: (count) => `Locks and keys of a lease, which never return (${number(count)}):`,
+      expired: (count) => `The time to live has ended (${number(count)}):`,
+    },
+    later: (name, revision) => `${name ? `by ${name}, ` : ''}r${revision}`,
+    skip: (count) => `Skip ${plural(count, 'conflict', 'conflicts')}, and undo only the rest`,
+    nothing: 'There is nothing to undo.',
+    act: (count) => `Undo ${keys(count)}`,
+    seeConflicts: 'See the conflicts',
+    done: (count, left, change) =>
+      (change ? `Undone${left ? ' in part' : ''}: ${keys(count)}, change ${change}.` : 'Nothing was undone.') +
+      (left ? ` ${keys(left)} did not return.` : ''),
+  },
+  log: {
+    title: 'Changes, newest first',
+    view: 'What to show of the folder',
+    views: [['', 'Keys'], ['log', 'Log']],
+    empty: 'No changes are known here',
+    older: 'Older changes',
+    message: 'Message (optional)',
+    kinds: { created: 'added', changed: 'changed', deleted: 'deleted' },
+    did: ({ added, changed, deleted }) =>
+      `${added + changed === 0 ? 'Deleted' : changed + deleted === 0 ? 'Added' : 'Changed'} ${keys(added + changed + deleted)}`,
+    who: (name, person) => (person ? `${who(name)} for ${person}` : name),
+    undoes: (changes) => `Undoes ${changes}`,
+    reverts: (revision) => `Goes back to r${revision}`,
+    change: (change) => `Change ${change}`,
+    before: 'Before',
+    noDifference: 'This change has made no difference to keys that you may read.',
+    moreKeys: 'More keys',
+    only: (prefix) => `Only the keys in ${prefix}`,
+    erase: 'Erase the message',
+    eraseForGood: 'Yes, erase it for good',
+  },
+  deleting: {
+    open: 'Delete folder',
+    title: (prefix, isFolder) => (isFolder ? `Delete ${prefix}` : `Delete all keys that begin with ${prefix}`),
+    note: 'The keys stay in the history, and you can undo this.',
+    act: 'Delete',
+    busy: 'Deleting…',
+    done: (prefix, count, change) => (change ? `Deleted ${keys(count)} in ${prefix}, change ${change}.` : 'There were no keys to delete.'),
   },
   etcd: {
     copy: (prefix) => (prefix ? `The keys that begin with ${prefix} are a live copy of etcd.` : 'These keys are a live copy of etcd.'),
@@ -222,21 +265,13 @@ export default {
     after: 'After',
     nothing: 'Nothing would change.',
     more: (count) => `And ${keys(count)} more.`,
-    unknown: (count, names) =>
-      `${keys(count)} would stay as they are, because they had a lease then or their past is no longer kept: ${names}.`,
     keepNewer: (count) => `Keep the ${count === 1 ? 'key that was' : `${number(count)} keys that were`} created since`,
-    promise: 'One transaction. What is there now stays in the history, and you can undo this.',
+    promise: 'What is there now stays in the history, and you can undo this.',
     act: (count) => `Bring back ${keys(count)}`,
     busy: 'Bringing back…',
-    done: (prefix, count, revision) =>
-      revision
-        ? `${prefix || 'Everything'} is back: ${keys(count)}, revision ${number(revision)}.`
-        : 'Everything was as it was then. Nothing has changed.',
-    undone: (revision, left, names) => {
-      const others = left > names.length ? `, and ${number(left - names.length)} more` : '';
-      const rest = left > 0 ? ` Left alone, because they changed since or had a lease: ${names.join(', ')}${others}.` : '';
-      return `${revision ? `Undone, at revision ${number(revision)}.` : 'Nothing was undone.'}${rest}`;
-    },
+    done: (prefix, count, left, change) =>
+      (change ? `${prefix || 'Everything'} is ${left ? 'only partly back' : 'back'}: ${keys(count)}, change ${change}.` : 'Nothing has changed.') +
+      (left ? ` ${keys(left)} did not return.` : ''),
   },
   palette: {
     open: 'Find or go to',
@@ -310,7 +345,7 @@ export default {
     differs: (count, isMore) => `${number(count)}${isMore ? ' or more' : ''} different now`,
     since: { created: 'created since', changed: 'changed since', deleted: 'deleted since' },
     empty: 'No keys here',
-    emptied: 'The last keys were deleted',
+    emptied: (count) => `${keys(count)} ${count === 1 ? 'was' : 'were'} deleted`,
     notFound: (words) => `No key or value contains “${words}”`,
     emptyHint: (at) =>
       at
@@ -434,8 +469,7 @@ export default {
     ],
     revert: 'Bring this value back',
     deleteAgain: 'Delete it again',
-    leased: 'Not brought back: this version had a lease, and would never end without it.',
-    unreadable: 'Not brought back: the store can no longer read this version.',
+    notReverted: 'Not brought back.',
     reverted: (revision) =>
       revision ? `Brought back at revision ${number(revision)}.` : 'This is the value now. Nothing has changed.',
   },

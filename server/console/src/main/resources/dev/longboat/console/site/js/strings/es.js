@@ -86,7 +86,7 @@ export default {
     field: 'Mostrar el almacén como estaba',
     now: 'Ahora',
     hint: '10m, ayer 14:03, r48210',
-    wrong: 'No es un momento del pasado',
+    wrong: 'No es un momento claro. Pruebe 1.5h, 14:03 o r48210',
     past: 'Está en el pasado.',
     leave: 'Volver a ahora',
     oldest: 'Mostrar el momento más antiguo',
@@ -104,7 +104,50 @@ export default {
     open: 'Deshacer revisiones',
     revisions: 'Revisiones, como 7-9,12',
     prefix: 'Solo las claves que empiezan por',
-    left: (count, names) => `No se tocan, porque cambiaron después o su lease terminó (${number(count)}): ${names}.`,
+    leftAlone: 'Claves que no vuelven',
+    reasons: {
+      changed: (count) => `Cambiaron después (${number(count)}):`,
+      lost: (count) => `La versión anterior está purgada o dañada (${number(count)}):`,
+      leased: (count) => `Bloqueos y claves de un lease, que nunca vuelven (${number(count)}):`,
+      expired: (count) => `Su tiempo de vida terminó (${number(count)}):`,
+    },
+    later: (name, revision) => `${name ? `por ${name}, ` : ''}r${revision}`,
+    skip: (count) => `Omitir ${plural(count, 'conflicto', 'conflictos')} y deshacer solo el resto`,
+    nothing: 'No hay nada que deshacer.',
+    act: (count) => `Deshacer ${keys(count)}`,
+    seeConflicts: 'Ver los conflictos',
+    done: (count, left, change) =>
+      (change ? `Deshecho${left ? ' en parte' : ''}: ${keys(count)}, cambio ${change}.` : 'No se ha deshecho nada.') +
+      (left ? ` Sin recuperar: ${keys(left)}.` : ''),
+  },
+  log: {
+    title: 'Cambios, del más reciente al más antiguo',
+    view: 'Qué mostrar de la carpeta',
+    views: [['', 'Claves'], ['log', 'Registro']],
+    empty: 'Aquí no se conoce ningún cambio',
+    older: 'Cambios anteriores',
+    message: 'Mensaje (opcional)',
+    kinds: { created: 'añadidas', changed: 'cambiadas', deleted: 'eliminadas' },
+    did: ({ added, changed, deleted }) =>
+      `${added + changed === 0 ? 'Eliminación' : changed + deleted === 0 ? 'Creación' : 'Cambio'} de ${keys(added + changed + deleted)}`,
+    who: (name, person) => (person ? `${name ?? 'Alguien'} en nombre de ${person}` : name),
+    undoes: (changes) => `Deshace ${changes}`,
+    reverts: (revision) => `Vuelve a r${revision}`,
+    change: (change) => `Cambio ${change}`,
+    before: 'Antes',
+    noDifference: 'Este cambio no ha alterado ninguna clave que usted pueda leer.',
+    moreKeys: 'Más claves',
+    only: (prefix) => `Solo las claves de ${prefix}`,
+    erase: 'Borrar el mensaje',
+    eraseForGood: 'Sí, borrarlo para siempre',
+  },
+  deleting: {
+    open: 'Eliminar carpeta',
+    title: (prefix, isFolder) => (isFolder ? `Eliminar ${prefix}` : `Eliminar todas las claves que empiezan por ${prefix}`),
+    note: 'Las claves quedan en el historial, y esto se puede deshacer.',
+    act: 'Eliminar',
+    busy: 'Eliminando…',
+    done: (prefix, count, change) => (change ? `Eliminación de ${keys(count)} en ${prefix}, cambio ${change}.` : 'No había claves que eliminar.'),
   },
   etcd: {
     copy: (prefix) => (prefix ? `Las claves que empiezan por ${prefix} son una copia en vivo de etcd.` : 'Estas claves son una copia en vivo de etcd.'),
@@ -226,22 +269,14 @@ export default {
     after: 'Después',
     nothing: 'No cambiaría nada.',
     more: (count) => `Y ${keys(count)} más.`,
-    unknown: (count, names) =>
-      `Quedarían como ahora, porque entonces tenían un lease o su pasado se ha olvidado: ${keys(count)} (${names}).`,
     keepNewer: (count) =>
       count === 1 ? 'Conservar la clave creada desde entonces' : `Conservar las ${keys(count)} creadas desde entonces`,
-    promise: 'Una sola transacción. Lo que hay ahora queda en el historial, y esto se puede deshacer.',
+    promise: 'Lo que hay ahora queda en el historial, y esto se puede deshacer.',
     act: (count) => `Recuperar ${keys(count)}`,
     busy: 'Recuperando…',
-    done: (prefix, count, revision) =>
-      revision
-        ? `${prefix || 'Todo'} está como antes: ${keys(count)}, revisión ${number(revision)}.`
-        : 'Todo estaba como entonces. No ha cambiado nada.',
-    undone: (revision, left, names) => {
-      const others = left > names.length ? ` y ${number(left - names.length)} más` : '';
-      const rest = left > 0 ? ` Quedan como están, porque han cambiado o tenían un lease: ${names.join(', ')}${others}.` : '';
-      return `${revision ? `Deshecho en la revisión ${number(revision)}.` : 'No se ha deshecho nada.'}${rest}`;
-    },
+    done: (prefix, count, left, change) =>
+      (change ? `${prefix || 'Todo'} está ${left ? 'solo en parte ' : ''}como antes: ${keys(count)}, cambio ${change}.` : 'No ha cambiado nada.') +
+      (left ? ` Sin recuperar: ${keys(left)}.` : ''),
   },
   palette: {
     open: 'Buscar o ir a',
@@ -316,7 +351,7 @@ export default {
       isMore ? `${number(count)} o más distintas ahora` : plural(count, 'distinta ahora', 'distintas ahora'),
     since: { created: 'creada después', changed: 'cambiada después', deleted: 'eliminada después' },
     empty: 'Aquí no hay claves',
-    emptied: 'Las últimas claves se eliminaron',
+    emptied: (count) => `${count === 1 ? 'Se eliminó' : 'Se eliminaron'} ${keys(count)}`,
     notFound: (words) => `Ninguna clave ni valor contiene «${words}»`,
     emptyHint: (at) =>
       at
@@ -440,8 +475,7 @@ export default {
     ],
     revert: 'Recuperar este valor',
     deleteAgain: 'Eliminarla de nuevo',
-    leased: 'No se ha recuperado: esta versión tenía un lease, y sin él no terminaría nunca.',
-    unreadable: 'No se ha recuperado: el almacén ya no puede leer esta versión.',
+    notReverted: 'No se ha recuperado.',
     reverted: (revision) =>
       revision ? `Recuperado en la revisión ${number(revision)}.` : 'Ya tiene este valor. No ha cambiado nada.',
   },

@@ -80,6 +80,7 @@ export default {
   HELD_TOO_LARGE: 'la consola exporta en este formato como máximo %s claves y %s MiB; elija NDJSON, o use lbclient export',
   REPLACEMENT_TOO_LARGE: 'un reemplazo es una revisión de como máximo %s claves y %s MiB, con las eliminaciones; reemplace carpetas más pequeñas',
   KEY_IS_PREFIX: 'una clave tiene el nombre de la propia carpeta; desmarque {strip}',
+  REVISIONS_AMBIGUOUS: '%s es ambiguo; escriba %s para una revisión, o un espacio tras cada coma para varias',
   KEY_WRITTEN: 'no se importó nada, porque entretanto se escribió una clave del archivo',
   FOLDER_WRITTEN: 'no se importó nada, porque entretanto se escribió en la carpeta',
 };

@@ -80,6 +80,7 @@ export default {
   HELD_TOO_LARGE: 'o console exporta neste formato no máximo %s chaves e %s MiB; escolha NDJSON, ou use lbclient export',
   REPLACEMENT_TOO_LARGE: 'uma substituição é uma revisão de no máximo %s chaves e %s MiB, com as exclusões; substitua pastas menores',
   KEY_IS_PREFIX: 'uma chave tem o nome da própria pasta; desmarque {strip}',
+  REVISIONS_AMBIGUOUS: '%s é ambíguo; escreva %s para uma revisão, ou um espaço após cada vírgula para várias',
   KEY_WRITTEN: 'nada foi importado, porque uma chave do arquivo foi escrita nesse meio-tempo',
   FOLDER_WRITTEN: 'nada foi importado, porque a pasta foi alterada nesse meio-tempo',
 };

@@ -86,7 +86,7 @@ export default {
     field: 'Mostrar o armazenamento como estava',
     now: 'Agora',
     hint: '10m, ontem 14:03, r48210',
-    wrong: 'Não é um momento do passado',
+    wrong: 'Não é um momento claro. Tente 1.5h, 14:03 ou r48210',
     past: 'Você está no passado.',
     leave: 'Voltar para agora',
     oldest: 'Mostrar o momento mais antigo',
@@ -104,7 +104,50 @@ export default {
     open: 'Desfazer revisões',
     revisions: 'Revisões, como 7-9,12',
     prefix: 'Só as chaves que começam com',
-    left: (count, names) => `Ficam como estão, porque mudaram depois ou o lease terminou (${number(count)}): ${names}.`,
+    leftAlone: 'Chaves que não voltam',
+    reasons: {
+      changed: (count) => `Mudaram depois (${number(count)}):`,
+      lost: (count) => `A versão anterior foi expurgada ou está danificada (${number(count)}):`,
+      leased: (count) => `Bloqueios e chaves de um lease, que nunca voltam (${number(count)}):`,
+      expired: (count) => `O tempo de vida terminou (${number(count)}):`,
+    },
+    later: (name, revision) => `${name ? `por ${name}, ` : ''}r${revision}`,
+    skip: (count) => `Pular ${plural(count, 'conflito', 'conflitos')} e desfazer só o resto`,
+    nothing: 'Não há nada para desfazer.',
+    act: (count) => `Desfazer ${keys(count)}`,
+    seeConflicts: 'Ver os conflitos',
+    done: (count, left, change) =>
+      (change ? `Desfeito${left ? ' em parte' : ''}: ${keys(count)}, alteração ${change}.` : 'Nada foi desfeito.') +
+      (left ? ` Sem recuperar: ${keys(left)}.` : ''),
+  },
+  log: {
+    title: 'Alterações, da mais recente à mais antiga',
+    view: 'O que mostrar da pasta',
+    views: [['', 'Chaves'], ['log', 'Registro']],
+    empty: 'Nenhuma alteração é conhecida aqui',
+    older: 'Alterações anteriores',
+    message: 'Mensagem (opcional)',
+    kinds: { created: 'adicionadas', changed: 'alteradas', deleted: 'excluídas' },
+    did: ({ added, changed, deleted }) =>
+      `${added + changed === 0 ? 'Exclusão' : changed + deleted === 0 ? 'Criação' : 'Alteração'} de ${keys(added + changed + deleted)}`,
+    who: (name, person) => (person ? `${name ?? 'Alguém'} em nome de ${person}` : name),
+    undoes: (changes) => `Desfaz ${changes}`,
+    reverts: (revision) => `Volta a r${revision}`,
+    change: (change) => `Alteração ${change}`,
+    before: 'Antes',
+    noDifference: 'Esta alteração não mudou nenhuma chave que você possa ler.',
+    moreKeys: 'Mais chaves',
+    only: (prefix) => `Só as chaves de ${prefix}`,
+    erase: 'Apagar a mensagem',
+    eraseForGood: 'Sim, apagá-la para sempre',
+  },
+  deleting: {
+    open: 'Excluir pasta',
+    title: (prefix, isFolder) => (isFolder ? `Excluir ${prefix}` : `Excluir todas as chaves que começam com ${prefix}`),
+    note: 'As chaves ficam no histórico, e isto pode ser desfeito.',
+    act: 'Excluir',
+    busy: 'Excluindo…',
+    done: (prefix, count, change) => (change ? `Exclusão de ${keys(count)} em ${prefix}, alteração ${change}.` : 'Não havia chaves para excluir.'),
   },
   etcd: {
     copy: (prefix) => (prefix ? `As chaves que começam com ${prefix} são uma cópia ao vivo do etcd.` : 'Estas chaves são uma cópia ao vivo do etcd.'),
@@ -226,22 +269,14 @@ export default {
     after: 'Depois',
     nothing: 'Nada mudaria.',
     more: (count) => `E mais ${keys(count)}.`,
-    unknown: (count, names) =>
-      `Ficariam como agora, porque tinham então um lease ou seu passado foi esquecido: ${keys(count)} (${names}).`,
     keepNewer: (count) =>
       count === 1 ? 'Manter a chave criada desde então' : `Manter as ${keys(count)} criadas desde então`,
-    promise: 'Uma só transação. O que há agora fica no histórico, e isto pode ser desfeito.',
+    promise: 'O que há agora fica no histórico, e isto pode ser desfeito.',
     act: (count) => `Recuperar ${keys(count)}`,
     busy: 'Recuperando…',
-    done: (prefix, count, revision) =>
-      revision
-        ? `${prefix || 'Tudo'} está como antes: ${keys(count)}, revisão ${number(revision)}.`
-        : 'Tudo estava como então. Nada mudou.',
-    undone: (revision, left, names) => {
-      const others = left > names.length ? ` e mais ${number(left - names.length)}` : '';
-      const rest = left > 0 ? ` Ficam como estão, porque mudaram ou tinham um lease: ${names.join(', ')}${others}.` : '';
-      return `${revision ? `Desfeito na revisão ${number(revision)}.` : 'Nada foi desfeito.'}${rest}`;
-    },
+    done: (prefix, count, left, change) =>
+      (change ? `${prefix || 'Tudo'} está ${left ? 'só em parte ' : ''}como antes: ${keys(count)}, alteração ${change}.` : 'Nada mudou.') +
+      (left ? ` Sem recuperar: ${keys(left)}.` : ''),
   },
   palette: {
     open: 'Buscar ou ir para',
@@ -316,7 +351,7 @@ export default {
       isMore ? `${number(count)} ou mais diferentes agora` : plural(count, 'diferente agora', 'diferentes agora'),
     since: { created: 'criada depois', changed: 'alterada depois', deleted: 'excluída depois' },
     empty: 'Não há chaves aqui',
-    emptied: 'As últimas chaves foram excluídas',
+    emptied: (count) => `${keys(count)} ${count === 1 ? 'foi excluída' : 'foram excluídas'}`,
     notFound: (words) => `Nenhuma chave nem valor contém “${words}”`,
     emptyHint: (at) =>
       at
@@ -440,8 +475,7 @@ export default {
     ],
     revert: 'Recuperar este valor',
     deleteAgain: 'Excluir de novo',
-    leased: 'Não foi recuperado: esta versão tinha um lease, e sem ele nunca terminaria.',
-    unreadable: 'Não foi recuperado: o armazenamento não consegue mais ler esta versão.',
+    notReverted: 'Não foi recuperado.',
     reverted: (revision) =>
       revision ? `Recuperado na revisão ${number(revision)}.` : 'Ela já tem este valor. Nada mudou.',
   },
