@@ -4,10 +4,12 @@ import dev.longboat.api.HistoryPage;
 import dev.longboat.api.HistoryQuery;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyEvent;
+import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Note;
 import dev.longboat.api.PointInTime;
 import dev.longboat.api.Sweep;
+import dev.longboat.api.internal.SweptBatch;
 import dev.longboat.client.internal.SweepQuery;
 import dev.longboat.proto.v1.AdminGrpc;
 import dev.longboat.proto.v1.AdvanceRevisionRequest;
@@ -107,6 +109,11 @@ final class HistoryCalls {
                 Effect.WRITE,
                 CompactRequest.newBuilder().setRevision(revision).build(),
                 unused -> revision);
+    }
+
+    static SweptBatch sweepFirst(CallDriver calls, KeyRange range, Sweep sweep, Note note) {
+        SweepQuery.Batch batch = calls.run(sweep(new SweepQuery(range, sweep, false), Optional.empty(), note));
+        return new SweptBatch(batch.keys(), batch.revision(), batch.next().map(next -> range.startingAt(next.bytes())));
     }
 
     static UnaryCall<?, ?, SweepQuery.Batch> sweep(SweepQuery query, Optional<Key> from, Note note) {

@@ -50,6 +50,14 @@ final class LargeSet implements ClientResponseObserver<SetStreamRequest, SetResp
         this.future = future;
     }
 
+    /// Sends the value as a part of the calling thread's change, and waits for the answer.
+    static OperationResult.Put run(CallDriver calls, Operation.Put set) {
+        Note note = calls.transactor().changes().chain().note();
+        OperationResult.Put put = calls.run(() -> CallDriver.await(start(calls, set, note), Effect.WRITE));
+        calls.transactor().changes().wrote(put.written().revision());
+        return put;
+    }
+
     /// Starts to send the value. If it fails before the last chunk was sent, certainly nothing was
     /// stored.
     static CompletableFuture<OperationResult.Put> start(CallDriver calls, Operation.Put set, Note note) {

@@ -209,10 +209,7 @@ public final class LongboatClient extends AbstractStore {
     @Override
     protected OperationResult.Put putAlone(Operation.Put set) {
         if (set.value().size() > calls.options().streamThresholdBytes()) {
-            Note note = changes().chain().note();
-            OperationResult.Put put = calls.run(() -> CallDriver.await(LargeSet.start(calls, set, note), Effect.WRITE));
-            changes().wrote(put.written().revision());
-            return put;
+            return LargeSet.run(calls, set);
         }
         return changes().isNoting() ? super.putAlone(set) : calls.run(UnaryCall.set(set));
     }
@@ -234,14 +231,7 @@ public final class LongboatClient extends AbstractStore {
         return putStream(key, Lifetime.UNLIMITED, source, bytesTotal, progress);
     }
 
-    /// Stores everything that `source` returns until its end, under a key with a lifetime. The
-    /// value is streamed and never held in memory as a whole. Once the client has read from the
-    /// source, it does not retry a failed upload.
-    ///
-    /// @param bytesTotal the length of the source, or -1 if it is not known; if the source has
-    ///     another length, nothing is stored
-    /// @param progress   is told how many bytes have been sent; [Progress#SILENT] ignores it
-    /// @throws IOException if the source fails; nothing is stored then
+    /// Like [#putStream(Key, InputStream, long, Progress)], for a key with a lifetime.
     public KeyVersion putStream(Key key, Lifetime lifetime, InputStream source, long bytesTotal, Progress progress)
             throws IOException {
         calls.refuseInTransaction("a streamed put");
@@ -268,12 +258,6 @@ public final class LongboatClient extends AbstractStore {
 
     /// Writes the value of the key that `view` sees to `sink`. The value is streamed and never held
     /// in memory as a whole. If there is none, the method writes nothing and returns empty.
-    ///
-    /// ```java
-    /// try (OutputStream file = Files.newOutputStream(path)) {
-    ///     client.getStream(Key.of("video"), View.NEWEST, file, Progress.SILENT);
-    /// }
-    /// ```
     ///
     /// @param progress is told how many bytes have been written; [Progress#SILENT] ignores it
     /// @throws IOException if the sink fails
@@ -424,9 +408,7 @@ public final class LongboatClient extends AbstractStore {
 
     @Override
     protected SweptBatch sweepBatch(KeyRange range, Sweep sweep, Note note) {
-        SweepQuery.Batch batch =
-                calls.run(HistoryCalls.sweep(new SweepQuery(range, sweep, false), Optional.empty(), note));
-        return new SweptBatch(batch.keys(), batch.revision(), batch.next().map(next -> range.startingAt(next.bytes())));
+        return HistoryCalls.sweepFirst(calls, range, sweep, note);
     }
 
     @Override

@@ -400,12 +400,7 @@ public final class GuardedStore {
 
     /// See [Store#eraseMessage].
     public boolean eraseMessage(long change) {
-        requireOnAll(Right.ADMIN, "erase the message of a change");
-        boolean isErased = store.core().past().eraseMessage(change, principal.name());
-        if (isErased) {
-            notes.accept("sweep", "the message of change " + change + " was removed for good");
-        }
-        return isErased;
+        return undos().eraseMessage(change, notes);
     }
 
     /// See `StoreCore.trimToAsync`.

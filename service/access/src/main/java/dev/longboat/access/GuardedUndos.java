@@ -20,6 +20,7 @@ import dev.longboat.engine.internal.core.PastCalls;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.ObjLongConsumer;
 
 /// Lists changes and takes them back, as one principal may. An undo needs the right to every key
@@ -81,6 +82,16 @@ public final class GuardedUndos {
 
     DiffPage diff(DiffQuery query) {
         return past.diff(query, readable(query.keys()));
+    }
+
+    /// @param trail notes it in the audit trail
+    boolean eraseMessage(long change, BiConsumer<String, String> trail) {
+        guard.requireOnAll(Right.ADMIN, "erase the message of a change");
+        boolean isErased = past.eraseMessage(change, principal.name());
+        if (isErased) {
+            trail.accept("sweep", "the message of change " + change + " was removed for good");
+        }
+        return isErased;
     }
 
     private List<KeyRange> readable(KeyRange keys) {

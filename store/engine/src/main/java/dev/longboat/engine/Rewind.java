@@ -25,8 +25,8 @@ import java.util.stream.Stream;
 /// range by range, so any number of keys fits into memory. Users, leases and the history stay as
 /// they are. Confined to one thread.
 ///
-/// A revert leaves keys alone that had a granted lease. Such a key comes back here if its lease still
-/// exists, and is missing otherwise, as it would be in any case once the lease had ended.
+/// A revert leaves keys alone that had a granted lease. Such a key comes back here if its lease
+/// still exists, and is missing otherwise, as it would be in any case once the lease had ended.
 final class Rewind {
     private static final int RANGE_KEYS_MAX = 2000;
     private static final int RANGE_KEY_BYTES_MAX = 256 << 10;

@@ -31,6 +31,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -90,7 +91,7 @@ final class ChangeLogTest {
     }
 
     private boolean isStored(long revision) throws IOException {
-        store.space().vacuum();
+        store.space().vacuum().join();
         try (ReadState read = store.parts.reads().beginApplied()) {
             return read.set().find(NoteRow.key(revision), Long.MAX_VALUE).isPresent();
         }
@@ -142,7 +143,8 @@ final class ChangeLogTest {
         assertThat(log(9).getFirst())
                 .usingRecursiveComparison()
                 .ignoringFields("time")
-                .isEqualTo(new LogEntry(change, last, null, "ann", "Ada", LONGEST, Optional.empty(), 0, 1, 1, 1));
+                .isEqualTo(
+                        new LogEntry(change, last, Instant.EPOCH, "ann", "Ada", LONGEST, Optional.empty(), 0, 1, 1, 1));
         assertThatThrownBy(() -> Note.of(LONGEST + "!")).isInstanceOf(InvalidRequestException.class);
     }
 

@@ -95,7 +95,7 @@ final class RevertModel {
     }
 
     private static boolean isSame(ModelEvent one, ModelEvent other) {
-        return one instanceof Put put && other instanceof Put again
+        return (one instanceof Put put && other instanceof Put again)
                 ? (put.version().lease() == 0) == (again.version().lease() == 0)
                         && Arrays.equals(put.value(), again.value())
                 : one instanceof Delete && other instanceof Delete;

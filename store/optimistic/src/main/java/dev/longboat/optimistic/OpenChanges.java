@@ -108,9 +108,11 @@ public final class OpenChanges {
 
     /// Begins a write that cannot be part of a change, because its revision is known too late.
     ///
-    /// @throws IllegalStateException if the calling thread has begun a change by `TypedStore.change`
+    /// @throws IllegalStateException if the calling thread has begun a change by
+    /// `TypedStore.change`
     public void refuseInChange(String call) {
-        if (current() instanceof ChangeChain chain && chain.isAskedFor()) {
+        ChangeChain chain = current();
+        if (chain != null && chain.isAskedFor()) {
             throw new IllegalStateException(call + " cannot be part of the open change: make this call after it, and"
                     + " give the transaction a note of its own");
         }

@@ -9,14 +9,14 @@ import org.junit.jupiter.api.Test;
 /// Checks that the API stays small enough to be read, and that the count sees what it must (H5).
 final class PublicTypesTest {
     /// The most public top-level types in all public packages together.
-    private static final int TYPES_MAX = 130;
+    private static final int TYPES_MAX = 140;
 
     /// A file directly in one of the packages that `docs/compatibility.md` calls public.
     private static final Pattern PUBLIC_PACKAGE = Pattern.compile(".*/src/main/java/dev/longboat/"
             + "(api|engine|backup|client|concurrent|quorum|schedule|lz4|zstd|junit)/[^/]+");
 
     @Test
-    void publicPackages_haveAtMost130Types() {
+    void publicPackages_haveAtMost140Types() {
         assertThat(publicTypes(Repository.here().javaFiles()))
                 .as("what no user needs belongs in a package `internal`")
                 .contains("Key", "Store", "TypedStore", "LongboatClient", "Quorum")

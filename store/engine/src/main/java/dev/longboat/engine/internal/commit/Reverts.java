@@ -98,6 +98,8 @@ public final class Reverts {
     /// Refuses a batch before it is written.
     @FunctionalInterface
     interface Check {
+        /// Throws if the batch must not be written.
+        ///
         /// @param rest where the keys begin that are left for later batches, unless these are
         ///     checked already
         void check(Reversal found, Optional<Key> rest);

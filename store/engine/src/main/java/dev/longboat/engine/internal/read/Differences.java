@@ -100,7 +100,7 @@ public final class Differences {
 
     private void add(Optional<KeyValue> before, Optional<KeyValue> after) throws IOException {
         Cancellation.check();
-        boolean isSame = before.isPresent() && after.isPresent()
+        boolean isSame = (before.isPresent() && after.isPresent())
                 ? before.get().version().revision() == after.get().version().revision()
                         || StoredValue.haveSameBytes(StoredValue.of(before.get()), StoredValue.of(after.get()))
                 : before.isEmpty() && after.isEmpty();

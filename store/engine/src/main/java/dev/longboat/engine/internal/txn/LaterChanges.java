@@ -98,7 +98,7 @@ final class LaterChanges {
     }
 
     private boolean isSame(byte[] storedKey, Change one, Change other) throws IOException {
-        return one instanceof Change.Put put && other instanceof Change.Put written
+        return (one instanceof Change.Put put && other instanceof Change.Put written)
                 ? (put.lease() == 0) == (written.lease() == 0) && values.isSame(storedKey, put, written)
                 : one instanceof Change.Delete && other instanceof Change.Delete;
     }
