@@ -2,6 +2,7 @@ package dev.longboat.dist;
 
 import dev.longboat.cli.help.VerbGroup;
 import dev.longboat.server.ServerHelp;
+import dev.longboat.server.config.Setting;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -87,7 +88,15 @@ final class Reference {
         Matcher parts = WITH_DEFAULT.matcher(description);
         return option.arity().max() > 0 && parts.matches()
                 ? row(label(option), code(parts.group(2)), prose(parts.group(1)))
-                : row(label(option), code("false"), prose(description));
+                : row(label(option), code(fallback(option)), prose(description));
+    }
+
+    private static String fallback(OptionSpec flag) {
+        return Stream.of(Setting.values())
+                .filter(setting -> setting.option().equals(flag.longestName()))
+                .map(Setting::fallback)
+                .findAny()
+                .orElse("false");
     }
 
     private void command(CommandSpec command) {

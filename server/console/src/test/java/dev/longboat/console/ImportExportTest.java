@@ -10,12 +10,19 @@ import dev.longboat.access.Right;
 import dev.longboat.access.Role;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.NewValue;
+import dev.longboat.api.Operation;
+import dev.longboat.api.Transaction;
+import dev.longboat.api.internal.Rank;
+import dev.longboat.api.internal.Update;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.engine.internal.site.SiteStore;
 import dev.longboat.web.Answer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -83,6 +90,18 @@ final class ImportExportTest {
         }
         assertThatThrownBy(() -> curl.get("/export/preview", "prefix", "s/", "format", "env"))
                 .hasMessageContaining("without_ttl=true");
+    }
+
+    @Test
+    void export_hasTheDeadlineThatAKeyHasAtAnotherSite() {
+        var _ = SiteStore.begin(console.store, "bergen");
+        Optional<Operation.Grant> lease = Optional.of(new Operation.Grant(7, 60_000));
+        Update put = new Update(Key.of("code"), Update.Kind.PUT, new Rank(1, 1, "oslo", 1), "(oslo)", lease, 4711);
+        console.store.commit(Transaction.of(new Operation.Merge(put, NewValue.of(new byte[] {'7'}), 0))
+                .by(SiteStore.authorOf(put, "oslo")));
+
+        assertThat(curl.get("/export").body()).asString(UTF_8).contains("\"expires_ms\":4711");
+        assertThat(curl.get("/export", "format", "csv").body()).asString(UTF_8).contains(",4711");
     }
 
     @Test
