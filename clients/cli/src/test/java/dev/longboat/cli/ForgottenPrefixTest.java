@@ -140,6 +140,7 @@ final class ForgottenPrefixTest {
         forget(JOBS);
         server.run(4, "undo 4");
         server.run(0, "undo 5 --prefix app/a");
+        store.put("app/a", "theirs");
         assertThat(server.run(5, "undo 5" + SKIP)).contains("changed since");
     }
 

@@ -150,8 +150,9 @@ final class ImportFileTest {
 
         assertThat(importing(lines(10_002))).describedAs(served.err()).isZero();
 
-        assertThat(served.err()).contains("10000 of 10002 keys", "lbclient undo 2,4");
-        assertThat(served.lbclient("undo", "2,4")).describedAs(served.err()).isZero();
+        assertThat(served.err()).contains("10000 of 10002 keys", "lbclient undo 2\n");
+        assertThat(served.out()).contains("revisions=2,4");
+        assertThat(served.lbclient("undo", "2")).describedAs(served.err()).isZero();
         assertThat(served.out()).contains("keys_changed=10002");
         assertThat(store.statistics().keys()).isEqualTo(1);
         assertThat(served.lbclient("undo", "3-1")).isEqualTo(2);
