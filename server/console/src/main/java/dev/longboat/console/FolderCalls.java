@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.longboat.access.GuardedStore;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Sweep;
@@ -11,7 +12,10 @@ import dev.longboat.api.Tally;
 import dev.longboat.api.UnfinishedChangeException;
 import dev.longboat.api.internal.ChangeChain;
 import dev.longboat.api.internal.SweptBatch;
+import dev.longboat.calls.Failure;
+import dev.longboat.calls.RefusedException;
 import dev.longboat.engine.internal.shared.Caller;
+import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.survey.Child;
 import dev.longboat.survey.KeyFilter;
 import dev.longboat.survey.LazyChild;
@@ -171,6 +175,16 @@ final class FolderCalls {
     /// Deletes any number of keys as one change. The caller's rights are checked for each revision.
     static Object delete(Question question) {
         question.requireNamedKeys();
+        GuardedStore store = question.store();
+        if (!store.undos().keepsNotes()
+                && store.foreseeBatch(question.keys(), new Sweep.Delete(), SweptBatch.KEYS_MAX)
+                        .rest()
+                        .isPresent()) {
+            throw new RefusedException(
+                    Failure.of(
+                            ErrorReason.CLUSTER_REFUSED,
+                            "a folder of this size can be one change only when all nodes run 2.0; until then, use lbclient del"));
+        }
         Caller caller = question.request().visitor().connectionBudget().caller();
         ChangeChain chain = new ChangeChain(question.note());
         long keys = 0;

@@ -114,7 +114,7 @@ record RevertCalls(CommitTimes times) {
         LeftOut out = LeftOut.ifAsked(question, revert.revision());
         Reverted reverted = question.store().revert(revert.without(out.prefixes()));
         return new Done(
-                Json.ifNotZero(reverted.change()),
+                number(question, reverted.change(), reverted.revision()),
                 Json.ifNotZero(reverted.revision()),
                 reverted.keys(),
                 reverted.created(),
@@ -124,6 +124,13 @@ record RevertCalls(CommitTimes times) {
                 Rows.names(reverted.unknownKeys()),
                 ShownLeftAlone.of(reverted.leftAlone()),
                 out.shown());
+    }
+
+    /// Returns the number that takes all of a change back. While a cluster has an older node,
+    /// several revisions are not joined, and have no such number.
+    private static Optional<Long> number(Question question, long change, long last) {
+        return Json.ifNotZero(change)
+                .filter(_ -> change == last || question.store().undos().keepsNotes());
     }
 
     /// What an undo has done.
@@ -149,7 +156,7 @@ record RevertCalls(CommitTimes times) {
         Undo undo = Undo.of(revisions).within(question.keys()).without(out.prefixes());
         Undone undone = question.store().undos().run(question.flag("skip_conflicts") ? undo.skippingConflicts() : undo);
         return new Back(
-                Json.ifNotZero(undone.change()),
+                number(question, undone.change(), undone.revision()),
                 Json.ifNotZero(undone.revision()),
                 undone.keys(),
                 undone.left(),

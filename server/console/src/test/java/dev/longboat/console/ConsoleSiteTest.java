@@ -103,7 +103,7 @@ final class ConsoleSiteTest {
                 .doesNotContain("revision");
         console.store.put("config/checkout/currency", "NOK");
         console.store.put("config/checkout/limit", "1");
-        Told undone = page.send("POST", "/undo", "revision", reverted);
+        Told undone = page.send("POST", "/undo", "revision", reverted, "skip_conflicts", true);
         assertThat(undone.at("/revision")).isEmpty();
         assertThat(undone.at("/left_keys"))
                 .isEqualTo("[{\"key\":\"config/checkout/currency\"},{\"key\":\"config/checkout/limit\"}]");

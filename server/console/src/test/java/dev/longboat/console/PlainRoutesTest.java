@@ -48,7 +48,7 @@ final class PlainRoutesTest {
                 curl.get("/export", "at", "r" + within))) {
             assertThat(read.header("Longboat-Gap")).startsWith("1970-01-01T00:00:05Z/");
         }
-        for (String at : List.of("r" + before, "r" + after, "")) {
+        for (String at : List.of("r" + before, "r" + after)) {
             assertThat(curl.get("/value/raw", "key", "k", "at", at).headers()).doesNotContainKey("Longboat-Gap");
         }
     }

@@ -45,6 +45,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -188,6 +190,42 @@ final class RunningNodeTest {
         for (int turn = 0; turn < Effort.of(1, 3); turn++) {
             restartUnderLoad(three, turn);
         }
+    }
+
+    /// Calls the JSON API. Apostrophes in the body stand for quotes.
+    private static String send(RunningNode node, String method, String path, String json) throws IOException {
+        return say(
+                node.server().web().orElseThrow().listening().port(),
+                method + " /api/v1" + path + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nX-Longboat: 1\r\n"
+                        + "Content-Length: " + json.length() + "\r\n\r\n" + json.replace('\'', '"'));
+    }
+
+    @Test
+    void folderThatOneFollowerDeletesOverHttp_isInTheLogOfTheOther_whichUndoesItWhole() throws IOException {
+        List<RunningNode> followers = three().stream()
+                .filter(node -> node.member().here().getRole() == NodeState.Role.FOLLOWER)
+                .toList();
+        RunningNode one = followers.getFirst();
+        RunningNode other = followers.getLast();
+        String file = IntStream.range(0, 1500).mapToObj(i -> "K" + i + "=v\n").collect(Collectors.joining());
+        assertThat(send(one, "POST", "/import?prefix=f/&message=fill", file)).contains("\"keys\":1500");
+
+        String deleted = send(one, "DELETE", "/folder", "{'prefix': 'f/', 'message': 'tidy', 'on_behalf_of': 'eva'}");
+
+        assertThat(deleted).contains("\"keys\":1500");
+        String change = deleted.replaceFirst("(?s).*\"change\":(\\d+).*", "$1");
+        assertThat(visit(other, "/api/v1/log?prefix=f/")).contains("fill", "tidy", "eva", "\"deleted\":1500");
+        assertThat(visit(other, "/api/v1/diff?limit=1&change=" + change)).contains("f/K0", "next");
+        send(one, "PUT", "/value", "{'key': 'f/K999', 'value': 'theirs'}");
+        assertThat(send(other, "POST", "/undo", "{'change': " + change + "}"))
+                .startsWith("HTTP/1.1 409")
+                .contains("f/K999");
+        assertThat(visit(one, "/api/v1/value/raw?key=f/K0")).startsWith("HTTP/1.1 404");
+        assertThat(send(other, "POST", "/undo", "{'change': " + change + ", 'skip_conflicts': true}"))
+                .contains("\"keys\":1499", "\"reason\":\"changed\"");
+        assertThat(send(one, "DELETE", "/log/message", "{'change': " + change + "}"))
+                .contains("\"erased\":true");
+        assertThat(visit(other, "/api/v1/log?prefix=f/")).contains("undoes").doesNotContain("tidy", "\"eva\"");
     }
 
     @Test

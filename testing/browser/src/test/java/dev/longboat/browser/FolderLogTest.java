@@ -192,6 +192,24 @@ final class FolderLogTest {
         soon(() -> assertThat(page.texts(".versions li")).hasSize(3).anyMatch(it -> it.contains("Once")));
     }
 
+    @Test
+    void slider_snapsToTheNearestOfTwoDots() {
+        inBatches("dots/", 0, 5, key -> Operation.put(key, "first"));
+        long first = client.stat().revision();
+        Instant later = Instant.now().plusSeconds(1);
+        soon(() -> assertThat(Instant.now()).isAfter(later));
+        inBatches("dots/", 0, 5, key -> Operation.put(key, "second"));
+        Instant second = Instant.ofEpochMilli(
+                client.get("dots/10000").orElseThrow().version().stampMs());
+        page.open("browse?prefix=dots/&span=15m");
+        soon(() -> assertThat(page.texts(".track .large")).hasSize(2));
+
+        soon(() -> {
+            page.dragTo(second.plusSeconds(1));
+            assertThat(page.texts(".moment p")).anyMatch(it -> it.endsWith("Revision " + first));
+        });
+    }
+
     private void doubleClick(String selector) {
         new Actions(browser.driver())
                 .doubleClick(browser.driver().findElement(By.cssSelector(selector)))

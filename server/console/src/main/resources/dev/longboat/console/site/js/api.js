@@ -112,7 +112,7 @@ async function request(method, path, question, limit) {
     const isHarmless = isRead || document.applied === 'no';
     if (isAway(answer) && isHarmless && tries < triesMax) await returned(answer);
     else if (status === 401) await signedIn();
-    else if (!isRead && (status === 0 || document.applied === 'unknown')) throw { status, reason: 'UNANSWERED' };
+    else if (!isRead && (status === 0 || document.applied === 'unknown')) throw { status, reason: 'UNANSWERED', message: document.message };
     else if (status === 0 || status >= 400) throw { status, ...document };
     else {
       lastAnswered = Date.now();

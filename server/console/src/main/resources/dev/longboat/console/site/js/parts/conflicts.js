@@ -1,6 +1,7 @@
 import { html, useState } from '../view.js';
 import { post, useAnswer } from '../api.js';
 import { go, linkTo } from '../address.js';
+import { IfWritable } from '../session.js';
 import { text } from '../strings.js';
 import * as format from '../format.js';
 import { Answered, Button, KeyName, When } from './basics.js';
@@ -31,7 +32,7 @@ export function Conflicts({ of }) {
               <${Rival} rival=${winner} head=${words.won} isReplaced=${replaced} />
               <${Rival} rival=${loser} head=${words.lost} />
               <td class="action number">
-                <${BringBack} of=${key} rival=${loser} ordinal=${ordinal} />
+                <${IfWritable} of=${{ key }}><${BringBack} of=${key} rival=${loser} ordinal=${ordinal} /></>
               </td>
             </tr>`))}
           </tbody>

@@ -22,8 +22,8 @@ export const tell = (receipt) => show?.({ ...receipt, id: ++count });
 export const tellFailure = (error) => tell({ error });
 
 /** The receipt for the server's answer to an undo. */
-export const undoneReceipt = ({ change, keys, left, left_alone: leftAlone }) =>
-  ({ message: text.undoing.done(keys, left, change), undo: change, left: leftAlone });
+export const undoneReceipt = ({ change, revision, keys, left, left_alone: leftAlone }) =>
+  ({ message: text.undoing.done(keys, left, change ?? revision), undo: change, left: leftAlone });
 
 /** Does something, and tells if it fails. */
 export async function attempt(act) {

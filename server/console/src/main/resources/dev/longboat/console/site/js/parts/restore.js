@@ -2,6 +2,7 @@ import { classes, html, useState } from '../view.js';
 import { post, useAnswer } from '../api.js';
 import { go } from '../address.js';
 import { text } from '../strings.js';
+import { useAction } from './action.js';
 import { Button, Dialog, Waiting } from './basics.js';
 import { Command, commandLine } from './command.js';
 import { CheckField, closeDialog, Footer } from './form.js';
@@ -43,7 +44,7 @@ export const UndoBurst = ({ burst, namespace, prefix }) => html`
  */
 function Plan({ title, path, question, prefix = '/registry', words }) {
   const [replace, setReplace] = useState(false);
-  const [{ isBusy, error, result }, setState] = useState({});
+  const [result, setResult] = useState();
   const [secrets, setSecrets] = useState(false);
   const [excluded, setExcluded] = useState([]);
   const exclude = excluded.join(',') || undefined;
@@ -53,21 +54,15 @@ function Plan({ title, path, question, prefix = '/registry', words }) {
   const choice = (/** @type {PlanItem} */ { id, object, action }) => (action !== 'skip' || excluded.includes(id)) && html`
     <${CheckField} label=${object} name=${id} checked=${!excluded.includes(id)} onCheck=${(/** @type {boolean} */ isWanted) =>
       setExcluded(isWanted ? excluded.filter((/** @type {string} */ other) => other !== id) : [...excluded, id])} />`;
-  const carryOut = async () => {
-    setState({ isBusy: true });
-    try {
-      const done = await post(path, { ...choices, plan: plan.plan });
-      if (done.incomplete.length + done.elsewhere.length > 0) {
-        setState({ result: done });
-      } else {
-        go({ at: '', dialog: undefined });
-        tell({ message: text.kube.done(done.restored) });
-      }
-    } catch (failure) {
-      setState({ error: failure });
-      preview.invalidate();
+  const { run: carryOut, isBusy, error } = useAction(async () => {
+    const done = await post(path, { ...choices, plan: plan.plan });
+    if (done.incomplete.length + done.elsewhere.length > 0) {
+      setResult(done);
+    } else {
+      go({ at: '', dialog: undefined });
+      tell({ message: text.kube.done(done.restored) });
     }
-  };
+  }, preview.invalidate);
   const options = [
     ...(plan?.namespace ? ['-n', plan.namespace] : []),
     ...(replace ? ['--replace'] : []),

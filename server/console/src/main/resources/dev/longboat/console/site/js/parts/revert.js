@@ -47,7 +47,8 @@ function Plan({ plan, prefix, at, close, onOutdated }) {
   const { run: revert, isBusy, error } = useAction(async () => {
     const done = await post('/revert', { ...wish, all: !prefix, unchanged_since: plan.at_revision, message });
     go({ at: '', revert: undefined });
-    tell({ message: text.revert.done(brief(prefix), done.keys, done.unknown, done.change), undo: done.change, left: done.left_alone });
+    const { change, revision, keys, unknown, left_alone: left } = done;
+    tell({ message: text.revert.done(brief(prefix), keys, unknown, change ?? revision), undo: change, left });
   }, ({ status }) => status === 409 && onOutdated());
 
   return html`

@@ -2,6 +2,7 @@ import { classes, html, useState } from '../view.js';
 import { useAnswer } from '../api.js';
 import { go } from '../address.js';
 import { parseMoment } from '../moment.js';
+import { IfWritable } from '../session.js';
 import { text } from '../strings.js';
 import * as format from '../format.js';
 import { Button, Icon } from './basics.js';
@@ -38,7 +39,9 @@ export function TimeBar({ address, moment, isAway, isPartial, scope, follows, fo
           ? html`<p class="away" role="alert"><${Icon} name="alert" />${text.time.away}</p>`
           : html`<p><strong role="status">${isPast && text.time.past}</strong> ${place} ${isPartial && text.time.partial}</p>`}
         ${isPast && folder !== undefined && html`
-          <${Button} kind="past" icon="back" onClick=${() => go({ revert: 1 })}>${text.revert.open(folder)}</>`}
+          <${IfWritable} of=${{ prefix: folder }}>
+            <${Button} kind="past" icon="back" onClick=${() => go({ revert: 1 })}>${text.revert.open(folder)}</>
+          </>`}
         ${isPast && html`<${Button} onClick=${() => go({ at: '' })}>${text.time.leave} <kbd>Esc</kbd></>`}
       </div>
       <${Track} ...${{ address, moment, scope, time, magnify, whole, from: to - span, span, timeline: isPart ? part : whole }} />

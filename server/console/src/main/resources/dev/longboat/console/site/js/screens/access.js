@@ -9,17 +9,17 @@ import { NewToken, Removal, Revocation, RoleDialog, SelectField, TokenDialog, Us
 import { Answered, Button, Choice, Empty, ServerWords, Waiting, When } from '../parts/basics.js';
 import { TextField } from '../parts/form.js';
 import { usePages } from '../parts/pages.js';
-import { justBefore } from '../parts/track.js';
+import { SeeBefore } from '../parts/track.js';
 
 const week = 7 * 86_400_000;
 const words = text.accounts;
 
 /** Who may do what, and who did. Users who are no administrators have only their own tokens and password here. */
-export function Access({ address, moment }) {
+export function Access({ address }) {
   const who = session.use();
   const parts = text.access.parts.filter(([name]) => who?.admin || name === 'tokens');
   const [part] = parts.find(([name]) => name === address.part) ?? parts[0];
-  const shown = () => (part === 'audit' ? html`<${Audit} address=${address} moment=${moment} />` : html`<${People} part=${part} who=${who} />`);
+  const shown = () => (part === 'audit' ? html`<${Audit} address=${address} />` : html`<${People} part=${part} who=${who} />`);
   return html`
     <div class="title"><h1>${text.screens.access}</h1></div>
     ${parts.length > 1 && html`
@@ -127,12 +127,12 @@ const eventsOf = (page) => page.events;
 const olderThan = ({ next }) => next && { before: next };
 
 /** What was done up to the moment that is looked at. */
-function Audit({ address: { at, by = '', action = '', search = '' }, moment }) {
+function Audit({ address: { at, by = '', action = '', search = '' } }) {
   const pages = usePages('/audit', { at, by, action, search }, { rows: eventsOf, behind: olderThan, every: at ? undefined : 5000 });
   const filter = (name) => (value) => go({ [name]: value }, { soft: true });
   const [, who, what] = text.access.heads.audit;
   const table = () => (pages.rows.length === 0 && !pages.more ? html`<${Empty} title=${words.noEvents} />` : html`
-    <${Table} part="audit">${pages.rows.map((event) => html`<${Event} event=${event} moment=${moment} />`)}</>
+    <${Table} part="audit">${pages.rows.map((event) => html`<${Event} event=${event} />`)}</>
     ${pages.more && html`<div><${Button} onClick=${pages.more}>${text.access.older}</></div>`}`);
   return html`
     <div class="fields filters" role="search">
@@ -144,7 +144,7 @@ function Audit({ address: { at, by = '', action = '', search = '' }, moment }) {
     <${Answered} of=${pages.answer}>${table}</>`;
 }
 
-const Event = ({ event, moment }) => html`
+const Event = ({ event }) => html`
   <tr>
     <td class="quiet"><${When} time=${event.stamp_ms}>${format.moment(event.stamp_ms, true)}</></td>
     <td><b>${event.by}</b></td>
@@ -155,6 +155,6 @@ const Event = ({ event, moment }) => html`
     </td>
     <td class="quiet mono">${event.from}</td>
     <td class="number">${event.revision && html`
-      <a href=${linkTo('browse', { prefix: event.prefix, at: justBefore(event, moment) })}>${text.overview.before}</a>`}
+      <${SeeBefore} change=${event} />`}
     </td>
   </tr>`;

@@ -72,11 +72,14 @@ function Keys({ address, moment }) {
         </label>
         <a class="button" href=${linkTo('watch', { prefix })}>${text.browse.watch}</a>
         <div class="tools">
-          ${!at && html`<${WriteButtons} />`}
+          ${!at && html`<${IfWritable} of=${{ prefix }}><${WriteButtons} /></>`}
           <${Button} onClick=${() => openDialog('export')}>${text.exporting.open}</>
-          ${!at && html`<${Button} onClick=${() => openDialog('undo')}>${text.undoing.open}</>`}
-          ${!at && prefix && answer.data?.keys > 0 && html`
-            <${IfWritable} of=${{ prefix }}><${Button} kind="danger" onClick=${() => openDialog('delete')}>${text.deleting.open}</></>`}
+          ${!at && html`
+            <${IfWritable} of=${{ prefix }}>
+              <${Button} onClick=${() => openDialog('undo')}>${text.undoing.open}</>
+              ${prefix !== '' && answer.data?.keys > 0 && html`
+                <${Button} kind="danger" onClick=${() => openDialog('delete')}>${text.deleting.open}</>`}
+            </>`}
         </div>
       </div>
       <${Answered} of=${answer}>${list}</>

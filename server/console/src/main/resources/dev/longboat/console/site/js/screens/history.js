@@ -1,6 +1,7 @@
 import { classes, html, useEffect, useState } from '../view.js';
 import { post, useAnswer } from '../api.js';
 import { go, linkTo } from '../address.js';
+import { IfWritable } from '../session.js';
 import { text } from '../strings.js';
 import * as format from '../format.js';
 import { useAction } from '../parts/action.js';
@@ -118,12 +119,14 @@ function Compared({ event, before, now, address, place, seen, moment }) {
           onChoose=${(choice) => go({ with: choice === 'now' ? choice : '' }, { soft: true })} />
         <${Choice} label=${text.value.as} options=${text.value.types} chosen=${as}
           onChoose=${(type) => go({ as: type === 'auto' ? '' : type }, { soft: true })} />
-        ${!isNow && html`
-          <${MessageField} isInline value=${message} onType=${setMessage} />
-          <${Button} kind="past" icon="back" disabled=${revert.isBusy} onClick=${revert.run}>
-            ${event.deleted ? text.history.deleteAgain : text.history.revert}
-          </>`}
-        ${!isNow && copyOf(moment, key)?.writes_back && html`<${Button} onClick=${() => setInEtcd(true)}>${text.etcd.open}</>`}
+        <${IfWritable} of=${{ key }}>
+          ${!isNow && html`
+            <${MessageField} isInline value=${message} onType=${setMessage} />
+            <${Button} kind="past" icon="back" disabled=${revert.isBusy} onClick=${revert.run}>
+              ${event.deleted ? text.history.deleteAgain : text.history.revert}
+            </>`}
+          ${!isNow && copyOf(moment, key)?.writes_back && html`<${Button} onClick=${() => setInEtcd(true)}>${text.etcd.open}</>`}
+        </>
       </div>
       ${isInEtcd && html`
         <${EtcdPlan} question=${{ key, at: inEtcd }} line=${keyCommand('revert', key, ...momentWords(inEtcd), '--in-etcd')}

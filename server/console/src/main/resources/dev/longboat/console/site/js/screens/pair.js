@@ -1,6 +1,7 @@
 import { html, useState } from '../view.js';
 import { remove, useAnswer } from '../api.js';
 import { go, linkTo } from '../address.js';
+import { IfWritable } from '../session.js';
 import { text } from '../strings.js';
 import * as format from '../format.js';
 import { useAction } from '../parts/action.js';
@@ -42,7 +43,9 @@ const Create = () => html`<${Button} kind="main" icon="more" onClick=${() => ope
 const Missing = ({ name, at }) => html`
   <section class="pair">
     <div class="title"><${Path} path=${name} isKey /></div>
-    <${Empty} title=${at ? text.failures[404] : text.create.missing}>${!at && html`<div class="tools"><${Create} /></div>`}</>
+    <${Empty} title=${at ? text.failures[404] : text.create.missing}>${!at && html`
+      <${IfWritable} of=${{ key: name }}><div class="tools"><${Create} /></div></>`}
+    </>
   </section>`;
 
 function commandFor({ key, at_revision: read, value_omitted: isLong }, at) {
@@ -67,16 +70,18 @@ function Tools({ version, at, as = 'auto', onEdit }) {
       <${Choice} label=${text.value.as} options=${text.value.types} chosen=${as}
         onChoose=${(type) => go({ as: type === 'auto' ? '' : type }, { soft: true })} />
       <a class="button" href=${linkTo('history', { key })}>${text.screens.history}</a>
-      ${isChangeable && (obstacle
-        ? html`<${Button} onClick=${() => setReplaced(version)}>${text.value.byFile}</>`
-        : html`<${Button} onClick=${onEdit}>${text.value.edit}</>`)}
-      ${isRestorable(version) && html`
-        <${Button} kind="past" icon="back" onClick=${() => openDialog('restore')}>${text.kube.open}</>`}
-      ${!at && deleted && html`<${Create} />`}
-      ${!at && !deleted && html`
-        <${MessageField} isInline value=${message} onType=${setMessage} />
-        <${Button} kind="danger" disabled=${end.isBusy} onClick=${end.run}>${text.value.remove}</>`}
-      ${obstacle && html`<span class="quiet">${obstacle}</span>`}
+      <${IfWritable} of=${{ key }}>
+        ${isChangeable && (obstacle
+          ? html`<${Button} onClick=${() => setReplaced(version)}>${text.value.byFile}</>`
+          : html`<${Button} onClick=${onEdit}>${text.value.edit}</>`)}
+        ${isRestorable(version) && html`
+          <${Button} kind="past" icon="back" onClick=${() => openDialog('restore')}>${text.kube.open}</>`}
+        ${!at && deleted && html`<${Create} />`}
+        ${!at && !deleted && html`
+          <${MessageField} isInline value=${message} onType=${setMessage} />
+          <${Button} kind="danger" disabled=${end.isBusy} onClick=${end.run}>${text.value.remove}</>`}
+        ${obstacle && html`<span class="quiet">${obstacle}</span>`}
+      </>
     </div>
     ${replaced && html`<${ReplaceByFile} version=${replaced} onClose=${() => setReplaced(undefined)} />`}`;
 }
