@@ -16,8 +16,8 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
 /// Reads the transaction in the body of a request: an object with the lists `if`, `then` and
-/// `else`, whose items are flat objects, and with a note. Whatever would be ignored is refused. Confined to one
-/// thread.
+/// `else`, whose items are flat objects, and with a note. Whatever would be ignored is refused.
+/// Confined to one thread.
 final class TransactionBody {
     private static final List<String> LISTS = List.of("if", "then", "else");
 

@@ -25,7 +25,7 @@ final class JsonShape {
 
     private static final Set<String> ETCD_REPLY = Set.of("header", "kvs", "more", "count");
 
-    /// Matches a name whose first letter is needlessly escaped, which marks an export of nested names.
+    /// Matches a name whose first letter is needlessly escaped, which marks a nested export.
     private static final Pattern NESTED_MARK = Pattern.compile("(?m)^ ++\"\\\\u00[4-7]\\p{XDigit}[^\"\\n]*+\": ");
 
     /// The fields in lower case.

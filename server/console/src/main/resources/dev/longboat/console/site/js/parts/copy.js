@@ -2,9 +2,10 @@ import { html, useState } from '../view.js';
 import { post, useAnswer } from '../api.js';
 import { brief } from '../bytes.js';
 import { text } from '../strings.js';
+import { useAction } from './action.js';
 import { Button, Dialog } from './basics.js';
 import { Command } from './command.js';
-import { Footer } from './form.js';
+import { CheckField, Footer } from './form.js';
 import { Gaps } from './gaps.js';
 import { LeftOut } from './horizons.js';
 import { Item } from './item.js';
@@ -43,22 +44,15 @@ const leftAlone = (/** @type {{ left: number, left_keys: { key: string }[] }} */
  * @param {{ question: { prefix?: string, key?: string, skip_conflicts?: boolean }, line: string, moment?: Moment, onClose: () => void, onDone: () => void }} props
  */
 export function EtcdPlan({ question, line, moment, onClose, onDone }) {
-  const [{ isBusy, error }, setState] = useState({});
   const [skips, setSkips] = useState(false);
   const preview = useAnswer('/etcd/revert', question);
   const plan = preview.error ? undefined : preview.data;
   const isInDoubt = plan?.conflicts > 0 && !question.skip_conflicts;
-  const write = async () => {
-    setState({ isBusy: true });
-    try {
-      const done = await post('/etcd/revert', { ...question, ...(skips && { skip_conflicts: true }), all: question.prefix === '', plan: plan.plan });
-      onDone();
-      tell({ message: `${text.etcd.done(done.keys)} ${leftAlone(done)}` });
-    } catch (failure) {
-      setState({ error: failure });
-      preview.invalidate();
-    }
-  };
+  const { run: write, isBusy, error } = useAction(async () => {
+    const done = await post('/etcd/revert', { ...question, ...(skips && { skip_conflicts: true }), all: question.prefix === '', plan: plan.plan });
+    onDone();
+    tell({ message: `${text.etcd.done(done.keys)} ${leftAlone(done)}`, isPartial: done.left > 0 });
+  }, preview.invalidate);
   return html`
     <${Dialog} wide isSticky title=${text.etcd.open} onClose=${onClose}>
       <h2>${text.etcd.open}</h2>
@@ -75,10 +69,7 @@ export function EtcdPlan({ question, line, moment, onClose, onDone }) {
           ${plan.left > 0 && html`<p class="quiet">${leftAlone(plan)}</p>`}
         </div>`}
       ${isInDoubt && html`
-        <label class="check">
-          <input type="checkbox" name="skip-in-etcd" checked=${skips} onChange=${(event) => setSkips(event.target.checked)} />
-          ${text.etcd.skip(plan.conflicts)}
-        </label>`}
+        <${CheckField} label=${text.etcd.skip(plan.conflicts)} name="skip-in-etcd" checked=${skips} onCheck=${setSkips} />`}
       <${Command} line=${isInDoubt && skips ? `${line} --skip-conflicts` : line} />
       <${Footer} error=${error ?? preview.error} note=${text.etcd.note} onCancel=${onClose}>
         <${Button} kind="main" disabled=${isBusy || !plan?.keys || (isInDoubt && !skips)} onClick=${write}>

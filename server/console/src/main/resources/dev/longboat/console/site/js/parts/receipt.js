@@ -15,7 +15,7 @@ const lifetime = (/** @type {{ undo?: number, message: string }} */ { undo, mess
 
 /**
  * Tells what has just been done, or an `error`. `undo` is the change that did it, if it can be taken back, and `left`
- * has the keys that did not return.
+ * has the keys that did not return, unless the message names them and the receipt `isPartial`.
  */
 export const tell = (receipt) => show?.({ ...receipt, id: ++count });
 
@@ -46,11 +46,11 @@ export function Receipt({ screen }) {
     const timer = setTimeout(() => setReceipt((shown) => (shown === receipt ? undefined : shown)), lifetime(receipt));
     return () => clearTimeout(timer);
   }, [receipt]);
-  const isBad = receipt?.error || receipt?.left;
+  const isPartial = receipt?.left || receipt?.isPartial;
   return html`
-    <div class=${classes('receipt', receipt?.error && 'refused', receipt?.left && 'partial')} role="status" hidden=${!receipt}>
+    <div class=${classes('receipt', receipt?.error && 'refused', isPartial && 'partial')} role="status" hidden=${!receipt}>
       ${receipt && html`
-        <${Icon} name=${isBad ? 'alert' : 'done'} />
+        <${Icon} name=${receipt.error || isPartial ? 'alert' : 'done'} />
         <div><span>${receipt.error ? explained(receipt.error) : receipt.message}</span><${LeftAlone} left=${receipt.left} /></div>
         ${receipt.undo && html`<${UndoButton} key=${receipt.id} receipt=${receipt} setReceipt=${setReceipt} />`}
         <${Button} kind="plain" icon="close" label=${text.close} onClick=${() => setReceipt(undefined)} />`}
