@@ -2,6 +2,7 @@ package dev.longboat.examples;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.longboat.api.Operation;
 import dev.longboat.api.RangeQuery;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// `lbclient` finds a delete and takes it back in a real cluster that has lost its leader since.
 @Tag("ci")
 final class UndoClusterTest {
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
     @TempDir
     private Path directory;
 
@@ -34,14 +38,17 @@ final class UndoClusterTest {
         try (Cluster cluster = Cluster.found(
                         directory, SerializableClusterTest.launcher(directory, "dev.longboat.server.LbServer"));
                 LongboatClient client = LongboatClient.connect(cluster.endpoints(), ClientContract.PATIENT)) {
-            cluster.awaitWhole();
+            await().atMost(PATIENCE).ignoreExceptions().until(client::keepsNotes);
             client.putAll(IntStream.range(0, 3000)
                     .mapToObj(i -> Operation.put("f/" + i, "v"))
                     .toList());
             String change = run(cluster, 0, "del --prefix f/ -m cleanup --for ada")
                     .replaceFirst("(?s).*lbclient undo (\\d+).*", "$1");
-            cluster.awaitWhole().process().kill();
             client.put("f/7", "theirs");
+            cluster.awaitWhole().process().kill();
+            await().atMost(PATIENCE)
+                    .ignoreExceptions()
+                    .until(() -> client.get("f/7").isPresent());
 
             assertThat(run(cluster, 0, "history --prefix f/"))
                     .containsPattern("\n" + change + " .* ada +0 +0 +3000 +cleanup\n");

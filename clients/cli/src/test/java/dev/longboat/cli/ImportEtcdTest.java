@@ -7,7 +7,10 @@ import dev.longboat.access.Origin;
 import dev.longboat.access.Principal;
 import dev.longboat.access.Role;
 import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyVersion;
+import dev.longboat.api.LogEntry;
+import dev.longboat.api.LogQuery;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
@@ -92,6 +95,25 @@ final class ImportEtcdTest {
         assertThat(version("lock").lease()).isEqualTo(77);
         assertThat(target.lease(78).orElseThrow().lease().ttl()).isEqualTo(Duration.ofHours(1));
         assertThat(target.core().compactedRevision()).isEqualTo(target.revision());
+    }
+
+    @Test
+    void import_isOneChangeWithItsMessage() {
+        target.put("stray", "1");
+
+        assertThat(importing("--replace", "--all", "-m", "moved"))
+                .describedAs(served.err())
+                .isZero();
+
+        LogEntry last = target.log(LogQuery.of(KeyRange.all())).entries().getFirst();
+        assertThat(last.message()).isEqualTo("moved");
+        assertThat(last.revision()).isGreaterThan(last.change());
+        assertThat(served.err()).contains("lbclient undo " + last.change());
+        assertThat(served.lbclient("undo", "" + last.change()))
+                .describedAs(served.err())
+                .isZero();
+        assertThat(value("stray")).isEqualTo("1");
+        assertThat(target.statistics().keys()).isOne();
     }
 
     @Test

@@ -78,6 +78,21 @@ final class QueueVerbTest {
     }
 
     @Test
+    void discardOfSeveralJobs_isOneChange_thatCanBeUndone() {
+        JobCounts before = jobs.counts();
+        long change = it.store.revision() + 1;
+
+        assertThat(it.run(0, "queue discard mail/ -m spam " + failed + " " + waiting))
+                .contains("lbclient undo " + change);
+
+        assertThat(it.run(0, "history --prefix mail/ --limit 1"))
+                .startsWith(change + "\t")
+                .contains("spam");
+        it.run(0, "undo " + change);
+        assertThat(jobs.counts()).isEqualTo(before);
+    }
+
+    @Test
     void retry_takesFailedAndPausedJobs() {
         assertThat(it.run(0, "queue retry mail/ --all -o raw")).isEqualTo("jobs_changed=1\n");
         assertThat(jobs.counts()).isEqualTo(new JobCounts(2, 1, 1, 0));

@@ -53,7 +53,7 @@ record ChangeLog(Call call, int limit, String by) {
         return ExitCode.OK;
     }
 
-    /// Returns the query that goes on in the middle of a page. An older change may have ended later.
+    /// Returns the query that goes on within a page. An older change may have ended later.
     private static LogQuery after(LogQuery query, LogPage page, LogEntry last) {
         long end = page.entries().stream()
                 .filter(it -> it.change() < last.change())

@@ -35,8 +35,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Carries out a [RevertPlan] as one change. Each write depends on the revision of its key, so a key
-/// that somebody has written since the plan is left alone. Confined to the main thread.
+/// Carries out a [RevertPlan] as one change. Each write depends on the revision of its key, so a
+/// key that somebody has written since the plan is left alone. Confined to the main thread.
 final class RevertWriter {
     private final Call call;
     private final View view;

@@ -21,8 +21,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
-/// Commits pairs as one change, in as few revisions as the server allows. An interrupt stops it between two
-/// batches, so that it knows every revision that it has made. Confined to the main thread.
+/// Commits pairs as one change, in as few revisions as the server allows. An interrupt stops it
+/// between two batches, so that it knows every revision that it has made. Confined to the main
+/// thread.
 final class BatchWriter implements PairSink {
     static final int KEYS_MAX = ImportPlan.KEYS_MAX;
 
