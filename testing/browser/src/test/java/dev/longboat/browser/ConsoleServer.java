@@ -87,7 +87,9 @@ final class ConsoleServer implements AutoCloseable {
     ///
     /// @param token says who it is
     LongboatClient client(String token) {
-        return LongboatClient.connect(endpoint(), ClientOptions.DEFAULTS.withToken(token));
+        return LongboatClient.connect(
+                endpoint(),
+                ClientOptions.DEFAULTS.deadline(HangTimeout.DURATION).withToken(token));
     }
 
     /// Makes the server write long values until it remembers a call as a slow one.

@@ -72,7 +72,7 @@ final class MishapsTest {
             page.click("Undo");
             page.sees(".receipt.refused", "Undo");
             workplace.server().startAgain();
-            soon(() -> assertThat(page.texts("header [role=alert]")).isEmpty());
+            soon(() -> assertThat(page.texts(".stale")).isEmpty());
             page.click("Undo");
             page.sees(".receipt", "Undone");
             assertThat(value(client, "log")).isEqualTo("day one");

@@ -109,6 +109,7 @@ final class OperatorTest {
             page.sees(".receipt", "is revoked");
             assertThatThrownBy(() -> till.get("shop/rope")).hasMessageContaining("revoked");
         }
+        browser.picture("tokens");
         page.click("Audit trail");
         page.sees("td.action", "Token was refused");
         page.type("[name=by]", "ada");
@@ -118,6 +119,12 @@ final class OperatorTest {
         page.signIn("ada", PASSWORD);
         page.sees("main", "Change my password");
         assertThat(page.texts(".places a")).containsExactly("Overview", "Browse", "Watch", "Cluster", "Access");
+        page.open("browse?prefix=shop/");
+        page.sees(".folder a.row", "rope");
+        assertThat(page.texts("main .button")).contains("Export").doesNotContain("New key", "Import");
+        page.open("browse?key=shop/rope");
+        page.sees("pre.value", "12");
+        assertThat(page.texts("main .button")).contains("History").doesNotContain("Edit", "Delete");
     }
 
     @Test
@@ -145,6 +152,26 @@ final class OperatorTest {
             page.sees("td.detail", words[2]);
             assertThat(page.texts("tbody [lang=en]")).isEmpty();
         }
+    }
+
+    @Test
+    void longHistory_showsItsComparisonOnTheScreen_withWrappedLines() throws IOException {
+        try (LongboatClient client = workplace.server().client()) {
+            long first = client.put("log", "storm ".repeat(40) + "\nend").revision();
+            IntStream.range(0, 30).forEach(day -> client.put("log", "day " + day + "\nend"));
+            page.open("history?key=log&at=r" + (first + 1));
+        }
+        page.sees(".diff", "storm");
+        soon(() -> assertThat(browser.texts("""
+                        const box = (selector) => document.querySelector(selector).getBoundingClientRect();
+                        const [left, right] = [...document.querySelectorAll('.line:last-child')];
+                        return [
+                          box('.diff').bottom < innerHeight && box('.versions .chosen').bottom <= innerHeight,
+                          left.parentElement.scrollWidth <= left.parentElement.clientWidth,
+                          left.offsetTop === right.offsetTop,
+                        ];
+                        """)).containsExactly("true", "true", "true"));
+        inspect("long-history");
     }
 
     private void tabTo(String name) {

@@ -43,7 +43,7 @@ final class ScreensTest {
             new Screen("operations", "slow?over=10", ".call"),
             new Screen("users", "access", "main.access td b"),
             new Screen("roles", "access?part=roles", ".range"),
-            new Screen("tokens", "access?part=tokens", "td .danger"),
+            new Screen("tokens", "access?part=tokens", "td.used"),
             new Screen("audit", "access?part=audit", "main.access td .key"),
             new Screen("settings", "settings", "tr.set"));
 

@@ -1,4 +1,5 @@
-import { html, useRef, useState } from '../view.js';
+import { html } from '../view.js';
+import { useAction } from './action.js';
 import { Button, Dialog } from './basics.js';
 import { Command } from './command.js';
 import { Footer } from './form.js';
@@ -9,21 +10,11 @@ import { Footer } from './form.js';
  * @param {{ title: string, label: string, line?: string, act: () => Promise<unknown>, onClose: () => void, children: unknown }} props
  */
 export function Asking({ title, label, line, act, onClose, children }) {
-  const [{ isBusy, error }, setState] = useState({});
-  const underWay = useRef(false); // a second click may come before the button is drawn again
+  const { run, isBusy, error } = useAction(() => act().then(onClose));
   /** @param {Event} event */
-  const submit = async (event) => {
+  const submit = (event) => {
     event.preventDefault();
-    if (underWay.current) return;
-    underWay.current = true;
-    setState({ isBusy: true });
-    try {
-      await act();
-      onClose();
-    } catch (failure) {
-      underWay.current = false;
-      setState({ error: failure });
-    }
+    run();
   };
   return html`
     <${Dialog} isSticky title=${title} onClose=${onClose}>

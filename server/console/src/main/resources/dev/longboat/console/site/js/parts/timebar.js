@@ -5,7 +5,7 @@ import { parseMoment } from '../moment.js';
 import { IfWritable } from '../session.js';
 import { text } from '../strings.js';
 import * as format from '../format.js';
-import { Button, Icon } from './basics.js';
+import { Button } from './basics.js';
 import { bars, Track } from './track.js';
 
 const hour = 3_600_000;
@@ -16,7 +16,7 @@ const usualMax = 48 * hour;
  * One slider for the whole console. It shows how much changed in what is looked at, and when, and
  * moves every screen to the moment under its needle.
  */
-export function TimeBar({ address, moment, isAway, isPartial, scope, follows, folder }) {
+export function TimeBar({ address, moment, isPartial, scope, follows, folder }) {
   const isPast = Boolean(address.at);
   const time = isPast ? timeOf(address.at, moment) : Date.now();
   const usual = useUsualZoom(moment);
@@ -35,9 +35,7 @@ export function TimeBar({ address, moment, isAway, isPartial, scope, follows, fo
     <header aria-label=${text.time.bar}>
       <div class="moment">
         <${Clock} address=${address} time=${time} />
-        ${isAway
-          ? html`<p class="away" role="alert"><${Icon} name="alert" />${text.time.away}</p>`
-          : html`<p><strong role="status">${isPast && text.time.past}</strong> ${place} ${isPartial && text.time.partial}</p>`}
+        <p><strong role="status">${isPast && text.time.past}</strong> ${place} ${isPartial && text.time.partial}</p>
         ${isPast && folder !== undefined && html`
           <${IfWritable} of=${{ prefix: folder }}>
             <${Button} kind="past" icon="back" onClick=${() => go({ revert: 1 })}>${text.revert.open(folder)}</>

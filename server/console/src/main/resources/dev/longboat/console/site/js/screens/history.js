@@ -40,6 +40,11 @@ export function History({ address, moment }) {
   const choose = (event) =>
     event && go({ at: event.revision === now.revision ? '' : placeOf(event) }, { soft: true });
 
+  useEffect(() => { // scrolls the list alone, so that the comparison stays where it is
+    const row = document.querySelector('.versions .chosen');
+    const list = row?.parentElement;
+    if (row) list.scrollTop = Math.min(row.offsetTop, Math.max(list.scrollTop, row.offsetTop + row.offsetHeight - list.clientHeight));
+  }, [events[chosen]?.revision]);
   useEffect(() => {
     const press = (event) => {
       if (event.target.matches('input') || event.ctrlKey || event.metaKey || event.altKey) return;

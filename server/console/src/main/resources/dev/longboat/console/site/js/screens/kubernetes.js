@@ -1,6 +1,7 @@
 import { classes, html, useState } from '../view.js';
 import { useAnswer } from '../api.js';
 import { go, linkTo } from '../address.js';
+import { IfWritable } from '../session.js';
 import { text } from '../strings.js';
 import * as format from '../format.js';
 import { Answered, Button, Choice, Empty, Icon, Search, When } from '../parts/basics.js';
@@ -76,7 +77,7 @@ const OneBurst = ({ burst: { id, stamp_ms: time, counts, undoable, unlisted, cha
     <div class="tools">
       <h2>${counts.map(({ change, objects }) => `${text.kube.changes[change]}: ${format.number(objects)}`).join(' · ')}</h2>
       <span class="quiet"><${When} time=${time}>${format.moment(time)}</></span>
-      ${undoable && html`<${Button} onClick=${() => go({ dialog: 'burst', burst: id })}>${text.kube.undo}</>`}
+      ${undoable && html`<${IfWritable}><${Button} onClick=${() => go({ dialog: 'burst', burst: id })}>${text.kube.undo}</></>`}
     </div>
     ${changes.map((change) => html`<${OneChange} key=${change.key + change.revision} change=${change} />`)}
     ${unlisted > 0 && html`

@@ -91,7 +91,6 @@ export default {
     oldest: 'Show the oldest moment',
     always: 'This screen always shows the present.',
     partial: 'Only what your roles cover is shown.',
-    away: 'The server cannot be reached. Trying again…',
     revision: (revision) => `Revision ${number(revision)}`,
     did: (large) => `${who(large.by)} ${did(large)}`,
     large: (large) => `Just before ${large.by ?? 'somebody'} ${did(large)} in ${brief(large.prefix, 60) || '/'}`,

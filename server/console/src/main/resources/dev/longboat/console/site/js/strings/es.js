@@ -92,7 +92,6 @@ export default {
     oldest: 'Mostrar el momento más antiguo',
     always: 'Esta pantalla siempre muestra el presente.',
     partial: 'Solo se muestra lo que sus roles incluyen.',
-    away: 'No se puede contactar con el servidor. Intentándolo de nuevo…',
     revision: (revision) => `Revisión ${number(revision)}`,
     did: ({ by: name, keys: count, deleted }) =>
       `${name ?? 'Alguien'} ${deleted === count ? 'eliminó' : 'cambió'} ${keys(count)}`,

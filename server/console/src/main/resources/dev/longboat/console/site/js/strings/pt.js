@@ -92,7 +92,6 @@ export default {
     oldest: 'Mostrar o momento mais antigo',
     always: 'Esta tela sempre mostra o presente.',
     partial: 'Só é mostrado o que os seus papéis incluem.',
-    away: 'Não foi possível contatar o servidor. Tentando de novo…',
     revision: (revision) => `Revisão ${number(revision)}`,
     did: ({ by: name, keys: count, deleted }) =>
       `${name ?? 'Alguém'} ${deleted === count ? 'excluiu' : 'alterou'} ${keys(count)}`,
