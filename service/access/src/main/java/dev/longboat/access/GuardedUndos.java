@@ -9,6 +9,7 @@ import dev.longboat.api.LogQuery;
 import dev.longboat.api.Note;
 import dev.longboat.api.Revert;
 import dev.longboat.api.Reverted;
+import dev.longboat.api.RevisionException;
 import dev.longboat.api.Revisions;
 import dev.longboat.api.Undo;
 import dev.longboat.api.Undone;
@@ -21,6 +22,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
 
 /// Lists changes and takes them back, as one principal may. An undo needs the right to every key
@@ -56,7 +58,7 @@ public final class GuardedUndos {
 
     /// See [PastCalls#undoBatch].
     public Batch<Undone> batch(Undo undo, Batch.Start start) {
-        return past.undoBatch(allowed(Right.WRITE, undo), principal.name(), start);
+        return discreetly(Right.WRITE, undo, allowed -> past.undoBatch(allowed, principal.name(), start));
     }
 
     /// See [PastCalls#revertBatch].
@@ -68,7 +70,23 @@ public final class GuardedUndos {
 
     /// See [Store#foreseeUndo].
     public Undone foresee(Undo undo, ObjLongConsumer<Key> changed) {
-        return store.foreseeUndo(allowed(Right.READ, undo), changed);
+        return discreetly(Right.READ, undo, allowed -> store.foreseeUndo(allowed, changed));
+    }
+
+    /// Runs what is allowed of an undo. A key with forgotten versions is not named, unless the
+    /// principal may read the whole range.
+    private <T> T discreetly(Right right, Undo undo, Function<Undo, T> call) {
+        KeyRange keys = undo.keys();
+        try {
+            Undo allowed = allowed(right, undo);
+            keys = allowed.keys();
+            return call.apply(allowed);
+        } catch (RevisionException e) {
+            throw e.reason() == RevisionException.Reason.FORGOTTEN
+                            && !principal.rights().allow(Right.READ, keys)
+                    ? RevisionException.untold(e.asked(), e.limit())
+                    : e;
+        }
     }
 
     /// Whether changes keep their messages and their revisions together.
@@ -117,7 +135,7 @@ public final class GuardedUndos {
         if (!principal.rights().allow(right, undo.keys())) {
             List<KeyRange> parts = principal.rights().allowedParts(right, undo.keys());
             Set<KeyRange> met = new HashSet<>();
-            past.forEachKey(undo, ROWS_MAX, key -> {
+            past.forEachKey(undo.skippingConflicts(), ROWS_MAX, key -> {
                 require(right, revisions, key);
                 parts.stream().filter(part -> part.contains(key)).forEach(met::add);
             });

@@ -306,7 +306,10 @@ final class Matrix {
         for (Span key : KEYS) {
             uses.add(new Use("log/1", key + "", on(Right.READ, key), store -> store.log(LogQuery.of(key.keys()))));
             uses.add(new Use(
-                    "diff/1", key + "", on(Right.READ, key), store -> store.diff(DiffQuery.between(key.keys(), 1, 0))));
+                    "diff/1",
+                    key + "",
+                    on(Right.READ, key),
+                    store -> store.diff(DiffQuery.between(key.keys(), store.revision(), 0))));
         }
         uses.add(new Use("eraseMessage/1", "", onAll(Right.ADMIN), store -> store.eraseMessage(2)));
         // The newest revision has put these two keys: see MatrixTest.

@@ -103,6 +103,27 @@ public final class RevisionException extends StoreException {
                         + " kept is that of revision " + oldest);
     }
 
+    /// Returns the exception for an undo that cannot tell whether it is whole.
+    ///
+    /// @param oldest the revision of the oldest change of the key that is left
+    public static RevisionException untold(Key key, long undone, long oldest) {
+        return untold("the key " + key, undone, oldest);
+    }
+
+    /// Like [#untold(Key, long, long)], for a caller who may not know the key.
+    public static RevisionException untold(long undone, long oldest) {
+        return untold("a key", undone, oldest);
+    }
+
+    private static RevisionException untold(String key, long undone, long oldest) {
+        return new RevisionException(
+                Reason.FORGOTTEN,
+                undone,
+                oldest,
+                key + " has changed since revision " + undone + ", and it is forgotten whether that wrote"
+                        + " it too; limit the undo to other keys by --prefix, or give --skip-conflicts");
+    }
+
     /// Returns the exception for a watch that cannot report some changes of a key.
     ///
     /// @param oldest the revision of the oldest change of the key that is left

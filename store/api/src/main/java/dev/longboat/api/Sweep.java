@@ -4,8 +4,8 @@ package dev.longboat.api;
 /// batches, and each batch is a transaction of its own. So neither memory nor the size of an entry
 /// grows with the range. Immutable.
 ///
-/// A sweep as a whole is not one change. Others may write between its batches, and each key is
-/// treated as it is when its batch commits. Use a [Transaction] for what must be one change.
+/// A sweep as a whole is not atomic. Others may write between its batches, and each key is treated
+/// as it is when its batch commits. Use a [Transaction] for what must be one revision.
 public sealed interface Sweep {
     /// Deletes the keys that exist. Their history stays.
     record Delete() implements Sweep {}

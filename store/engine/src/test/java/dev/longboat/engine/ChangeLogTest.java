@@ -195,7 +195,7 @@ final class ChangeLogTest {
                 directory.resolve("data"),
                 StoreOptions.builder().ballastBytes(0).build());
         long change = put("f/a", "1", Note.of("hunter2").forPerson("Ada").opening());
-        long part = put("f/b", "1", Note.of("hunter2").continuing(change));
+        long part = put("f/b", "1", Note.NONE.continuing(change));
 
         assertThat(store.eraseMessage(part)).isTrue();
         assertThat(store.eraseMessage(change)).isFalse();

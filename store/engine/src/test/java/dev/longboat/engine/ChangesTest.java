@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.longboat.api.InvalidRequestException;
+import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.LeftAlone;
 import dev.longboat.api.Lifetime;
@@ -14,6 +15,8 @@ import dev.longboat.api.LogQuery;
 import dev.longboat.api.Note;
 import dev.longboat.api.Operation;
 import dev.longboat.api.RangeQuery;
+import dev.longboat.api.Retention;
+import dev.longboat.api.RetentionRule;
 import dev.longboat.api.Revert;
 import dev.longboat.api.Reverted;
 import dev.longboat.api.RevisionException;
@@ -33,9 +36,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A change of any size is taken back whole, and an undo steps back as in an editor (E23).
 final class ChangesTest {
@@ -143,13 +149,14 @@ final class ChangesTest {
     @Test
     void revertThatHasStopped_isContinued_butOneThatHasEndedIsNot() {
         Revert revert = Revert.to(FOLDER, deleteMany() - 1);
+        Revert asSeen = revert.ifUnchangedSince(store.revision());
         UnfinishedChangeException stopped = catchThrowableOfType(
                 UnfinishedChangeException.class,
-                () -> store.revert(revert, _ -> {
+                () -> store.revert(asSeen, _ -> {
                     throw new IllegalStateException("given up");
                 }));
 
-        assertThat(store.revert(revert).change()).isEqualTo(stopped.change());
+        assertThat(store.revert(asSeen).change()).isEqualTo(stopped.change());
         assertThat(count()).isEqualTo(MANY);
         long spoilt = put(key(7), "spoilt");
         Reverted again = store.revert(revert);
@@ -209,6 +216,87 @@ final class ChangesTest {
 
         put("a", "idle");
         assertThat(store.undo(started)).isEqualTo(new Undone(0, 0, 0, 1, LeftAlone.NONE));
+    }
+
+    private long transfer(String from, String to, long amount) {
+        return store.transactAndReport(tx -> tx.increment(from, -amount) + tx.increment(to, amount))
+                .revision();
+    }
+
+    @Test
+    void balanceThatAnotherTransferHasRestored_isAConflict_butOneThatWasPutBackIsNot() {
+        List.of("a", "b", "c").forEach(account -> put(account, "100"));
+        long first = transfer("a", "b", 30);
+        long second = transfer("c", "a", 30);
+        assertThatThrownBy(() -> store.undo(first)).hasMessageEndingWith("a was changed at revision " + second);
+
+        put("c", "100");
+        assertThat(store.undo(second))
+                .extracting(Undone::keys, Undone::unchanged)
+                .containsExactly(1L, 1L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {3, 12, 33})
+    void smallTransfersWithUndosAndRedos_neverChangeTheSum(long seed) {
+        Random random = new Random(seed);
+        List<String> accounts = List.of("a", "b", "c", "d", "e");
+        accounts.forEach(account -> put(account, "100"));
+        List<Long> changes = new ArrayList<>(List.of(transfer("a", "b", 1)));
+        int undone = 0;
+        for (int step = 0; step < 300; step++) {
+            int from = random.nextInt(5);
+            try {
+                long change = random.nextBoolean()
+                        ? transfer(
+                                accounts.get(from),
+                                accounts.get((from + 1 + random.nextInt(4)) % 5),
+                                1 + random.nextInt(2))
+                        : store.undo(changes.reversed().get(random.nextInt(Math.min(6, changes.size()))))
+                                .change();
+                undone += store.log(LogQuery.of(KeyRange.all()).limit(1))
+                                .entries()
+                                .getFirst()
+                                .undoes()
+                                .isPresent()
+                        ? 1
+                        : 0;
+                if (change != 0) {
+                    changes.add(change);
+                }
+            } catch (InvalidRequestException e) {
+                assertThat(e.kind()).isEqualTo(StoreException.Kind.CONFLICT);
+            }
+            assertThat(accounts.stream()
+                            .mapToLong(it -> Long.parseLong(value(it).orElseThrow()))
+                            .sum())
+                    .as("step %d", step)
+                    .isEqualTo(500);
+        }
+        assertThat(undone).isGreaterThan(20);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"versions", "trim", "prefix"})
+    void transferWhoseOneSideIsForgotten_isNotUndoneByHalf(String forgetting) {
+        Key prefix = Key.of("tmp/");
+        if (forgetting.equals("versions")) {
+            store.configure(store.settings().withRetention(new Retention.Versions(3)));
+        } else {
+            store.configureRetentionRules(List.of(new RetentionRule(prefix, Duration.ofDays(1))));
+        }
+        put("tmp/a", "100");
+        long transfer = transfer("tmp/a", "b", 30);
+        IntStream.range(0, 5).forEach(_ -> store.increment("tmp/a"));
+        switch (forgetting) {
+            case "trim" -> store.sweep(KeyRange.prefix("tmp/"), new Sweep.Keep(1));
+            case "prefix" -> store.trimTo(prefix, store.revision());
+            default -> {}
+        }
+
+        assertThatThrownBy(() -> store.undo(transfer)).isInstanceOf(RevisionException.class);
+        assertThat(store.undo(Undo.of(transfer).within(KeyRange.prefix("b"))).keys())
+                .isOne();
     }
 
     @Test
@@ -282,5 +370,18 @@ final class ChangesTest {
 
         assertThat(store.undo(number).keys()).isEqualTo(2);
         assertThat(count()).isOne();
+    }
+
+    @Test
+    void undoLaterInAChange_isNamed_andTheChangeKeepsOneMessage() {
+        long mistake = put("f/a", "1");
+        try (ChangeScope change = store.change("why")) {
+            put("f/b", "1");
+            store.undo(mistake);
+            Transaction other = Transaction.of(Operation.put("f/c", ""))
+                    .noting(Note.of("else").continuing(change.number()));
+            assertThatThrownBy(() -> store.commit(other)).hasMessageContaining("another message");
+        }
+        assertThat(log().getFirst().undoes()).contains(Revisions.of(mistake));
     }
 }

@@ -51,7 +51,7 @@ final class RevertModel {
 
     private void noteIfChanged() {
         if (created + changed + deleted > 0) {
-            model.takingBack.add(model.revision());
+            model.sources.put(model.revision(), then);
         }
     }
 
@@ -141,15 +141,19 @@ final class RevertModel {
         List<ModelEvent> events =
                 model.events(key).stream().filter(it -> it.revision() > then).toList();
         ModelEvent own = events.getFirst();
+        long source = before;
         for (int i = events.size() - 1; i > 0; i--) {
-            if (hasEnded(own) && events.get(i) instanceof Delete && hasEnded(events.get(i - 1))) {
+            ModelEvent event = events.get(i);
+            if (event.revision() > source) {
+                continue;
+            } else if (hasEnded(own) && event instanceof Delete && hasEnded(events.get(i - 1))) {
                 return true;
-            } else if (!isSame(events.get(i), own)
-                    || model.takingBack.contains(events.get(i).revision())) {
-                return isSame(events.get(i), own);
+            } else if (!isSame(event, own)) {
+                return false;
             }
+            source = model.sources.getOrDefault(event.revision(), event.revision() - 1);
         }
-        return true;
+        return source > then;
     }
 
     private static boolean isSameLife(Put old, Put live) {

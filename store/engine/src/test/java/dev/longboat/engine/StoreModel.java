@@ -19,8 +19,10 @@ import dev.longboat.engine.ModelEvent.Removal;
 import dev.longboat.rows.Reach;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
@@ -33,7 +35,7 @@ import java.util.function.Function;
 ///
 /// Confined to the test's thread.
 final class StoreModel {
-    final Set<Long> takingBack = new HashSet<>();
+    final Map<Long, Long> sources = new HashMap<>(); // What each undo or revert has gone back to.
     /// The outcome of a transaction: the answer that a store must give, or the reason why it must
     /// refuse.
     record Outcome(String told, Optional<InvalidRequestException.Reason> refusal) {}

@@ -101,7 +101,7 @@ public final class Undoer {
         }
         RevertAttempt.Plan plan = new RevertAttempt.Plan(
                 keys.ranges(), keys::matters, undo.revisions().first() - 1, reversal -> {
-                    reversal.undo(undo.revisions(), keys, parts.keepsNotes().getAsBoolean());
+                    reversal.undo(undo, keys, parts.keepsNotes().getAsBoolean());
                     beyond.ifPresent(reversal::endBefore);
                 });
         Reverts.Check check = (found, rest) -> {
@@ -133,8 +133,7 @@ public final class Undoer {
                             changed.accept(Key.ofStored(storedKey), old == 0 ? 0 : Math.max(old, before)));
             WrittenKeys written = new WrittenKeys(read, undo, Long.MAX_VALUE);
             for (List<Written> keys = take(written, PAGE_BYTES); !keys.isEmpty(); keys = take(written, PAGE_BYTES)) {
-                reversal.undo(
-                        undo.revisions(), new UndoKeys(keys), parts.keepsNotes().getAsBoolean());
+                reversal.undo(undo, new UndoKeys(keys), parts.keepsNotes().getAsBoolean());
             }
             return reversal.undone(0, 0);
         } catch (IOException e) {

@@ -132,9 +132,9 @@ public final class Errand {
             case Request.Transact(var transaction, var _) ->
                 TransactionCodec.operations(transaction).anyMatch(Errand::mayAnswerLong);
             case Request.ListLeases it -> it.limit() > 1;
-            case TakeBack.RevertRange _,
-                    TakeBack.UndoOne _,
-                    TakeBack.UndoSet _,
+            case UndoRequests.RevertRange _,
+                    UndoRequests.UndoOne _,
+                    UndoRequests.UndoSet _,
                     Request.DeleteAll _,
                     Request.CommitLarge _,
                     Request.Trim _,

@@ -80,7 +80,7 @@ public sealed interface Request<T> {
                 .filter(it -> it == NOTED)
                 .map(_ -> new Note(source.text(), source.text(), source.u64()));
         byte second = note.isPresent() ? source.u8() : first;
-        List<Key> leftOut = second == WITHOUT ? TakeBack.keys(source) : List.of();
+        List<Key> leftOut = second == WITHOUT ? UndoRequests.keys(source) : List.of();
         byte kind = second == WITHOUT ? source.u8() : second;
         return switch (kind) {
             case TRANSACT, TRANSACT_WITH_ID -> {
@@ -92,7 +92,7 @@ public sealed interface Request<T> {
             case RESOLVE -> new Resolve(WriteId.unpack(source), source.text());
             case TRIM -> new Trim(source.u64());
             case CONFIGURE -> new Configure(SettingsCodec.decode(source.view()));
-            case REVERT, UNDO -> TakeBack.unpack(kind, source, leftOut, note);
+            case REVERT, UNDO -> UndoRequests.unpack(kind, source, leftOut, note);
             case DELETE_ALL -> new DeleteAll(TransactionCodec.range(source), source.text());
             case COMMIT_LARGE ->
                 new CommitLarge(
@@ -149,7 +149,12 @@ public sealed interface Request<T> {
 
     /// A request that waits for the store, and so needs a thread of its own.
     sealed interface Work<T> extends Request<T>
-            permits Configure, DeleteAll, CommitLarge, TakeBack.RevertRange, TakeBack.UndoSet, TakeBack.UndoOne {
+            permits Configure,
+                    DeleteAll,
+                    CommitLarge,
+                    UndoRequests.RevertRange,
+                    UndoRequests.UndoSet,
+                    UndoRequests.UndoOne {
         T run(StoreCore store);
     }
 

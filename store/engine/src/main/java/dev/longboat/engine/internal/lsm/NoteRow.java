@@ -64,6 +64,11 @@ public record NoteRow(long revision, long change, long author, Text text, Purpos
             return new Purpose(Optional.empty(), revision, false);
         }
 
+        /// Whether it undoes a change, or reverts to before it.
+        public boolean takesBack(long change) {
+            return undoes.map(it -> it.spanOf(change).isPresent()).orElse(revertsTo != 0 && revertsTo < change);
+        }
+
         public Purpose unfinished(boolean isSo) {
             return new Purpose(undoes, revertsTo, isSo);
         }
@@ -137,6 +142,11 @@ public record NoteRow(long revision, long change, long author, Text text, Purpos
         return new Effect(partKey(change, revision), new Change.Put(at, 0, 0, 0, new Stored.Inline(new byte[0])), 0);
     }
 
+    /// Returns the [#change] of a row, without reading the rest.
+    public static long changeIn(Change row) {
+        return row instanceof Change.Put put ? put.createRevision() : 0;
+    }
+
     /// Reads a row.
     ///
     /// @throws IllegalArgumentException when it is no note
@@ -150,7 +160,7 @@ public record NoteRow(long revision, long change, long author, Text text, Purpos
         Optional<Revisions> undoes = spans.isEmpty() ? Optional.empty() : Optional.of(new Revisions(spans));
         return new NoteRow(
                 revisionIn(storedKey),
-                put.createRevision(),
+                changeIn(row),
                 put.version(),
                 text,
                 new Purpose(undoes, put.lease(), value.flag()),

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// each key it reads only the versions that are newer than the oldest of these. Confined to one
 /// thread. Lifetime: borrows the read.
 public final class ChangeLog {
-    private static final int KNOWN_REVISIONS_MAX = 1 << 16;
+    private static final int KNOWN_REVISIONS_MAX = 1 << 14;
 
     private final ReadState read;
     private final ValueReader values;
@@ -39,8 +39,8 @@ public final class ChangeLog {
     /// The newest changes by their numbers. One more than the page has tells that there are others.
     private final TreeMap<Long, Tally> newest = new TreeMap<>();
 
-    /// The numbers of the changes of some revisions.
-    private final Map<Long, Long> numbers = new HashMap<>();
+    /// The notes of some revisions, if they continue a change.
+    private final Map<Long, Optional<NoteRow>> known = new HashMap<>();
 
     /// No older change is among the newest.
     private long oldest;
@@ -50,6 +50,10 @@ public final class ChangeLog {
 
     private static final class Tally {
         String author = "";
+
+        /// What a later revision of the change takes back.
+        NoteRow.Purpose purpose = NoteRow.Purpose.NONE;
+
         long revision;
         long stamp = Long.MAX_VALUE;
         long added;
@@ -137,6 +141,9 @@ public final class ChangeLog {
         Tally tally = newest.computeIfAbsent(number, _ -> new Tally());
         tally.revision = Math.max(tally.revision, event.revision());
         tally.count(event);
+        if (number != event.revision() && tally.purpose.equals(NoteRow.Purpose.NONE)) {
+            tally.purpose = noteOf(event.revision()).orElseThrow().purpose();
+        }
         if (newest.size() > query.limit() + 1) {
             leftOver = Math.max(leftOver, newest.pollFirstEntry().getValue().revision);
         }
@@ -144,18 +151,17 @@ public final class ChangeLog {
     }
 
     private long numberOf(long revision) throws IOException {
-        if (!hasLongChanges) {
-            return revision;
-        }
-        Long known = numbers.get(revision);
-        if (known == null) {
-            if (numbers.size() == KNOWN_REVISIONS_MAX) {
-                numbers.clear();
+        return hasLongChanges ? noteOf(revision).map(NoteRow::change).orElse(revision) : revision;
+    }
+
+    private Optional<NoteRow> noteOf(long revision) throws IOException {
+        if (!known.containsKey(revision)) {
+            if (known.size() == KNOWN_REVISIONS_MAX) {
+                known.clear();
             }
-            known = notes.changeOf(revision);
-            numbers.put(revision, known);
+            known.put(revision, notes.of(revision).filter(NoteRow::isLaterPart));
         }
-        return known;
+        return known.getOrDefault(revision, Optional.empty());
     }
 
     private LogPage page() throws IOException {
@@ -168,8 +174,10 @@ public final class ChangeLog {
         for (Map.Entry<Long, Tally> each : newest.descendingMap().entrySet()) {
             Optional<NoteRow> note = notes.of(each.getKey());
             NoteRow.Text text = note.map(NoteRow::text).orElse(NoteRow.Text.NONE);
-            NoteRow.Purpose purpose = note.map(NoteRow::purpose).orElse(NoteRow.Purpose.NONE);
             Tally tally = each.getValue();
+            NoteRow.Purpose purpose = note.map(NoteRow::purpose)
+                    .filter(it -> !it.equals(NoteRow.Purpose.NONE))
+                    .orElse(tally.purpose);
             entries.add(new LogEntry(
                     each.getKey(),
                     tally.revision,

@@ -79,7 +79,8 @@ public final class Differences {
     /// Returns what the revisions of a change have done in some parts of the query's keys.
     public DiffPage of(Revisions change, List<KeyRange> parts) throws IOException {
         for (KeyRange keys : parts) {
-            WrittenKeys written = new WrittenKeys(read, Undo.of(change).within(keys), Long.MAX_VALUE);
+            WrittenKeys written =
+                    new WrittenKeys(read, Undo.of(change).within(keys).skippingConflicts(), Long.MAX_VALUE);
             for (var key = written.next(); key.isPresent() && !isFull(); key = written.next()) {
                 byte[] storedKey = key.get().storedKey();
                 long before = change.spanOf(key.get().first()).orElseThrow().first() - 1;

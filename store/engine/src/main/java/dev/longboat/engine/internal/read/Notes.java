@@ -3,7 +3,6 @@ package dev.longboat.engine.internal.read;
 import dev.longboat.api.Revisions;
 import dev.longboat.engine.internal.lsm.NoteRow;
 import dev.longboat.engine.internal.shared.Cancellation;
-import dev.longboat.rows.Change;
 import dev.longboat.rows.Reach;
 import dev.longboat.rows.RowSource;
 import dev.longboat.rows.VersionReader;
@@ -55,11 +54,10 @@ public record Notes(RowSource set, Reach reach, long began) {
                 rows.seek(NoteRow.key(span.first()), Long.MAX_VALUE);
                 for (; isUpTo(rows, NoteRow.key(span.last())); rows.next()) {
                     Cancellation.check();
-                    if (VersionReader.changeAt(rows) instanceof Change.Put note && note.createRevision() != 0) {
-                        changes.add(note.createRevision());
-                    }
+                    changes.add(NoteRow.changeIn(VersionReader.changeAt(rows)));
                 }
             }
+            changes.remove(0L);
             for (long change : changes) {
                 spans.add(new Revisions.Span(change, change));
                 rows.seek(NoteRow.partKey(change, 0), Long.MAX_VALUE);

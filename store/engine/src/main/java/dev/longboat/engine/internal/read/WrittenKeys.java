@@ -34,6 +34,7 @@ public final class WrittenKeys {
 
     private final ReadState read;
     private final Revisions revisions;
+    private final boolean isWhole;
     private final VersionReader now;
     private final Deque<ChangeScan> scans = new ArrayDeque<>();
     private final Deque<Written> found = new ArrayDeque<>();
@@ -76,6 +77,7 @@ public final class WrittenKeys {
     public WrittenKeys(ReadState read, Undo undo, long rowsMax) throws IOException {
         this.read = read;
         this.revisions = undo.revisions();
+        this.isWhole = !undo.skipsConflicts();
         this.now = new VersionReader(read.set(), read.reach(), read.revision(), View.NEWEST);
         this.rowsLeft = rowsMax;
         long before = revisions.first() - 1;
@@ -84,14 +86,20 @@ public final class WrittenKeys {
                 .flatMap(keys -> read.reach().prefixHorizons().forgottenAt(keys, before).stream())
                 .distinct()
                 .toList();
-        // A key whose newest change is not among the revisions is left alone in any case, and that
-        // change is known unless deleted keys are dropped.
+        // A key whose newest change is not among the revisions need not come back, and that change
+        // is known unless deleted keys are dropped. But it may be a conflict.
+        check = (storedKey, newest) -> {
+            Key key = Key.ofStored(storedKey);
+            if (newest != null && parts.stream().anyMatch(keys -> keys.contains(key)) && mayBeConflict(storedKey)) {
+                read.reach().checkKept(KeyRange.only(key), before);
+            }
+        };
         forgotten.forEach(prefix -> search(KeyRange.prefix(prefix.bytes())));
         boolean isHarmless = forgotten.stream()
                         .allMatch(prefix -> read.reach().of(prefix.stored()).droppedBelow() <= revisions.first())
                 && next().isEmpty();
         parts.forEach(keys -> keys.without(forgotten).forEach(this::search));
-        check = now.mayHaveGapsFrom(revisions.first()) ? this::checkGap : check;
+        check = now.mayHaveGapsFrom(revisions.first()) ? this::checkGap : ChangeScan.Check.NONE;
         Optional<Written> first = isHarmless && !forgotten.isEmpty() ? next() : Optional.empty();
         if (first.isPresent()) {
             found.addFirst(first.get());
@@ -102,7 +110,7 @@ public final class WrittenKeys {
     }
 
     /// A key may have lost the very rows by which it would be found. Mostly it cannot be told which
-    /// revisions these had, and one such key must not prevent every undo.
+    /// revisions these had, so only a key that [#mayBeConflict] refuses the undo.
     private void checkGap(byte[] storedKey, @Nullable Change newest) throws IOException {
         if (!StoredKeys.isData(storedKey) || read.reach().of(storedKey).horizon() >= revisions.first()) {
             return;
@@ -116,9 +124,23 @@ public final class WrittenKeys {
                     .or(() -> revisions.spanOf(gap.get().last()))
                     .isPresent()) {
                 throw refusal;
+            } else if (mayBeConflict(storedKey) && !isTold(storedKey, revisions.last())) {
+                throw RevisionException.untold(
+                        Key.ofStored(storedKey), revisions.first(), gap.get().oldestKept());
             }
             doubt = Optional.of(refusal);
         }
+    }
+
+    /// Whether a key has existed since the revisions, and has been changed more than once since
+    /// they began. An undo that passed over it might take back half of a transaction.
+    private boolean mayBeConflict(byte[] storedKey) throws IOException {
+        return isWhole
+                && now.find(storedKey)
+                        .filter(live -> live.createRevision() <= revisions.last()
+                                && live.at().revision() > revisions.last()
+                                && live.at().previousRevision() >= revisions.first())
+                        .isPresent();
     }
 
     private void search(KeyRange keys) {

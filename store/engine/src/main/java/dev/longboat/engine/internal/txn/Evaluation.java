@@ -223,7 +223,7 @@ final class Evaluation {
 
     /// Adds the rows of the transaction's note, and of those that it has erased.
     void note(Note note) throws IOException {
-        if (!note.isEmpty() && !view.inFlight().hasRealDeadlines()) {
+        if (!note.isEmpty() && !view.inFlight().keepsNotes()) {
             NoteEvaluation.checkMayDrop(note);
         } else if (!note.isEmpty() && !effects.isEmpty()) {
             var _ = notes().add(note, NoteRow.Purpose.NONE, effects.keys());

@@ -116,7 +116,12 @@ public final class InFlight implements AutoCloseable {
         return DeadlineRows.uptime(uptimeMillis, hasRealDeadlines ? time : DeadlineRows.Reading.NONE, index, at);
     }
 
-    /// Whether the lease of a put gets a deadline in real time, and notes are kept.
+    /// Whether the entry may have notes, which share the feature of deadlines.
+    boolean keepsNotes() {
+        return hasRealDeadlines;
+    }
+
+    /// Whether the lease of a put gets a deadline in real time.
     boolean hasRealDeadlines() {
         return hasRealDeadlines;
     }

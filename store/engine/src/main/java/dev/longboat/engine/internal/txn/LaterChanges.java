@@ -9,6 +9,8 @@ import dev.longboat.engine.internal.shared.Cancellation;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.Moment;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /// Tells whether others have changed a key since the revisions that an undo takes back. Their
@@ -23,10 +25,13 @@ final class LaterChanges {
     private final Revisions revisions;
     private final boolean keepsNotes;
 
-    /// The last revision of which it was asked whether it takes something back, and the answer.
+    /// The last revision of which it was asked what it takes back, and the answer.
     private long asked;
 
-    private boolean answer;
+    private NoteRow.Purpose answer = NoteRow.Purpose.NONE;
+
+    /// All revisions that it undoes, once these have been needed.
+    private Optional<Revisions> undone = Optional.empty();
 
     /// @param keepsNotes if not, any change that brings a value back counts as an undo
     LaterChanges(ReadState read, OldValues values, OldLeases leases, Revisions revisions, boolean keepsNotes) {
@@ -77,24 +82,45 @@ final class LaterChanges {
         boolean hasRunOut = own instanceof Change.Put put && leases.hasEnded(put);
         for (Change change = later; change.at().revision() > own.at().revision(); ) {
             Cancellation.check();
-            Optional<Change> previous = read.set().find(storedKey, change.at().revision() - 1);
             boolean isExpiry = hasRunOut
                     && change instanceof Change.Delete
-                    && previous.orElse(null) instanceof Change.Put ended
+                    && read.set().find(storedKey, change.at().revision() - 1).orElse(null) instanceof Change.Put ended
                     && leases.hasEnded(ended);
             if (isExpiry) {
                 return true;
             } else if (!isSame(storedKey, change, own)) {
                 return false;
-            } else if (takesBack(change.at().revision())) {
+            } else if (!keepsNotes) {
                 return true;
-            } else if (previous.isEmpty()
-                    || previous.get().at().revision() != change.at().previousRevision()) {
-                return false; // The retention has forgotten what lay between.
             }
-            change = previous.get();
+            long source = sourceOf(change.at().revision(), own.at().revision());
+            Optional<Change> earlier =
+                    source < own.at().revision() ? Optional.empty() : read.set().find(storedKey, source);
+            if (earlier.isEmpty()) {
+                return false;
+            }
+            change = earlier.get();
         }
         return true;
+    }
+
+    /// Returns the revision whose state a later one has passed on: that before what it undoes, that
+    /// to which it reverts, or else the one just before it.
+    ///
+    /// @param own no older revision is looked for among those that it undoes
+    private long sourceOf(long revision, long own) throws IOException {
+        NoteRow.Purpose purpose = purposeOf(revision);
+        if (purpose.undoes().isEmpty()) {
+            return purpose.revertsTo() == 0 ? revision - 1 : purpose.revertsTo();
+        }
+        undone = undone.isPresent()
+                ? undone
+                : Optional.of(notes.whole(purpose.undoes().get()));
+        return undone.get().spans().stream()
+                .filter(span -> span.last() > own)
+                .mapToLong(span -> Math.min(Math.max(span.first() - 1, own), revision - 1))
+                .findFirst()
+                .orElse(0);
     }
 
     private boolean isSame(byte[] storedKey, Change one, Change other) throws IOException {
@@ -103,14 +129,37 @@ final class LaterChanges {
                 : one instanceof Change.Delete && other instanceof Change.Delete;
     }
 
-    private boolean takesBack(long revision) throws IOException {
+    private NoteRow.Purpose purposeOf(long revision) throws IOException {
         if (revision != asked) {
             asked = revision;
-            answer = !keepsNotes
-                    || notes.of(revision)
-                            .filter(note -> !note.purpose().equals(NoteRow.Purpose.NONE))
-                            .isPresent();
+            undone = Optional.empty();
+            answer = notes.of(revision).map(NoteRow::purpose).orElse(NoteRow.Purpose.NONE);
         }
         return answer;
+    }
+
+    /// Whether the revisions have written a key.
+    boolean isOwn(byte[] storedKey) throws IOException {
+        Optional<Change> change = read.set().find(storedKey, revisions.last());
+        return change.isPresent() && ownUpTo(storedKey, change.get()).isPresent();
+    }
+
+    /// Returns the writes by which others have changed the value of a key since the revisions,
+    /// newest first. The list ends at one that has taken them back on purpose.
+    List<Moment> writes(WrittenKeys.Written key, Change newest) throws IOException {
+        List<Moment> writes = new ArrayList<>();
+        for (Change change = newest; keepsNotes && change.at().revision() > key.last(); ) {
+            Cancellation.check();
+            Optional<Change> previous = purposeOf(change.at().revision()).takesBack(revisions.first())
+                    ? Optional.empty()
+                    : read.set().find(key.storedKey(), change.at().revision() - 1);
+            if (previous.isEmpty()) {
+                break;
+            } else if (!isSame(key.storedKey(), change, previous.get())) {
+                writes.add(change.at());
+            }
+            change = previous.get();
+        }
+        return writes;
     }
 }

@@ -63,6 +63,14 @@ public final class NoteEvaluation {
                     InvalidRequestException.Reason.NUMBER_OUT_OF_RANGE,
                     "this author has opened no change " + note.change() + ", and so cannot continue it");
         }
+        NoteRow.Text text = new NoteRow.Text(note.message(), note.onBehalfOf());
+        if (note.hasText()
+                && !head.text().equals(NoteRow.Text.NONE)
+                && !head.text().equals(text)) {
+            throw new InvalidRequestException(
+                    InvalidRequestException.Reason.NUMBER_OUT_OF_RANGE,
+                    "change " + note.change() + " has another message or person, so this write cannot continue it");
+        }
         NoteRow.Keys all = head.keys().with(keys);
         if (head.keys().isWhole() && all.isWhole()) {
             all = new NoteRow.Keys(all.prefix(), false); // The first version may go before this one.

@@ -8,6 +8,7 @@ import dev.longboat.api.LeftKey;
 import dev.longboat.api.Revert;
 import dev.longboat.api.Reverted;
 import dev.longboat.api.Revisions;
+import dev.longboat.api.Undo;
 import dev.longboat.api.Undone;
 import dev.longboat.api.View;
 import dev.longboat.api.internal.Deleted;
@@ -16,6 +17,7 @@ import dev.longboat.engine.internal.lsm.NoteRow;
 import dev.longboat.engine.internal.lsm.ReadState;
 import dev.longboat.engine.internal.lsm.ValueReader;
 import dev.longboat.engine.internal.read.CatchUp;
+import dev.longboat.engine.internal.read.Notes;
 import dev.longboat.engine.internal.read.ScanCursor;
 import dev.longboat.engine.internal.read.WrittenKeys;
 import dev.longboat.engine.internal.shared.Cancellation;
@@ -119,10 +121,25 @@ public final class Reversal {
         }
         for (KeyRange keys : parts) {
             walk(keys, (storedKey, rows) -> {
-                checkUnchanged(storedKey, rows.revision(), revert.unchangedSince());
+                if (!isUnfinishedPart(rows.revision(), revert)) {
+                    checkUnchanged(storedKey, rows.revision(), revert.unchangedSince());
+                }
                 look(storedKey, VersionReader.changeAt(rows), rows, revert.keepsNewer());
             });
         }
+    }
+
+    /// Whether a later revision is what the same revert has written before it stopped.
+    private boolean isUnfinishedPart(long newest, Revert revert) throws IOException {
+        if (revert.unchangedSince() == 0 || newest <= revert.unchangedSince()) {
+            return false;
+        }
+        NoteRow.Purpose stopped = NoteRow.Purpose.reverting(revert.revision()).unfinished(true);
+        return newest == restoredBy
+                || new Notes(read.set(), read.reach(), read.revision())
+                        .lastOf(newest)
+                        .filter(last -> last.purpose().equals(stopped))
+                        .isPresent();
     }
 
     /// @param at a revision; 0 stands for none
@@ -201,9 +218,11 @@ public final class Reversal {
     /// Goes through keys that some revisions have written. A removal cannot be taken back.
     ///
     /// @param keepsNotes whether the store marks its undos
-    public void undo(Revisions revisions, UndoKeys keys, boolean keepsNotes) throws IOException {
+    public void undo(Undo undo, UndoKeys keys, boolean keepsNotes) throws IOException {
         isUndo = true;
+        Revisions revisions = undo.revisions();
         LaterChanges later = new LaterChanges(read, oldValues, oldLeases, revisions, keepsNotes);
+        Coincidences coincidences = new Coincidences(read, later);
         boolean mayBeForgotten = read.reach().horizonMax() >= revisions.first();
         try (RowCursor rows = read.set().cursor()) {
             for (int i = 0; i < keys.all().size() && next.isEmpty(); i++) {
@@ -225,8 +244,9 @@ public final class Reversal {
                     Optional<Moment> conflict = later.conflict(key, newest);
                     if (conflict.isEmpty() && !keys.isGivenUp(i)) {
                         look(storedKey, newest, rows, false);
-                    } else {
-                        lookAtConflict(key, newest, conflict.orElse(newest.at()), rows);
+                    } else if (lookAtConflict(key, newest, conflict.orElse(newest.at()), rows)
+                            && !undo.skipsConflicts()) {
+                        coincidences.add(storedKey, later.writes(key, newest));
                     }
                 } else {
                     leave(storedKey, LeftKey.Reason.LOST);
@@ -236,11 +256,17 @@ public final class Reversal {
                 }
             }
         }
+        for (LeftKey key : isEmpty() ? List.<LeftKey>of() : coincidences.find(values)) {
+            unchanged--;
+            leave(key);
+        }
     }
 
     /// A key that has changed since is no conflict if it has the wanted value, or if its old
     /// version would not return in any case.
-    private void lookAtConflict(WrittenKeys.Written key, Change newest, Moment other, RowCursor rows)
+    ///
+    /// @return whether it has the wanted value
+    private boolean lookAtConflict(WrittenKeys.Written key, Change newest, Moment other, RowCursor rows)
             throws IOException {
         byte[] storedKey = key.storedKey();
         Optional<Change.Put> live = live(storedKey, newest);
@@ -253,11 +279,13 @@ public final class Reversal {
             leave(storedKey, oldLeases.whyNot(old.get()));
         } else if (!isRemoved && isBack(storedKey, newest, old)) {
             keep(newest);
+            return true;
         } else if (other.isOfRemoval() && other.revision() <= key.last()) {
             leave(storedKey, LeftKey.Reason.LOST);
         } else {
             leave(new LeftKey(Key.ofStored(storedKey), LeftKey.Reason.CHANGED, other.revision(), values.author(other)));
         }
+        return false;
     }
 
     /// Refuses an undo if only a trim has come after it, which has taken the version to bring back.

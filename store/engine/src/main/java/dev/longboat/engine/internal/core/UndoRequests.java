@@ -19,8 +19,8 @@ import java.util.Optional;
 
 /// The [Request]s that take changes back. Without a start they have the form of release 1.5.0,
 /// whose results lack the change and the reasons. Immutable; holds no state.
-final class TakeBack {
-    private TakeBack() {}
+final class UndoRequests {
+    private UndoRequests() {}
 
     /// Reads a revert or an undo, behind the prefixes that it leaves out.
     static Request<?> unpack(byte kind, Unpacker source, List<Key> leftOut, Optional<Note> note) {
@@ -117,10 +117,10 @@ final class TakeBack {
 
         @Override
         public void pack(Batch<Reverted> result, Packer target) {
-            start.ifPresent(_ -> TakeBack.pack(result.next().stream().toList(), target.put(result.change())));
+            start.ifPresent(_ -> UndoRequests.pack(result.next().stream().toList(), target.put(result.change())));
             Reverted done = result.done();
             target.put(done.revision()).put(done.created()).put(done.changed()).put(done.deleted());
-            TakeBack.pack(done.leftAlone(), start.isPresent(), target.put(done.unchanged()));
+            UndoRequests.pack(done.leftAlone(), start.isPresent(), target.put(done.unchanged()));
         }
 
         @Override
@@ -160,8 +160,8 @@ final class TakeBack {
         @Override
         public void pack(Batch<Undone> result, Packer target) {
             start.ifPresent(_ -> target.put(result.change()));
-            TakeBack.pack(result.done(), start.isPresent(), target);
-            TakeBack.pack(result.next().stream().toList(), target);
+            UndoRequests.pack(result.done(), start.isPresent(), target);
+            UndoRequests.pack(result.next().stream().toList(), target);
         }
 
         @Override
@@ -193,7 +193,7 @@ final class TakeBack {
 
         @Override
         public void pack(Undone result, Packer target) {
-            TakeBack.pack(result, false, target);
+            UndoRequests.pack(result, false, target);
         }
 
         @Override
