@@ -96,7 +96,10 @@ final class ConsoleServer implements AutoCloseable {
     ///
     /// @param token says who writes
     void answerSlowly(String token) {
-        ClientOptions options = ClientOptions.DEFAULTS.withToken(token).streamThresholdBytes(LONG_BYTES);
+        ClientOptions options = ClientOptions.DEFAULTS
+                .deadline(HangTimeout.DURATION)
+                .withToken(token)
+                .streamThresholdBytes(LONG_BYTES);
         try (LongboatClient client = LongboatClient.connect(endpoint(), options)) {
             await().pollInSameThread().until(() -> {
                 client.put(Key.of("catalogue/poster.tif"), Value.wrap(new byte[LONG_BYTES]));

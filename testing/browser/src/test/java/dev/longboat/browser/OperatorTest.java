@@ -185,7 +185,7 @@ final class OperatorTest {
     }
 
     @Test
-    void longFolder_isBroughtBackWithFewKeys() {
+    void longFolder_fitsAPhone_andIsBroughtBackWithFewKeys() throws IOException {
         try (LongboatClient client = workplace.server().client()) {
             for (int first = 100; first < 400; first += 100) {
                 client.commit(Transaction.of(IntStream.range(first, first + 100)
@@ -196,6 +196,7 @@ final class OperatorTest {
             client.commit(Transaction.of(new Operation.Delete(KeyRange.prefix("waves/"))));
             page.open("browse?prefix=waves/&at=r" + before);
             page.sees(".folder a.row", "100");
+            inspect("long-folder");
             tabTo("100 high");
             page.press(Keys.ARROW_DOWN, Keys.ARROW_DOWN);
             page.sees("a:focus", "102");
