@@ -16,7 +16,10 @@ final class Ledger {
     static final String NONE = "";
 
     private final Map<String, String> values = new TreeMap<>();
-    private final Map<String, Long> lastChanges = new HashMap<>();
+
+    /// The changes that have written each key, in their order.
+    private final Map<String, List<Long>> writers = new HashMap<>();
+
     private final NavigableMap<Long, Change> changes = new TreeMap<>();
 
     /// @param isWhole whether nobody else has changed the key between the change's writes
@@ -44,7 +47,7 @@ final class Ledger {
                     new Step(values.getOrDefault(key, NONE), value, true),
                     (old, next) -> new Step(
                             old.before(), value, old.isWhole() && old.after().equals(next.before())));
-            lastChanges.put(key, change);
+            writers.computeIfAbsent(key, _ -> new ArrayList<>()).add(change);
             values.compute(key, (_, _) -> value.equals(NONE) ? null : value);
         });
     }
@@ -56,16 +59,23 @@ final class Ledger {
             Step step = each.getValue();
             String now = values.getOrDefault(each.getKey(), NONE);
             if (!now.equals(step.before())) {
-                long last = lastChanges.getOrDefault(each.getKey(), change);
-                boolean isAsWritten = now.equals(step.after())
-                        && (last == change || changeOf(last).undoes() != 0);
-                if (!step.isWhole() || !isAsWritten) {
+                if (!step.isWhole() || !isAsWritten(each.getKey(), change)) {
                     return Optional.empty();
                 }
                 writes.put(each.getKey(), step.before());
             }
         }
         return Optional.of(writes);
+    }
+
+    /// Whether undos have taken back all that was written to a key after a change.
+    private boolean isAsWritten(String key, long change) {
+        List<Long> all = writers.getOrDefault(key, List.of());
+        int last = all.size() - 1;
+        while (last > all.lastIndexOf(change) && changeOf(all.get(last)).undoes() != 0) {
+            last = all.indexOf(changeOf(all.get(last)).undoes()) - 1;
+        }
+        return last == all.lastIndexOf(change);
     }
 
     private Change changeOf(long number) {

@@ -328,7 +328,7 @@ final class KeyVerbsTest {
 
         told("revert", "--prefix", "jobs/", "--at-rev", whileHeld);
 
-        assertThat(served.err()).contains("their time has run out").contains("1 (jobs/lock)");
+        assertThat(served.err()).contains("their lease or their time has ended").contains("1 (jobs/lock)");
         assertThat(told("get", "jobs/config")).startsWith("good");
         told("lock", "jobs/lock", "--no-wait", "--", "true");
     }

@@ -6,10 +6,12 @@ import dev.longboat.api.Difference;
 import dev.longboat.api.LogEntry;
 import dev.longboat.api.LogPage;
 import dev.longboat.api.LogQuery;
+import dev.longboat.api.Note;
 import dev.longboat.api.Revisions;
 import dev.longboat.proto.v1.DiffRequest;
 import dev.longboat.proto.v1.EraseMessageRequest;
 import dev.longboat.proto.v1.EraseMessageResponse;
+import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.proto.v1.ListHorizonsRequest;
 import dev.longboat.proto.v1.ListHorizonsResponse;
 import dev.longboat.proto.v1.LogRequest;
@@ -85,6 +87,19 @@ final class LogCalls {
                 Effect.WRITE,
                 EraseMessageRequest.newBuilder().setChange(change).build(),
                 EraseMessageResponse::getErased);
+    }
+
+    /// Refuses a message for a server of release 1.5.0, which would drop it without a word. The
+    /// server is asked until it has said yes once.
+    static void checkKept(CallDriver calls, Note note) {
+        if (note.hasText() && !calls.writeIds().keepsNotes) {
+            if (!calls.run(keepsNotes())) {
+                throw Failures.invalid(
+                        ErrorReason.OPERATION_MISSING,
+                        "messages are kept once the server, or every node, runs release 2.0.0; until then, write without one");
+            }
+            calls.writeIds().keepsNotes = true;
+        }
     }
 
     static UnaryCall<?, ?, Boolean> keepsNotes() {

@@ -141,10 +141,9 @@ public final class LongboatClient extends AbstractStore {
         return open(Endpoint.parseAll(endpoints), options, multiplexing, Optional.empty());
     }
 
-    /// Returns a client for a program that makes a few calls and exits. It connects when the first
-    /// call is made, and has a network thread of its own, which ends when the client is closed. The
-    /// threads that other clients share live on for a second, and a JVM that exits meanwhile waits
-    /// 0.3 s for them.
+    /// Like [#connect(String, ClientOptions)], for a program that makes a few calls and exits. Its
+    /// own network thread ends when it is closed. The threads that other clients share live on for
+    /// a second, and a JVM that exits meanwhile waits 0.3 s for them.
     public static LongboatClient connectBriefly(String endpoints, ClientOptions options) {
         return open(
                 Endpoint.parseAll(endpoints), options, Multiplexing.configured(), Optional.of(Channels.ownThread()));
@@ -427,6 +426,11 @@ public final class LongboatClient extends AbstractStore {
     @Override
     protected Batch<Undone> undoBatch(Undo undo, Batch.Start start) {
         return calls.runLong(RevertCalls.undo(undo, start));
+    }
+
+    @Override
+    protected void checkKept(Note note) {
+        LogCalls.checkKept(calls, note);
     }
 
     @Override

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 /// must know the leader's term and a recent revision. With several endpoints the monitor keeps it
 /// informed, and with one a write asks first if need be. Safe for concurrent use.
 final class WriteIdDriver {
+    /// Whether the server has said that it keeps the notes of writes, as it then always will.
+    volatile boolean keepsNotes;
+
     /// For how long what the only endpoint has said is recent enough.
     private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(5);
 

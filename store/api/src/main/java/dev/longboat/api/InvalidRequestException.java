@@ -51,7 +51,7 @@ public final class InvalidRequestException extends StoreException {
                 .toList();
         return new InvalidRequestException(
                 Reason.CONFLICT,
-                "the undo is refused; undo later changes first, or leave their keys alone by --skip-conflicts"
+                "the undo is refused; undo the later changes first or with it, or leave their keys alone by --skip-conflicts"
                         + " (skip_conflicts in gRPC and JSON, skippingConflicts() in Java). Keys in conflict: "
                         + left.conflicts()
                         + named.stream().map(LeftKey::toString).collect(Collectors.joining("; ", "; ", "")),

@@ -218,6 +218,18 @@ final class ChangesTest {
         assertThat(store.undo(started)).isEqualTo(new Undone(0, 0, 0, 1, LeftAlone.NONE));
     }
 
+    @Test
+    void trimThatHasKeptTheVersions_isNoConflict() {
+        long[] puts = IntStream.range(0, 5).mapToLong(i -> put("f/a", "" + i)).toArray();
+        store.sweep(FOLDER, new Sweep.Keep(3));
+
+        store.undo(puts[4]);
+        store.undo(puts[3]);
+
+        assertThat(value("f/a")).contains("2");
+        assertThatThrownBy(() -> store.undo(puts[2])).isInstanceOf(RevisionException.class);
+    }
+
     private long transfer(String from, String to, long amount) {
         return store.transactAndReport(tx -> tx.increment(from, -amount) + tx.increment(to, amount))
                 .revision();

@@ -114,22 +114,21 @@ final class RevertModel {
                 model.keys().stream().filter(this::isKept).filter(this::isTold).toList()) {
             Optional<Put> live = model.find(key, before, View.NEWEST);
             Optional<Put> old = model.find(key, before, View.at(then));
-            boolean isRemoved =
-                    model.events(key).stream().anyMatch(it -> it instanceof Removal && it.revision() > then);
-            if (!isRemoved && isAsWritten(key)) {
+            if (isAsWritten(key)) {
                 revert(key, false, true);
             } else if (old.isPresent()
                     && old.get().version().lease() != 0
                     && (hasEnded(old.get())
                             || live.filter(put -> isSameLife(old.get(), put)).isEmpty())) {
                 leaveLeased(key, old.get());
-            } else if (!isRemoved
-                    && (live.isPresent()
-                            ? old.isPresent() && isSame(live.get(), old.get())
-                            : old.isEmpty() && !mayHaveExisted(key))) {
+            } else if (isUndone(newest(key))) {
+                left.add(new LeftKey(key, LeftKey.Reason.LOST));
+            } else if ((live.isPresent()
+                    ? old.isPresent() && isSame(live.get(), old.get())
+                    : old.isEmpty() && !mayHaveExisted(key))) {
                 unchanged++;
             } else {
-                left.add(new LeftKey(key, isUndone(newest(key)) ? LeftKey.Reason.LOST : LeftKey.Reason.CHANGED));
+                left.add(new LeftKey(key, LeftKey.Reason.CHANGED));
             }
         }
         noteIfChanged();
@@ -138,8 +137,12 @@ final class RevertModel {
 
     /// Whether later changes have been taken back, have changed nothing, or are an expiry.
     private boolean isAsWritten(Key key) {
-        List<ModelEvent> events =
-                model.events(key).stream().filter(it -> it.revision() > then).toList();
+        List<ModelEvent> events = model.seen(key, before, model.reach()).reversed().stream()
+                .filter(it -> it.revision() > then)
+                .toList();
+        if (events.isEmpty() || !isUndone(events.getFirst())) {
+            return false;
+        }
         ModelEvent own = events.getFirst();
         long source = before;
         for (int i = events.size() - 1; i > 0; i--) {

@@ -82,8 +82,12 @@ public abstract class AbstractStore implements TypedStore {
     }
 
     private Commit commitNoted(Transaction transaction) {
+        checkKept(transaction.note());
         return changes().commit(transaction, this::commitAlone);
     }
+
+    /// Refuses a note that the store would ignore.
+    protected void checkKept(Note note) {}
 
     /// Returns the change that each thread is making.
     protected final OpenChanges changes() {
@@ -93,6 +97,7 @@ public abstract class AbstractStore implements TypedStore {
     @Override
     public final ChangeScope change(Note note) {
         structures().transactor().refuseInTransaction("the beginning of a change");
+        checkKept(note);
         return changes().begin(new ChangeChain(note.opening()));
     }
 

@@ -52,7 +52,8 @@ final class StalePagesTest {
         }
     }
 
-    /// These are more revisions than a new watch shows, so only a watch that goes on sees behind them.
+    /// These are more revisions than a new watch shows, so only a watch that goes on sees behind
+    /// them.
     private void putOthers() {
         put(IntStream.range(0, 60).mapToObj(i -> "other-" + i).toArray(String[]::new));
     }

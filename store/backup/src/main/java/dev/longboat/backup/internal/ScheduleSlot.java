@@ -4,6 +4,7 @@ import dev.longboat.api.BackupException;
 import dev.longboat.api.StoreClosedException;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.LinuxDisk;
+import dev.longboat.disk.MemoryDisk;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -63,7 +64,10 @@ public final class ScheduleSlot {
 
     /// Returns the store's directory; empty if its files are not on a real disk.
     public Optional<Path> directory() {
-        return disk instanceof LinuxDisk real ? Optional.of(real.location()) : Optional.empty();
+        // A store in memory must not even load that class.
+        return !(disk instanceof MemoryDisk) && disk instanceof LinuxDisk real
+                ? Optional.of(real.location())
+                : Optional.empty();
     }
 
     /// Starts a schedule, unless the store has one or is closed.

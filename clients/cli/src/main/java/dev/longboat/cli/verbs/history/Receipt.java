@@ -92,7 +92,7 @@ record Receipt(Call call, LeftAlone left) {
             case CHANGED -> Phrase.of("they have changed since");
             case LOST -> Phrase.of("their old values are no longer kept");
             case LEASED -> Phrase.of("they belong to a lock or a lease");
-            case EXPIRED -> Phrase.of("their time has run out");
+            case EXPIRED -> Phrase.of("their lease or their time has ended");
         };
     }
 

@@ -1,5 +1,6 @@
 package dev.longboat.cli.verbs.history;
 
+import dev.longboat.api.KeyRange;
 import dev.longboat.api.Note;
 import dev.longboat.api.Revisions;
 import dev.longboat.api.Undo;
@@ -204,6 +205,11 @@ public final class UndoVerb implements Verb {
             return ExitCode.OK;
         } else if (undone.left() > 0) {
             return ExitCode.EXHAUSTED;
+        } else if (undone.unchanged() == 0
+                && call.skipped().isEmpty()
+                && !undo.keys().equals(KeyRange.all())) {
+            call.say("that change has written no key with this prefix, so nothing was undone");
+            return ExitCode.NOT_FOUND;
         } else if (call.skipped().isEmpty()) {
             call.say(
                     "nothing to do: the keys are as they were before revision %d",

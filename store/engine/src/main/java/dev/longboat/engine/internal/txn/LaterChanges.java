@@ -1,6 +1,7 @@
 package dev.longboat.engine.internal.txn;
 
 import dev.longboat.api.Revisions;
+import dev.longboat.api.View;
 import dev.longboat.engine.internal.lsm.NoteRow;
 import dev.longboat.engine.internal.lsm.ReadState;
 import dev.longboat.engine.internal.read.Notes;
@@ -8,6 +9,7 @@ import dev.longboat.engine.internal.read.WrittenKeys;
 import dev.longboat.engine.internal.shared.Cancellation;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.Moment;
+import dev.longboat.rows.VersionReader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +26,9 @@ final class LaterChanges {
     private final OldLeases leases;
     private final Revisions revisions;
     private final boolean keepsNotes;
+
+    /// Whether the key that is being judged has had a removal since the revisions began.
+    private boolean hasRemoval;
 
     /// The last revision of which it was asked what it takes back, and the answer.
     private long asked;
@@ -43,22 +48,24 @@ final class LaterChanges {
         this.keepsNotes = keepsNotes;
     }
 
-    /// Returns the newest change of a key that stands in the way. A removal always does.
+    /// Returns the newest change of a key that stands in the way. A removal does only if it is
+    /// itself to be undone, since reads pass over it.
     Optional<Moment> conflict(WrittenKeys.Written key, Change newest) throws IOException {
         byte[] storedKey = key.storedKey();
         long first = revisions.spanOf(key.first()).orElseThrow().first();
-        if (newest.at().removalRevision() >= first) {
+        hasRemoval = newest.at().removalRevision() >= first;
+        Optional<Change> seen = hasRemoval ? find(storedKey, read.revision()) : Optional.of(newest);
+        if (seen.isEmpty() || (hasRemoval && ownUpTo(storedKey, seen.get()).isEmpty())) {
             return Optional.of(newest.at());
         }
-        for (Change change = newest; ; ) {
+        for (Change change = seen.get(); ; ) {
             Optional<Change> own = ownUpTo(storedKey, change);
             if (own.isEmpty() || (!own.get().equals(change) && !isAsWritten(storedKey, change, own.get()))) {
                 return Optional.of(change.at());
             }
             long begin =
                     revisions.spanOf(own.get().at().revision()).orElseThrow().first();
-            Optional<Change> older =
-                    begin == first ? Optional.empty() : read.set().find(storedKey, begin - 1);
+            Optional<Change> older = begin == first ? Optional.empty() : find(storedKey, begin - 1);
             if (older.isEmpty()) {
                 return begin == first ? Optional.empty() : Optional.of(change.at());
             }
@@ -72,7 +79,7 @@ final class LaterChanges {
         while (found.isPresent()
                 && revisions.spanOf(found.get().at().revision()).isEmpty()) {
             long last = revisions.lastUpTo(found.get().at().revision());
-            found = last == 0 ? Optional.empty() : read.set().find(storedKey, last);
+            found = last == 0 ? Optional.empty() : find(storedKey, last);
         }
         return found;
     }
@@ -84,7 +91,7 @@ final class LaterChanges {
             Cancellation.check();
             boolean isExpiry = hasRunOut
                     && change instanceof Change.Delete
-                    && read.set().find(storedKey, change.at().revision() - 1).orElse(null) instanceof Change.Put ended
+                    && find(storedKey, change.at().revision() - 1).orElse(null) instanceof Change.Put ended
                     && leases.hasEnded(ended);
             if (isExpiry) {
                 return true;
@@ -94,8 +101,7 @@ final class LaterChanges {
                 return true;
             }
             long source = sourceOf(change.at().revision(), own.at().revision());
-            Optional<Change> earlier =
-                    source < own.at().revision() ? Optional.empty() : read.set().find(storedKey, source);
+            Optional<Change> earlier = source < own.at().revision() ? Optional.empty() : find(storedKey, source);
             if (earlier.isEmpty()) {
                 return false;
             }
@@ -138,8 +144,16 @@ final class LaterChanges {
         return answer;
     }
 
+    /// Returns the newest put or delete of the key that is being judged, up to a revision.
+    private Optional<Change> find(byte[] storedKey, long revision) throws IOException {
+        return hasRemoval
+                ? new VersionReader(read.set(), read.reach(), read.revision(), View.at(revision)).newestSeen(storedKey)
+                : read.set().find(storedKey, revision);
+    }
+
     /// Whether the revisions have written a key.
     boolean isOwn(byte[] storedKey) throws IOException {
+        hasRemoval = false;
         Optional<Change> change = read.set().find(storedKey, revisions.last());
         return change.isPresent() && ownUpTo(storedKey, change.get()).isPresent();
     }
@@ -148,11 +162,12 @@ final class LaterChanges {
     /// newest first. The list ends at one that has taken them back on purpose.
     List<Moment> writes(WrittenKeys.Written key, Change newest) throws IOException {
         List<Moment> writes = new ArrayList<>();
-        for (Change change = newest; keepsNotes && change.at().revision() > key.last(); ) {
+        for (Change change = find(key.storedKey(), read.revision()).orElse(newest);
+                keepsNotes && change.at().revision() > key.last(); ) {
             Cancellation.check();
             Optional<Change> previous = purposeOf(change.at().revision()).takesBack(revisions.first())
                     ? Optional.empty()
-                    : read.set().find(key.storedKey(), change.at().revision() - 1);
+                    : find(key.storedKey(), change.at().revision() - 1);
             if (previous.isEmpty()) {
                 break;
             } else if (!isSame(key.storedKey(), change, previous.get())) {

@@ -271,17 +271,16 @@ public final class Reversal {
         byte[] storedKey = key.storedKey();
         Optional<Change.Put> live = live(storedKey, newest);
         Optional<Change.Put> old = then.seen(rows, storedKey);
-        boolean isRemoved = newest.at().removalRevision() > revision;
-        if (isRemoved) {
+        if (newest.at().removalRevision() > revision) {
             checkNotTrimmed(key);
         }
         if (old.isPresent() && old.get().lease() != 0 && oldLeases.leaseOf(old.get(), live) == 0) {
             leave(storedKey, oldLeases.whyNot(old.get()));
-        } else if (!isRemoved && isBack(storedKey, newest, old)) {
-            keep(newest);
-            return true;
         } else if (other.isOfRemoval() && other.revision() <= key.last()) {
             leave(storedKey, LeftKey.Reason.LOST);
+        } else if (isBack(storedKey, newest, live, old)) {
+            keep(newest);
+            return true;
         } else {
             leave(new LeftKey(Key.ofStored(storedKey), LeftKey.Reason.CHANGED, other.revision(), values.author(other)));
         }
@@ -305,13 +304,15 @@ public final class Reversal {
     }
 
     /// Whether a key is again what it was at the earlier revision.
-    private boolean isBack(byte[] storedKey, Change newest, Optional<Change.Put> old) throws IOException {
-        if (!(newest instanceof Change.Put live)) {
+    private boolean isBack(byte[] storedKey, Change newest, Optional<Change.Put> live, Optional<Change.Put> old)
+            throws IOException {
+        if (live.isEmpty()) {
             return old.isEmpty() && !then.mayHaveLost(storedKey, newest);
         }
         return old.isPresent()
-                && (live.lease() == 0) == (old.get().lease() == 0)
-                && oldValues.isWanted(storedKey, live, old.get(), true);
+                && (live.get().lease() == 0) == (old.get().lease() == 0)
+                && oldValues.isWanted(
+                        storedKey, live.get(), old.get(), newest.at().removalRevision() <= revision);
     }
 
     private static boolean isAt(RowCursor rows, byte[] storedKey) {
