@@ -59,7 +59,7 @@ final class TokenUses {
         }
         use.last = nowMillis;
         long stored = use.stored.get();
-        if (Math.abs(nowMillis - stored) >= PAUSE_MILLIS && use.stored.compareAndSet(stored, nowMillis)) {
+        if (Math.abs(nowMillis - stored) >= PAUSE_MILLIS && mayStore() && use.stored.compareAndSet(stored, nowMillis)) {
             Key key = AccessKeys.use(token.key());
             byte[] row = Fields.NONE
                     .with("id", token.about().id())
@@ -76,9 +76,14 @@ final class TokenUses {
     /// @param user whose token it is; empty if that is not known
     void refused(Authorization shown, String user, String why) {
         String name = shown.tokenId().map(id -> "the token " + id).orElse("the token");
-        if (refusals.tryUse(name)) {
+        if (mayStore() && refusals.tryUse(name)) {
             trail.noteRefusedToken(user, name + " " + why);
         }
+    }
+
+    /// Whether every node knows these rows, which share the feature of notes.
+    private boolean mayStore() {
+        return store.core().parts().keepsNotes();
     }
 
     /// Returns the last use that any node has stored, by the id of the token. May block on disk.

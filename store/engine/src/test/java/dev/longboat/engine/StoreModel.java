@@ -260,7 +260,6 @@ final class StoreModel {
         return new Outcome(Told.reverted(done.at(end() ? revision : 0)), Optional.empty());
     }
 
-    /// Takes back what one revision did.
     Outcome undo(long undone, String by, long wallMillis) {
         begin(wallMillis);
         author = by;
