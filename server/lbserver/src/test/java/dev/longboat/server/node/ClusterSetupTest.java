@@ -87,7 +87,7 @@ final class ClusterSetupTest {
 
         assertThat(kept(option)).isEqualTo(next);
         assertThat(again.findings(store)).singleElement().satisfies(finding -> {
-            assertThat(finding.message()).contains(option.option() + " " + old, "keeps " + next);
+            assertThat(finding.message()).contains(option.option() + " " + old, "setting is " + next);
             assertThat(finding.nextStep()).contains("`lbclient retention ", old);
         });
     }
