@@ -145,7 +145,7 @@ final class SiteViews {
 
     static List<KeyValue> upTo(Store store, long ordinal, KeyRange range) {
         List<KeyValue> pairs = new ArrayList<>();
-        try (Snapshot bounded = store.snapshot(View.NEWEST.ordinalMax(ordinal));
+        try (Snapshot bounded = store.snapshot(View.NEWEST.ordinalMax(ordinal).skippingForgotten());
                 KeyCursor keys = bounded.keys(range, Order.ASCENDING)) {
             while (keys.next()) {
                 pairs.add(keys.current());

@@ -96,6 +96,7 @@ final class BackupHistoriesTest {
 
     private Store open(String name, String... keys) {
         Store store = Store.open(folder.resolve(name), OPTIONS);
+        store.core().schedule().leaveToServer();
         Stream.of(keys).forEach(key -> store.put(key, name));
         return store;
     }
