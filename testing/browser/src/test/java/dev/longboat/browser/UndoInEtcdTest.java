@@ -515,7 +515,7 @@ final class UndoInEtcdTest {
                     .isEqualTo("/app/first first 1");
 
             String undo = "undo " + own.lastChange("/app/first");
-            assertThat(own.lbclient(0, undo + " --dry-run")).contains("Without --in-etcd");
+            assertThat(own.lbclientAnyway(undo + " --dry-run")).contains("Without --in-etcd");
             assertThat(own.lbclient(9, undo)).contains(REFUSAL);
         }
     }
