@@ -1,7 +1,6 @@
-/// Verbs for old versions: showing, restoring and removing them.
+/// Verbs for old versions: showing and restoring them.
 ///
-/// `history`, `diff` and `timeline` show them, `revert` and `undo` restore them, and `trim`,
-/// `purge` and `horizon` remove them.
+/// `history`, `diff` and `timeline` show them, and `revert` and `undo` restore them.
 @NullMarked
 package dev.longboat.cli.verbs.history;
 

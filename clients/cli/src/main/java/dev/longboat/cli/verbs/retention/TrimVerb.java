@@ -1,4 +1,4 @@
-package dev.longboat.cli.verbs.history;
+package dev.longboat.cli.verbs.retention;
 
 import dev.longboat.api.Sweep;
 import dev.longboat.cli.process.ExitCode;

@@ -1,4 +1,4 @@
-package dev.longboat.cli.verbs.history;
+package dev.longboat.cli.verbs.retention;
 
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.process.ExitCode;

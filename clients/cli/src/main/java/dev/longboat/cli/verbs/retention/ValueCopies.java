@@ -1,4 +1,4 @@
-package dev.longboat.cli.verbs.history;
+package dev.longboat.cli.verbs.retention;
 
 import dev.longboat.api.HistoryPage;
 import dev.longboat.api.HistoryQuery;
