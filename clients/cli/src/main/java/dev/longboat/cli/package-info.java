@@ -4,8 +4,9 @@
 /// its request, and a `Report` writes the reply. Each package imports only from those below it in
 /// this list, and the packages of verbs have no cycle among them:
 ///
-/// - `verbs.keys`, `verbs.history`, `verbs.retention`, `verbs.leases`, `verbs.access`, `verbs.admin`,
-///   `verbs.queues`, `verbs.imports`, `verbs.etcd`: the verbs by topic. They share `verbs.options`.
+/// - `verbs.keys`, `verbs.history`, `verbs.retention`, `verbs.leases`, `verbs.access`,
+///   `verbs.admin`, `verbs.queues`, `verbs.imports`, `verbs.etcd`: the verbs by topic. They share
+///   `verbs.options`.
 /// - `shell`, `help`, `classic`: many commands in one run, help pages, and the classic clients.
 /// - `run`: what every verb is given, and how it fails.
 /// - `source`: where keys are read from, which is the server or a backup.
