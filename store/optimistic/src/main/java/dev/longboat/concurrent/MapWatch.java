@@ -1,11 +1,10 @@
 package dev.longboat.concurrent;
 
-import dev.longboat.api.Watch;
 import java.time.Duration;
 import java.util.List;
 
-/// Reports every change of a [StoreMap], once and in order. It fails as a [Watch] does, and must be
-/// closed. Confined to one thread at a time, but any thread may close it.
+/// Reports every change of a [StoreMap], once and in order. It fails as a watch of the store
+/// does, and must be closed. Confined to one thread at a time, but any thread may close it.
 public interface MapWatch<K, V> extends AutoCloseable {
     /// Waits for all events of the next revisions. The list is empty if the time runs out first.
     ///
