@@ -1,13 +1,17 @@
 package dev.longboat.dist;
 
+import dev.longboat.cli.LbClient;
+import dev.longboat.cli.Verbs;
+import dev.longboat.cli.language.Words;
+import dev.longboat.server.LbServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The program that writes what MkDocs makes the website from: a copy of the manual, and the
-/// configuration with the sidebar. Confined to the main thread.
+/// The program that writes what MkDocs makes the website from: a copy of the manual, the references
+/// of commands and settings, and the configuration with the sidebar. Confined to the main thread.
 public final class Site {
     private static final Pattern SECTION = Pattern.compile("(#{2,}) (.+)");
     private static final Pattern ROW = Pattern.compile("\\| \\[([^]]+)]\\(([^)#]+\\.md)\\) \\|.*");
@@ -20,10 +24,15 @@ public final class Site {
         Path target = Path.of(arguments[1]);
         Manual.ofSite(checkout).copyTo(target.resolve("pages"));
         Files.writeString(
+                target.resolve("pages/docs/commands.md"),
+                Reference.ofVerbs(LbClient.grammar(Words.ENGLISH), Verbs.GROUPS));
+        Files.writeString(target.resolve("pages/docs/settings.md"), Reference.ofSettings(LbServer.grammar()));
+        Files.writeString(
                 target.resolve("mkdocs.yml"),
                 Files.readString(checkout.resolve("packaging/site/mkdocs.yml"))
                         + "\ndocs_dir: pages\nnav:\n"
                         + sidebar(Files.readString(target.resolve("pages/docs/README.md")))
+                        + "- Commands of lbclient: docs/commands.md\n- Settings of lbserver: docs/settings.md\n"
                         + "- All pages: docs/README.md\n- Javadoc: javadoc/index.html\n");
     }
 

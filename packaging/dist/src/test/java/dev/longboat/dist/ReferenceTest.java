@@ -3,25 +3,59 @@ package dev.longboat.dist;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.cli.LbClient;
-import dev.longboat.cli.Verbs;
 import dev.longboat.cli.language.Words;
-import dev.longboat.server.LbServer;
+import dev.longboat.server.config.Setting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/// Fails when the reference of commands or of settings differs from the help. With
-/// `-Dlongboat.golden=rewrite`, it writes those pages anew.
+/// Tests the references of commands and settings, which the website generates from the help.
 final class ReferenceTest {
-    @Test
-    void commands_areThoseOfTheHelp() throws IOException {
-        requireCurrent("commands.md", Reference.ofVerbs(LbClient.grammar(Words.ENGLISH), Verbs.GROUPS));
+    private static final Pattern LINK = Pattern.compile("(?<!\\\\)]\\(([^)#]*)#?([^)]*)\\)");
+
+    @TempDir
+    private static Path site;
+
+    @BeforeAll
+    static void writeSite() throws IOException {
+        Site.main(new String[] {Checkout.root().toString(), site.toString()});
     }
 
     @Test
-    void settings_areThoseOfTheHelp() throws IOException {
-        requireCurrent("settings.md", Reference.ofSettings(LbServer.grammar()));
+    void commands_hasEveryVerb() {
+        List<String> headings = ManPage.subcommands(LbClient.grammar(Words.ENGLISH))
+                .map(verb -> "\n### " + verb.qualifiedName() + "\n")
+                .toList();
+
+        assertThat(page("commands.md")).content().contains(headings).contains("| `--skip-conflicts` |");
+    }
+
+    @Test
+    void settings_hasEverySetting() {
+        List<String> options = Stream.of(Setting.values())
+                .map(setting -> "| `" + setting.option())
+                .toList();
+
+        assertThat(page("settings.md")).content().contains(options).contains("### lbserver config check");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"commands.md", "settings.md"})
+    void page_isInTheSidebar_andItsLinksHold(String name) throws IOException {
+        assertThat(site.resolve("mkdocs.yml")).content().contains(": docs/" + name + "\n");
+        assertThat(LINK.matcher(Files.readString(page(name))).results())
+                .isNotEmpty()
+                .allSatisfy(link -> assertThat(page(link.group(1).isEmpty() ? name : link.group(1)))
+                        .content()
+                        .containsPattern("(?im)^#+ " + link.group(2).replace("-", "[- ]")));
     }
 
     @Test
@@ -30,13 +64,7 @@ final class ReferenceTest {
                 .isEqualTo("Like `--if-rev`, \\*.org or &lt;file> at `etcd://[USER@]HOST`, 5 % of \\[N\\].");
     }
 
-    private static void requireCurrent(String name, String text) throws IOException {
-        Path page = Checkout.root().resolve("docs/reference").resolve(name);
-        if ("rewrite".equals(System.getProperty("longboat.golden"))) {
-            Files.writeString(page, text);
-        }
-        assertThat(page)
-                .as("the help has changed; run: make test TEST=ReferenceTest ARGS=-Dlongboat.golden=rewrite")
-                .hasContent(text);
+    private static Path page(String name) {
+        return site.resolve("pages/docs").resolve(name);
     }
 }

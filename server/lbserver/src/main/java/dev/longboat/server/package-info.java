@@ -10,7 +10,7 @@
 ///
 /// **Files.** The configuration file, the data directory, the certificates with their keys, and the
 /// `SecretFiles`.
-/// `docs/reference/settings.md` describes every setting.
+/// `lbserver --help` describes every setting.
 ///
 /// **Threads.** `main` opens the store and waits for the end. Meanwhile `lb-logging` starts the
 /// logging and `lb-network` prepares the network side; both then end.

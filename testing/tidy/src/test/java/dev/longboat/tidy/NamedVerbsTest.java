@@ -15,9 +15,6 @@ final class NamedVerbsTest {
     private static final Pattern NAMED = Pattern.compile("(?<![\\w-])lbclient +([a-z][a-z-]*)");
     private static final Pattern LISTED = Pattern.compile("(?m)^  ([a-z][a-z-]*(?:, [\\w-]+)*)(?:  +[A-Z]|$)");
 
-    /// The help itself, whose sentences name the program without marking it as code.
-    private static final String GENERATED = "docs/reference/commands.md";
-
     /// `classic` has a parser of its own, and so is not in the list of verbs.
     private static final Set<String> VERBS =
             Stream.concat(listed(), Stream.of("classic")).collect(toSet());
@@ -26,7 +23,6 @@ final class NamedVerbsTest {
     void everyVerbOfTheManual_exists() {
         assertThat(REPOSITORY.files().stream()
                         .filter(file -> file.path().endsWith(".md"))
-                        .filter(file -> !file.path().equals(GENERATED))
                         .flatMap(NamedVerbsTest::unknown))
                 .isEmpty();
     }

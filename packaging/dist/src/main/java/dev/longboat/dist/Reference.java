@@ -16,10 +16,6 @@ import picocli.CommandLine.Model.OptionSpec;
 /// Writes the reference pages of the two programs in Markdown, from the model that also gives their
 /// help. Confined to the thread that asks for a page.
 final class Reference {
-    private static final String GENERATED = """
-            <!-- Generated from the help. Do not edit; run: make test TEST=ReferenceTest ARGS=-Dlongboat.golden=rewrite -->
-            """;
-
     /// The help of a setting ends with its default in parentheses.
     private static final Pattern WITH_DEFAULT = Pattern.compile("(.*) \\(([^()]*)\\)");
 
@@ -36,7 +32,7 @@ final class Reference {
 
     private Reference(CommandSpec program, String title, String introduction) {
         common = program.optionsMap().keySet();
-        page.append("# ").append(title).append("\n\n").append(GENERATED);
+        page.append("# ").append(title).append('\n');
         block(introduction);
     }
 
@@ -44,7 +40,7 @@ final class Reference {
     static String ofVerbs(CommandSpec client, List<VerbGroup> groups) {
         Reference reference = new Reference(client, "Commands of lbclient", """
                 This page lists every command, or *verb*, with the text that `lbclient help VERB` prints.
-                [The guide](../cli.md) teaches the usual tasks and lists the exit codes. [The details](lbclient.md) cover output formats and special cases.""");
+                [The guide](cli.md) teaches the usual tasks and lists the exit codes.""");
         reference.table(
                 "| task | verbs |",
                 groups.stream().map(group -> row(group.heading().english(), links(verbs(client, group)))));
@@ -63,7 +59,7 @@ final class Reference {
                 This page lists every setting, with the text that `lbserver --help` prints.
                 You can give a setting as an option (`--scrub-rate 8MiB`), as an environment variable (`LB_SCRUB_RATE=8MiB`), or in the file that `--config` names (`scrub-rate: 8MiB`).
                 The default `as-is` means that the store keeps the value that it already has.
-                [The guide](../server.md) teaches the usual tasks. [The details](lbserver.md) explain units, automatic values and special cases.""");
+                [The guide](server.md) teaches the usual tasks, and explains units and automatic values.""");
         for (ServerHelp.Group group : ServerHelp.settings(server)) {
             reference.block("## " + group.heading());
             reference.table(
