@@ -14,10 +14,10 @@ pages = --page docs/report.md --page docs/performance.md --page README.md
 peers = scripts/etcd-tool etcd >/dev/null || true; scripts/tool redis-server >/dev/null || true;
 # A TEST that happens to be in the environment must not shrink the gate.
 only = $(if $(and $(TEST),$(filter command,$(origin TEST))),--only '$(TEST)')
-history = ROOM=server TEST=ServerHistoryTest COUNT='$(ROUNDS)' SEED='$(SEED)' BASE='$(BASE)' scripts/sim
+history = ROOM=server TEST=ServerHistoryTest COUNT='$(ROUNDS)' SEED='$(SEED)' BASE='$(BASE)' scripts/test/sim
 
 # What the runnable files are made from. Directories are among them, so that a deletion counts too.
-sources := $(shell find pom.xml .mvn */*/pom.xml */*/src/main examples/pom.xml examples/src/main scripts/build -not -name '.*.sw?' 2>/dev/null)
+sources := $(shell find pom.xml .mvn */*/pom.xml */*/src/main examples/pom.xml examples/src/main scripts/build/compile -not -name '.*.sw?' 2>/dev/null)
 
 .PHONY: build run test test-ci test-docs lint test-long release-check test-etcd console-test bench report jmh sim mutants museum fuzz demo demo-cluster demo-sites demo-kubernetes bench-etcd check lab races stress golden fmt dist site test-packages test-containers test-hosts test-windows install uninstall artifacts install-maven clean help
 .DEFAULT_GOAL := build
@@ -30,19 +30,19 @@ run: target/built-server ## build lbserver and lbclient if needed, and start lbs
 build: target/built ## compile everything and make bin/ runnable (the default)
 
 target/built: $(sources)
-	@scripts/build
+	@scripts/build/compile
 
 target/built-server: $(sources)
-	@scripts/build server
+	@scripts/build/compile server
 
 test: ## compile every module and run the quick tests, which need only Java; TEST=JournalTest runs one class
-	@scripts/test $(only) $(ARGS)
+	@scripts/test/run $(only) $(ARGS)
 
 install: build ## install lbserver and lbclient with their own Java runtime; PREFIX=/usr/local, DESTDIR
-	@scripts/install
+	@scripts/build/install
 
 uninstall: ## remove what make install has put below PREFIX, and no data
-	@scripts/install --remove
+	@scripts/build/install --remove
 
 clean: ## remove everything that was built, and no data
 	@rm -rf target */target */*/target */*/*/target
@@ -62,7 +62,7 @@ demo-sites: build ## start a broker and three sites, cut one off, write on both 
 	@bin/lbbench demo-sites $(ARGS)
 
 demo-kubernetes: target/built-server ## run Kubernetes on lbserver, delete a namespace with kubectl, bring it back with lbclient
-	@scripts/demo-kubernetes
+	@scripts/test/demo-kubernetes
 
 check: build ## many clients at once on every API, with every reply checked; make check ARGS='--door text --operations 5000'
 	@bin/lbbench check $(ARGS)
@@ -79,7 +79,7 @@ report: build ## measure the marked figures of the docs and fill them in, in one
 	@$(peers) bin/lbbench all --report --out $(or $(REPORT),target/report) $(pages) $(ARGS)
 
 jmh: build ## the microbenchmarks; make jmh ARGS=TableBench
-	@scripts/jmh $(ARGS)
+	@scripts/test/jmh $(ARGS)
 
 ##@ Change the code
 
@@ -93,7 +93,7 @@ test-docs: ## check the links and the other rules for text, without building any
 	@rm -rf testing/tidy/target/text-rules && scripts/mvn -f testing/tidy -Dlongboat.textOnly -Dlongboat.unchecked -Denforcer.skip test $(ARGS)
 
 test-ci: ## run the tests that are slower or need other programs; .ci/run is test, test-ci and lint
-	@scripts/test $(or $(only),--ci) $(ARGS)
+	@scripts/test/run $(or $(only),--ci) $(ARGS)
 
 golden: ## rewrite what the golden scripts expect, for you to read as a diff
 	@scripts/mvn -Dorg.slf4j.simpleLogger.defaultLogLevel=warn -Dlongboat.unchecked -Dlongboat.long -Dlongboat.golden=rewrite test $(ARGS)
@@ -101,60 +101,60 @@ golden: ## rewrite what the golden scripts expect, for you to read as a diff
 ##@ Search for bugs
 
 lab: build ## a fault test: make lab KIND=crash ROUNDS=100 SEED=...; power-cut, tiny-disk, bad-disk, interrupt, low-memory, hostile, secure-line, history, cluster, damage, sites, soak
-	@$(if $(filter history,$(KIND)),$(history),$(if $(filter soak,$(KIND)),MINUTES='$(MINUTES)' scripts/soak,bin/lbbench $(or $(KIND),hostile) $(rounds))) $(ARGS)
+	@$(if $(filter history,$(KIND)),$(history),$(if $(filter soak,$(KIND)),MINUTES='$(MINUTES)' scripts/test/soak,bin/lbbench $(or $(KIND),hostile) $(rounds))) $(ARGS)
 
 sim: ## run the engine's simulations with many seeds; make sim COUNT=1000, make sim SEED=42, make sim TEST=cluster
-	@SEED='$(SEED)' COUNT='$(COUNT)' BASE='$(BASE)' THREADS='$(THREADS)' TEST='$(TEST)' scripts/sim
+	@SEED='$(SEED)' COUNT='$(COUNT)' BASE='$(BASE)' THREADS='$(THREADS)' TEST='$(TEST)' scripts/test/sim
 
 test-long: ## run the tests of test and test-ci with all seeds, and those that take long
-	@scripts/test $(if $(only),$(only) -Dlongboat.long,--long) $(ARGS)
+	@scripts/test/run $(if $(only),$(only) -Dlongboat.long,--long) $(ARGS)
 
 test-etcd: build ## test the etcd API with Kubernetes and other real programs, which it installs; SUITE=Kubernetes runs one, AGAINST=etcd
-	@SUITE='$(SUITE)' AGAINST='$(AGAINST)' scripts/test-etcd $(ARGS)
+	@SUITE='$(SUITE)' AGAINST='$(AGAINST)' scripts/test/test-etcd $(ARGS)
 
 console-test: ## test the console in Debian's Chromium, minutes; PICTURES=target/pictures keeps pictures to copy into docs/pictures, TEST=ScreensTest runs one
-	@PICTURES='$(PICTURES)' TEST='$(TEST)' scripts/console-test
+	@PICTURES='$(PICTURES)' TEST='$(TEST)' scripts/test/console-test
 
 races: ## let Lincheck interleave the threads of what they share, minutes; COUNT scenarios of each (5)
-	@COUNT='$(or $(COUNT),5)' scripts/races
+	@COUNT='$(or $(COUNT),5)' scripts/test/races
 
 stress: ## let threads race for what they share, under jcstress; MODE=quick or tough, STRUCTURE=PinCount for one
-	@MODE='$(MODE)' STRUCTURE='$(STRUCTURE)' scripts/stress
+	@MODE='$(MODE)' STRUCTURE='$(STRUCTURE)' scripts/test/stress
 
 mutants: ## plant bugs in the engine, its disk and the access checks, and print which test finds each, and how fast
-	@ROOM=access TEST=MutantsTest,AccessMutantsTest scripts/sim
+	@ROOM=access TEST=MutantsTest,AccessMutantsTest scripts/test/sim
 
 museum: ## plant the published bugs of other systems, and print which simulation finds each, and how fast; minutes
-	@COUNT='$(COUNT)' BASE='$(BASE)' scripts/museum
+	@COUNT='$(COUNT)' BASE='$(BASE)' scripts/test/museum
 
 fuzz: ## coverage-guided fuzzing of the decoders, SECONDS=60 each; make fuzz TARGET=engine/ENTRY
-	@SECONDS_EACH='$(or $(SECONDS),60)' TARGET='$(TARGET)' scripts/fuzz
+	@SECONDS_EACH='$(or $(SECONDS),60)' TARGET='$(TARGET)' scripts/test/fuzz
 
 ##@ Package and release
 
 dist: build ## make the packages in target/: archives with and without a Java runtime, a zip for Windows, a Debian package, an SBOM, SHA256SUMS
-	@scripts/dist
+	@scripts/release/dist
 
 site: target/built-server ## build the manual and the Javadoc as a website with search, in target/site
-	@scripts/site
+	@scripts/build/site
 
 install-maven: ## put the Java libraries, with sources and Javadoc, into your local Maven repository
-	@scripts/artifacts install $(ARGS)
+	@scripts/release/artifacts install $(ARGS)
 
 artifacts: ## stage the Java libraries, with sources and Javadoc, in target/maven and as a bundle for Maven Central
-	@scripts/artifacts stage $(ARGS)
+	@scripts/release/artifacts stage $(ARGS)
 
 test-packages: dist ## try each package outside the checkout, without Java on the path; ARGS=clone also tries make install from a clone
-	@scripts/test-packages $(ARGS)
+	@scripts/test/test-packages $(ARGS)
 
 test-containers: dist ## run the Dockerfile's commands, the Compose file and the Helm chart in namespaces, without Docker
-	@scripts/test-containers $(ARGS)
+	@scripts/test/test-containers $(ARGS)
 
 test-hosts: dist ## follow the guide to installation in an emulated Debian, and take a store to ARM and back; ARGS=debian or ARGS=arm does one
-	@scripts/test-hosts $(ARGS)
+	@scripts/test/test-hosts $(ARGS)
 
 test-windows: dist ## try the zip for Windows under Wine; ARGS='tutorial kills' does these steps
-	@scripts/test-windows $(ARGS)
+	@scripts/test/test-windows $(ARGS)
 
 release-check: ## run every suite that .ci/run does not, for hours, and print one table; it resumes; ROWS='soak etcd' runs these, ARGS=--fresh all
-	@scripts/release-check $(ARGS) $(ROWS)
+	@scripts/release/release-check $(ARGS) $(ROWS)

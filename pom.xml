@@ -371,7 +371,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Tests with the tag "long" run only in make test-long. scripts/test chooses among the others. -->
+      <!-- Tests with the tag "long" run only in make test-long. scripts/test/run chooses among the others. -->
       <id>quick-tests</id>
       <activation><property><name>!longboat.long</name></property></activation>
       <properties>
@@ -388,7 +388,7 @@
       </modules>
     </profile>
     <profile>
-      <!-- For scripts/artifacts: sources, Javadoc, and poms that stand alone, with every version and property filled in. -->
+      <!-- For scripts/release/artifacts: sources, Javadoc, and poms that stand alone, with every version and property filled in. -->
       <id>publish</id>
       <build>
         <plugins>

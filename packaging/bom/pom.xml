@@ -13,7 +13,7 @@
   <name>Longboat BOM</name>
   <description>The versions of Longboat's artifacts, and of the Netty, gRPC and Protocol Buffers that they are tested with.</description>
 
-  <!-- scripts/artifacts publishes exactly the modules of this list. -->
+  <!-- scripts/release/artifacts publishes exactly the modules of this list. -->
   <dependencyManagement>
     <dependencies>
       <!-- What programs depend on. -->

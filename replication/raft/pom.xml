@@ -15,7 +15,7 @@
   <properties>
     <forkCount>${longboat.test.forks}</forkCount>
     <longboat.test.jit>4</longboat.test.jit>
-    <!-- An option of the JVM that scripts/sim sets for a long search. -->
+    <!-- An option of the JVM that scripts/test/sim sets for a long search. -->
     <longboat.test.search/>
   </properties>
 

@@ -47,7 +47,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
-        <!-- Most of this module is generated: no warnings. scripts/error-prone checks the rest. -->
+        <!-- Most of this module is generated: no warnings. scripts/build/error-prone checks the rest. -->
         <configuration>
           <showWarnings>false</showWarnings>
           <compilerArgs combine.self="override"/>

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs the end-to-end tests of etcd 3.4.23, which drive `etcdctl`, through `scripts/as-etcd`.
+/// Runs the end-to-end tests of etcd 3.4.23, which drive `etcdctl`, through `scripts/test/as-etcd`.
 ///
 /// Those that cannot pass are listed with their reasons in `cannot-pass-on-longboat.properties`.
 /// They run too and must fail, so that the list stays true. `-Dlongboat.e2e=REGEX` selects tests.
@@ -90,7 +90,7 @@ final class EndToEndSuiteTest {
     private List<Path> linkPrograms() throws IOException {
         Path server = Product.underTest() == Product.ETCD
                 ? program.resolveSibling("etcd")
-                : Path.of(Program.script("as-etcd").words().getFirst());
+                : Path.of(Program.script("test/as-etcd").words().getFirst());
         return List.of(
                 Files.createSymbolicLink(directory.resolve("etcd"), server),
                 Files.createSymbolicLink(directory.resolve("etcdctl"), program.resolveSibling("etcdctl")),

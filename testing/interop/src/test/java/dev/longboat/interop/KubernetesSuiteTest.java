@@ -55,7 +55,7 @@ final class KubernetesSuiteTest {
 
     @Test
     void demo_afterKubectlDeletedANamespace_bringsItBack() throws IOException {
-        assertThat(Program.script("demo-kubernetes").run())
+        assertThat(Program.script("test/demo-kubernetes").run())
                 .containsSubsequence("\"shop\" deleted", "No resources found", "lbclient kube restore", "pod/web-")
                 .endsWith("{\"currency\":\"EUR\"}");
     }

@@ -39,7 +39,7 @@ public record Build(List<Path> classPath, List<String> javaOptions) {
         String directory = System.getenv("LAST_RELEASE");
         if (directory == null) {
             String commit = List.copyOf(Recording.RELEASES.keySet()).getLast();
-            directory = Tool.of(root().resolve("scripts/build-release").toString(), commit)
+            directory = Tool.of(root().resolve("scripts/release/build-release").toString(), commit)
                     .run()
                     .lines()
                     .toList()

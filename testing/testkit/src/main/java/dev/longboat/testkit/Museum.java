@@ -15,7 +15,8 @@ public final class Museum {
 
     /// Plants an exhibit. In a long run, which `-Dlongboat.count` asks for, it must also be found.
     ///
-    /// @return its row for the table that `scripts/museum` prints; empty unless this is a long run
+    /// @return its row for the table that `scripts/test/museum` prints; empty unless this is a long
+    ///     run
     /// @throws IllegalStateException when the code no longer has the place for it
     public static <E extends Enum<E> & Exhibit> Optional<String> visit(E exhibit) throws Exception {
         Property planted = exhibit.loader().property(exhibit);

@@ -22,7 +22,7 @@ final class GateTest {
 
     @BeforeEach
     void layOutAModule() throws IOException {
-        shell.copy("scripts/count-tests");
+        shell.copy("scripts/test/count-tests");
         shell.write("pom.xml", """
                   <modules>
                     <module>disk</module>
@@ -117,7 +117,7 @@ final class GateTest {
     }
 
     private Shell.Ended count(String buildResult) throws Exception {
-        return shell.run(Map.of("SOME_MODULES", ""), "scripts/count-tests", buildResult);
+        return shell.run(Map.of("SOME_MODULES", ""), "scripts/test/count-tests", buildResult);
     }
 
     private static String report(int tests, int failures, int errors, int skipped, String cases) {

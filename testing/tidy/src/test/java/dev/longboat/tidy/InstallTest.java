@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Tests `scripts/install` with an installation whose `java` only prints its path and arguments.
+/// Tests `scripts/build/install` with an installation whose `java` only prints its path and
+/// arguments.
 /// `make test-packages` runs the real ones.
 final class InstallTest {
     private static final FileTime TRAINED = FileTime.fromMillis(1_000_000_000_000L);
@@ -23,7 +24,7 @@ final class InstallTest {
     InstallTest(@TempDir Path directory) throws IOException {
         shell = new Shell(directory.toRealPath());
         prefix = shell.root().resolve("my prefix");
-        shell.copy("scripts/install");
+        shell.copy("scripts/build/install");
     }
 
     @Test
@@ -50,7 +51,8 @@ final class InstallTest {
                 .contains("lib/longboat/lib/longboat-cli-1.jar", "share/doc/longboat/README.md")
                 .noneMatch(file -> file.contains("-2.jar") || file.contains(".new"));
 
-        assertThat(shell.run(environment, "scripts/install", "--remove").code()).isZero();
+        assertThat(shell.run(environment, "scripts/build/install", "--remove").code())
+                .isZero();
         assertThat(files()).containsExactlyInAnyOrder("lib/longboat/data/MANIFEST", "bin/other");
     }
 
@@ -62,7 +64,7 @@ final class InstallTest {
         List<String> before = files();
 
         for (String argument : List.of(shell.root() + "/tree-1", "--remove")) {
-            Shell.Ended ended = shell.run(environment, "scripts/install", argument);
+            Shell.Ended ended = shell.run(environment, "scripts/build/install", argument);
             assertThat(ended.code()).isEqualTo(1);
             assertThat(ended.output()).contains("bin/data/MANIFEST is not from make install");
             assertThat(files()).isEqualTo(before);
@@ -74,7 +76,7 @@ final class InstallTest {
         shell.write("my prefix/lib/longboat/scripts/launch", "a source");
 
         Shell.Ended ended =
-                shell.run(Map.of("PREFIX", prefix.toString(), "DESTDIR", ""), "scripts/install", "--remove");
+                shell.run(Map.of("PREFIX", prefix.toString(), "DESTDIR", ""), "scripts/build/install", "--remove");
 
         assertThat(ended.code()).isEqualTo(1);
         assertThat(files()).containsExactly("lib/longboat/scripts/launch");
@@ -85,15 +87,15 @@ final class InstallTest {
         Map<String, String> environment = Map.of("PREFIX", prefix.toString(), "DESTDIR", "");
         install("1", environment);
         List<String> before = files();
-        shell.program("scripts/assemble", "#!/bin/sh\nmkdir \"$1\" && touch \"$1/half\" && exit 1\n");
+        shell.program("scripts/build/assemble", "#!/bin/sh\nmkdir \"$1\" && touch \"$1/half\" && exit 1\n");
 
-        assertThat(shell.run(environment, "scripts/install").code()).isEqualTo(1);
+        assertThat(shell.run(environment, "scripts/build/install").code()).isEqualTo(1);
         assertThat(files()).isEqualTo(before);
     }
 
     @Test
     void removal_fromAnotherPrefix_saysSo() throws Exception {
-        Shell.Ended ended = shell.run(Map.of("PREFIX", prefix.toString()), "scripts/install", "--remove");
+        Shell.Ended ended = shell.run(Map.of("PREFIX", prefix.toString()), "scripts/build/install", "--remove");
 
         assertThat(ended.code()).isEqualTo(1);
         assertThat(ended.output()).contains("is not installed in");
@@ -112,7 +114,7 @@ final class InstallTest {
             tree.write("share/fish/vendor_completions.d/" + program + ".fish", "");
         }
         Shell.Ended ended =
-                shell.run(environment, "scripts/install", tree.root().toString());
+                shell.run(environment, "scripts/build/install", tree.root().toString());
         assertThat(ended.code()).as(ended.output()).isZero();
     }
 

@@ -11,16 +11,17 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs `scripts/release-check` with stand-ins for the suites, and checks its real list of them.
+/// Runs `scripts/release/release-check` with stand-ins for the suites, and checks its real list of
+/// them.
 final class ReleaseCheckTest {
-    private static final String ROWS = "scripts/release-check.txt";
+    private static final String ROWS = "scripts/release/release-check.txt";
 
     private final Shell shell;
 
     ReleaseCheckTest(@TempDir Path directory) throws IOException {
         shell = new Shell(directory);
-        shell.copy("scripts/release-check");
-        shell.program("scripts/version", "#!/bin/sh\necho 1\n");
+        shell.copy("scripts/release/release-check");
+        shell.program("scripts/release/version", "#!/bin/sh\necho 1\n");
         shell.program("bin/git", "#!/bin/sh\necho one commit\n");
         shell.write(ROWS, """
                 # a comment
@@ -60,7 +61,7 @@ final class ReleaseCheckTest {
         shell.write(ROWS, "a 5m echo a >>ran\nc 5m true\n");
         assertThat(results(0, "--list")).containsExactly("passed on other sources", "not run");
 
-        shell.program("scripts/version", "#!/bin/sh\necho 2\n");
+        shell.program("scripts/release/version", "#!/bin/sh\necho 2\n");
         assertThat(results(0, "--list")).containsExactly("not run", "not run");
     }
 
@@ -76,7 +77,8 @@ final class ReleaseCheckTest {
         shell.write(ROWS, "a 5m echo a$TARGET$AGAINST >>ran\n");
 
         shell.run(
-                Map.of("PATH", System.getenv("PATH"), "TARGET", "x86_64", "AGAINST", "etcd"), "scripts/release-check");
+                Map.of("PATH", System.getenv("PATH"), "TARGET", "x86_64", "AGAINST", "etcd"),
+                "scripts/release/release-check");
 
         assertThat(ran()).isEqualTo("a");
     }
@@ -95,7 +97,7 @@ final class ReleaseCheckTest {
 
     @Test
     void secondCheck_isRefused_andForgetsNothing() throws Exception {
-        shell.write(ROWS, "a 5m true\nb 5m scripts/release-check --fresh a; echo $? >>ran\n");
+        shell.write(ROWS, "a 5m true\nb 5m scripts/release/release-check --fresh a; echo $? >>ran\n");
 
         assertThat(results(0)).containsExactly("passed", "passed");
         assertThat(ran()).isEqualTo("2");
@@ -115,7 +117,7 @@ final class ReleaseCheckTest {
     /// Runs the script, which must end with this code, and returns its column of results.
     private List<String> results(int code, String... arguments) throws IOException, InterruptedException {
         Map<String, String> path = Map.of("PATH", shell.root() + "/bin:" + System.getenv("PATH"));
-        Shell.Ended ended = shell.run(path, "scripts/release-check", arguments);
+        Shell.Ended ended = shell.run(path, "scripts/release/release-check", arguments);
         assertThat(ended.code()).as(ended.output()).isEqualTo(code);
         return found("^\\| [abc] +\\| (.*?) +\\|", ended.output());
     }

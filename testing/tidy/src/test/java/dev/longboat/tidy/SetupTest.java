@@ -103,7 +103,7 @@ final class SetupTest {
     @Test
     void jdkThatAptLacks_isNotAskedOfAptAgain() throws Exception {
         Files.delete(shell.root().resolve("path/micromamba"));
-        shell.program("scripts/unpack-debian", "#!/bin/sh\nexit 100\n");
+        shell.program("scripts/build/unpack-debian", "#!/bin/sh\nexit 100\n");
         shell.write("scripts/tools.txt", "jdk build - openjdk=25 unpack:openjdk-25-jdk-headless\n");
         assertThat(setup("build", 1))
                 .contains("micromamba-releases", "JAVA_HOME")

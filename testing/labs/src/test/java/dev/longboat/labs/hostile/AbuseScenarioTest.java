@@ -31,7 +31,7 @@ final class AbuseScenarioTest {
 
     @Test
     void releaseCheck_hasARoundForEachAttack() {
-        assertThat(Path.of("../../scripts/release-check.txt"))
+        assertThat(Path.of("../../scripts/release/release-check.txt"))
                 .content()
                 .contains("KIND=hostile ROUNDS=" + ALL.size() + " ");
     }
