@@ -196,7 +196,7 @@ final class ReplicaCheckTest extends MemberFixture {
         }
 
         @Override
-        public void pulse() {}
+        public void heartbeat() {}
 
         @Override
         public boolean isRunningHere() {

@@ -526,8 +526,8 @@ public final class Node implements AutoCloseable {
         }
 
         @Override
-        public void pulse() {
-            raftReplica.pulse();
+        public void heartbeat() {
+            raftReplica.heartbeat();
         }
 
         @Override

@@ -227,7 +227,7 @@ final class RaftReplica implements Closeable {
 
     /// Repeats the heartbeats while this node works out a batch, so that the others elect no new
     /// leader.
-    void pulse() {
+    void heartbeat() {
         raft.repeatHeartbeats();
     }
 

@@ -79,7 +79,7 @@ enum ClusterBug implements Property {
     REPEATED_PART_IS_TAKEN_AGAIN(Mutation.notLookedAt("raft.FollowerRole", "take", "Message$PartRequest.equals")),
     PIECES_ARE_NOT_SYNCED_FIRST(Mutation.dropped("engine.internal.core.ReplicaEntry$Parts", "add", "EntryLog.sync")),
     DRAFT_KEEPS_THE_LEADERS_POINTERS(
-            Mutation.dropped("engine.internal.commit.DraftWriter", "add", "DraftRow.valueRevision")),
+            Mutation.dropped("engine.internal.revert.DraftWriter", "add", "DraftRow.valueRevision")),
 
     // Members
     TWO_OF_FOUR_COMMIT(Mutation.dropped("raft.FollowerTracker", "count", "List.size")),

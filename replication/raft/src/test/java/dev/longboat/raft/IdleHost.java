@@ -32,7 +32,7 @@ final class IdleHost implements ReplicaHost {
     }
 
     @Override
-    public void pulse() {}
+    public void heartbeat() {}
 
     @Override
     public boolean isRunningHere() {

@@ -78,7 +78,7 @@ final class Program {
         }
     }
 
-    /// Puts keys that are sometimes so long that a draft needs several sheets for them.
+    /// Puts keys that are sometimes so long that a draft needs several chunks for them.
     private void fill(Store store) {
         Operation[] puts = new Operation[1 + samples.below(4)];
         Arrays.setAll(

@@ -234,7 +234,7 @@ final class StuckWriteTest {
         assertThat(trio.text(other, "new")).isPresent();
     }
 
-    /// The damage is in the entry of a large value, or in the sheet of a revert.
+    /// The damage is in the entry of a large value, or in the chunk of a revert.
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void openEntryWithParts_whoseFramesAreDamaged_arrivesWholeInASnapshot(boolean isRevert) {

@@ -7,7 +7,6 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.Order;
 import dev.longboat.api.PrefixHorizons;
-import dev.longboat.api.RevisionException;
 import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.Sweep;
 import dev.longboat.api.Tally;
@@ -86,7 +85,7 @@ public final class Snapshot implements AutoCloseable {
     }
 
     /// Returns the horizons of prefixes as they were when this snapshot was taken. A read that
-    /// touches a prefix whose horizon lies above [#revision()] throws a [RevisionException].
+    /// touches a prefix whose horizon lies above [#revision()] throws a `RevisionException`.
     public PrefixHorizons prefixHorizons() {
         return read.reach().prefixHorizons();
     }
@@ -198,7 +197,7 @@ public final class Snapshot implements AutoCloseable {
     /// memory ahead of the reader.
     ///
     /// If it is no longer known whether a key existed at the snapshot's revision, the cursor throws
-    /// a [RevisionException] when it comes to that key, unless the view [View#skipsForgotten].
+    /// a `RevisionException` when it comes to that key, unless the view [View#skipsForgotten].
     public KeyCursor range(KeyRange range, Order order) {
         return new FetchingCursor(keys(range, order), values);
     }
@@ -212,10 +211,10 @@ public final class Snapshot implements AutoCloseable {
                     && history().hasAnyBeside()) {
                 SiteKeyHistory history = history();
                 return new RankedCursor(
-                        ScanCursor.every(set, reader, values, range, order),
+                        ScanCursor.allKeys(set, reader, values, range, order),
                         (key, seen) -> history.upTo(key, ordinal, seen));
             }
-            return ranges().living(range, order, RangeCost.FREE);
+            return ranges().live(range, order, RangeCost.FREE);
         });
     }
 
@@ -340,7 +339,7 @@ public final class Snapshot implements AutoCloseable {
     /// @hidden
     public EventCursor living(KeyRange range, SearchBudget budget) {
         checkServed(range);
-        return events(() -> new KnownKeys(ranges().living(range, Order.ASCENDING, RangeCost.FREE), budget));
+        return events(() -> new KnownKeys(ranges().live(range, Order.ASCENDING, RangeCost.FREE), budget));
     }
 
     private EventCursor events(Opening<EventCursor> opening) {

@@ -4,10 +4,8 @@ import dev.longboat.api.BackupException;
 import dev.longboat.api.Commit;
 import dev.longboat.api.DiffPage;
 import dev.longboat.api.DiffQuery;
-import dev.longboat.api.FileUse;
 import dev.longboat.api.HistoryPage;
 import dev.longboat.api.HistoryQuery;
-import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.KeptLease;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyEvent;
@@ -23,21 +21,12 @@ import dev.longboat.api.Note;
 import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
 import dev.longboat.api.PointInTime;
-import dev.longboat.api.PrefixHorizons;
 import dev.longboat.api.RangeCursor;
 import dev.longboat.api.RangeQuery;
-import dev.longboat.api.ResourceExhaustedException;
-import dev.longboat.api.RetentionRule;
 import dev.longboat.api.Revert;
 import dev.longboat.api.Reverted;
-import dev.longboat.api.RevisionException;
-import dev.longboat.api.StoreException;
-import dev.longboat.api.StoreFailedException;
-import dev.longboat.api.StoreSettings;
-import dev.longboat.api.StoreStatistics;
 import dev.longboat.api.Sweep;
 import dev.longboat.api.Transaction;
-import dev.longboat.api.TrimSettings;
 import dev.longboat.api.Undo;
 import dev.longboat.api.Undone;
 import dev.longboat.api.View;
@@ -45,8 +34,6 @@ import dev.longboat.api.Watch;
 import dev.longboat.api.WatchQuery;
 import dev.longboat.api.internal.Batch;
 import dev.longboat.api.internal.SweptBatch;
-import dev.longboat.backup.BackupCatalogue;
-import dev.longboat.backup.Checkpoint;
 import dev.longboat.engine.internal.base.Failures;
 import dev.longboat.engine.internal.base.Threads;
 import dev.longboat.engine.internal.commit.Compressor;
@@ -56,16 +43,10 @@ import dev.longboat.engine.internal.commit.LargeValues;
 import dev.longboat.engine.internal.commit.Replicator;
 import dev.longboat.engine.internal.commit.SoloReplicator;
 import dev.longboat.engine.internal.commit.TransactionSize;
-import dev.longboat.engine.internal.commit.TrimChange;
-import dev.longboat.engine.internal.compaction.FileWalk;
 import dev.longboat.engine.internal.core.OpenStore;
-import dev.longboat.engine.internal.core.Request;
 import dev.longboat.engine.internal.core.StoreCore;
-import dev.longboat.engine.internal.core.StoreImages;
 import dev.longboat.engine.internal.shared.Caller;
-import dev.longboat.engine.internal.shared.HistorySettings;
 import dev.longboat.engine.internal.shared.StorePorts;
-import dev.longboat.optimistic.AbstractStore;
 import dev.longboat.optimistic.Structures;
 import dev.longboat.optimistic.Transactor;
 import java.io.IOException;
@@ -76,7 +57,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -95,8 +75,8 @@ import java.util.function.ObjLongConsumer;
 ///
 /// When a call has returned, or its future has completed, the change is durable: it survives the
 /// end of the process, a crash of the system and a power cut. Every later read sees it. A change
-/// that failed with [StoreFailedException] may or may not have happened. A change that failed with
-/// any other [StoreException] has not happened, unless that is a `NotLeadingException` which says
+/// that failed with `StoreFailedException` may or may not have happened. A change that failed with
+/// any other `StoreException` has not happened, unless that is a `NotLeadingException` which says
 /// so. Only the store of a node in a cluster throws those: it takes the same calls, has the leader
 /// make its changes, and waits for a [#barrier()] before it reads.
 ///
@@ -104,7 +84,7 @@ import java.util.function.ObjLongConsumer;
 /// leaves the thread interrupted. Reverts and counts end with a `CancellationException` instead.
 ///
 /// A call that waits for its answer is never refused for lack of memory. A call that does not wait
-/// is refused with [ResourceExhaustedException] when too much work is under way. Each future
+/// is refused with `ResourceExhaustedException` when too much work is under way. Each future
 /// completes on a thread of its own, so code that depends on it may block, call the store and take
 /// long without delaying others. This means that futures may complete in another order than their
 /// commits. [StoreOptions.Builder#callbacksBlock] tells how to do without these threads.
@@ -114,43 +94,37 @@ import java.util.function.ObjLongConsumer;
 ///
 /// Safe for concurrent use.
 @SuppressWarnings("exports") // The superclass and the hidden members name internal types.
-public final class Store extends AbstractStore {
+public final class Store extends StoreAdministration {
     /// How far [#advanceRevision] goes. It stays well below 2^53, which readers of JSON need.
     public static final long ADVANCE_MAX = 8_000_000_000_000_000L;
 
     private static final int HISTORY_EVENTS_MAX = 1000;
-
-    /// The parts of the store. [StoreRestore] and tests also use them directly.
-    final OpenStore parts;
 
     private final StoreCore core;
     private final Intake intake;
     private final Transactor transactor;
     private final Structures structures;
     private final OpenCursors cursors = new OpenCursors();
-    private final Compressor compressor;
-    private final StoreSpace space;
 
     /// Reaches 0 when the directory has been released.
     private final CountDownLatch released = new CountDownLatch(1);
 
     Store(OpenStore parts, long openedRevision, Compressor compressor, StoreOptions options, StorePorts ports) {
+        super(parts, compressor);
         LargeValues large = new LargeValues(
                 (caller, step) -> upload(caller).asTarget(step),
                 options.extentBytes(),
                 options.frameBytesMax() / 2,
                 compressor);
-        this.parts = parts;
+
         this.core = new StoreCore(parts, openedRevision, large, options, ports);
         this.intake = core.intake();
         this.transactor = core.transactor();
         this.structures = new Structures(new EnginePort(this, transactor));
-        this.space = new StoreSpace(parts);
-        this.compressor = compressor;
     }
 
     /// Opens the store in a directory. Makes a new store if the directory is empty or does not
-    /// exist. If the options ask for other [StoreSettings] than the store has, they are changed
+    /// exist. If the options ask for other `StoreSettings` than the store has, they are changed
     /// before this returns. The locks, jobs and kept leases that an earlier program held through
     /// its `Store` are free, unless the store is a site.
     ///
@@ -190,6 +164,7 @@ public final class Store extends AbstractStore {
     /// Returns the calls that only servers, nodes, sites and tools make.
     ///
     /// @hidden
+    @Override
     public StoreCore core() {
         return core;
     }
@@ -205,7 +180,7 @@ public final class Store extends AbstractStore {
     }
 
     /// Commits a transaction without waiting. The future completes when it is durable, or with a
-    /// [StoreException]. If the store compresses values, the calling thread does this now, except
+    /// `StoreException`. If the store compresses values, the calling thread does this now, except
     /// for large values.
     ///
     /// Commits of one thread take effect in the order of its calls. The exception is a transaction
@@ -246,7 +221,7 @@ public final class Store extends AbstractStore {
     /// Grants a lease with a random id.
     ///
     /// @param ttl how long the lease lives unless it is renewed, 1 ms to [Lease#TTL_MILLIS_MAX]
-    /// @throws ResourceExhaustedException at [StoreStatistics#leasesMax()] leases
+    /// @throws ResourceExhaustedException at `StoreStatistics.leasesMax()` leases
     @Override
     public Lease grant(Duration ttl) {
         transactor.refuseInTransaction("the grant of a lease");
@@ -391,108 +366,6 @@ public final class Store extends AbstractStore {
         return core.reverts().undoer().foresee(undo, changed);
     }
 
-    /// Makes `revision` the oldest revision that can be read. Of each key, this forgets everything
-    /// older than its newest change at or before `revision`. The space is given back in the
-    /// background. This takes no revision of its own, and reads that have begun go on as before.
-    ///
-    /// @throws RevisionException when the revision is above the newest one, is not above the oldest
-    ///     readable one, or cannot be read
-    public void trimTo(long revision) {
-        transactor.refuseInTransaction("a trim");
-        intake.trimTo(revision);
-    }
-
-    /// Like [#trimTo(long)], for a prefix with a rule, whatever its age. A lower revision than the
-    /// horizon of the prefix changes nothing.
-    ///
-    /// @throws InvalidRequestException when no rule has exactly this prefix
-    /// @throws RevisionException when the revision is above the newest one, or was lost
-    public void trimTo(Key prefix, long revision) {
-        transactor.refuseInTransaction("a trim");
-        StoreRules.trimTo(this, prefix, revision);
-    }
-
-    /// Moves the revision ahead, unless it has come that far. The revisions in between change
-    /// nothing. This is for a store that takes the place of another, whose callers must not see
-    /// revisions go back. It is durable when it returns, and cannot be taken back.
-    ///
-    /// @param revision at most [#ADVANCE_MAX]
-    /// @throws dev.longboat.api.InvalidRequestException at a site
-    public void advanceRevision(long revision) {
-        transactor.refuseInTransaction("advanceRevision");
-        if (revision > ADVANCE_MAX) {
-            throw new IllegalArgumentException("the revision moves up to " + ADVANCE_MAX + ", not to " + revision);
-        }
-        intake.advanceTo(revision);
-    }
-
-    /// What the store forgets besides what its retention says.
-    public TrimSettings trimSettings() {
-        return parts.state().trimState().settings();
-    }
-
-    /// Changes the [#trimSettings()]. This takes no revision, and is durable when it returns. Keys
-    /// that have been dropped stay so.
-    ///
-    /// @throws dev.longboat.api.InvalidRequestException when a site is to drop deleted keys
-    public void configureTrimming(TrimSettings settings) {
-        transactor.refuseInTransaction("a change of the settings");
-        intake.change(new TrimChange.Configure(settings));
-    }
-
-    /// Returns the rules for prefixes, and how far back each prefix can be read. Never blocks, so a
-    /// replica may not have the newest.
-    public PrefixHorizons prefixHorizons() {
-        return parts.state().reach().prefixHorizons();
-    }
-
-    /// Replaces all rules for prefixes. This takes no revision, and is durable when it returns.
-    /// What a rule has forgotten does not come back. The names of deleted keys stay, unless the
-    /// store [drops them][TrimSettings#dropsDeletedKeys].
-    ///
-    /// For a day after each `Compact` of the etcd API, rules forget only what is below its
-    /// revision.
-    ///
-    /// @throws InvalidRequestException when [RetentionRule#checked] refuses the rules, or at a site
-    public void configureRetentionRules(List<RetentionRule> rules) {
-        transactor.refuseInTransaction("a change of the settings");
-        StoreRules.configure(this, rules);
-    }
-
-    /// The settings of the store, which are the same for everybody who opens it.
-    public StoreSettings settings() {
-        return parts.state().settings();
-    }
-
-    /// Changes the settings of the store. This takes no revision of its own, and is durable when it
-    /// returns. Reads that have begun still see what they saw.
-    ///
-    /// What the last retention has hidden never comes back. So if the new one keeps more versions
-    /// of a key, the newest revision becomes the oldest one that can be read.
-    ///
-    /// @throws dev.longboat.api.CompressionException when another compression is chosen which is
-    ///     not on the class path, or does not work
-    /// @throws InvalidRequestException when the retention does not allow the rules for prefixes
-    public void configure(StoreSettings settings) {
-        core.beginAlone("a change of the settings");
-        compressor.check(settings);
-        parts.leader().perform(new Request.Configure(settings), core);
-    }
-
-    /// Returns all settings by which the store forgets.
-    ///
-    /// @hidden
-    public HistorySettings historySettings() {
-        return new HistorySettings(settings().retention(), prefixHorizons().rules(), trimSettings());
-    }
-
-    /// Changes those of the [#historySettings()] that differ.
-    ///
-    /// @hidden
-    public void configureHistory(HistorySettings wanted) {
-        StoreRules.configure(this, wanted);
-    }
-
     /// Begins the upload of a large value.
     public Upload upload() {
         return upload(intake.threads().get());
@@ -547,6 +420,7 @@ public final class Store extends AbstractStore {
     }
 
     /// Returns a snapshot of the store as it is now.
+    @Override
     public Snapshot snapshot() {
         return snapshot(View.NEWEST);
     }
@@ -604,11 +478,6 @@ public final class Store extends AbstractStore {
         return parts.state().revision();
     }
 
-    /// The oldest revision that can be read.
-    public long oldestRevision() {
-        return Math.max(1, parts.state().reach().horizon());
-    }
-
     /// {@inheritDoc} May block on disk.
     ///
     /// @throws RevisionException when that revision has been trimmed, or lost by a restore
@@ -619,74 +488,9 @@ public final class Store extends AbstractStore {
                 .findRevision(Math.max(-1, TimeUnit.MILLISECONDS.convert(Duration.between(Instant.EPOCH, time))));
     }
 
-    /// The id of this store, a random number from when its directory was made.
-    public UUID id() {
-        return parts.directory().identity().store();
-    }
-
-    /// Makes a durable, consistent copy of the store in another directory on the same file system.
-    /// The copy can be opened as a store. Files that never change are shared by hard links, so it
-    /// takes little time and space. The store continues to work meanwhile. Damage does not stop it,
-    /// and is reported in the result. After a purge or an erase, it waits like [#backup].
-    ///
-    /// @param directory a new or empty directory
-    /// @throws dev.longboat.api.BackupException when the directory is not empty or lies on another
-    ///     file system
-    /// @throws ResourceExhaustedException when the disk is full
-    public Checkpoint checkpoint(Path directory) {
-        core.beginAlone("a checkpoint");
-        space.awaitReadyForCopy();
-        return new StoreImages(core).checkpoint(directory);
-    }
-
-    /// Makes or updates a backup of the store as it is now, in a directory on any file system.
-    /// Files that the backup already has are not written again. The store continues to work
-    /// meanwhile. For buckets, encryption and generations, see `ScheduledBackups` in `longboat-s3`.
-    ///
-    /// The backup has nothing that was purged or erased before this call. So it may first wait for
-    /// a [vacuum][StoreSpace#vacuum()], and is refused if that fails or stalls for 30 seconds.
-    ///
-    /// @param directory one that has a backup of this store, or a new or empty one
-    /// @throws dev.longboat.api.BackupException when the directory holds something else, or a
-    ///     backup with changes that this store may lack
-    /// @throws dev.longboat.api.CorruptionException when a file of the store or the catalogue of
-    ///     the backup is damaged; the earlier backup is still whole
-    /// @throws ResourceExhaustedException when the disk is full; another call continues from there
-    public BackupCatalogue backup(Path directory) {
-        core.beginAlone("a backup");
-        space.awaitReadyForCopy();
-        return new StoreImages(core).backup(directory);
-    }
-
-    /// Frees disk space on demand, and removes purged values from the files.
-    public StoreSpace space() {
-        return space;
-    }
-
     /// Writes all rows in memory to tables. For a store without threads.
     void flush() throws IOException {
         parts.flush();
-    }
-
-    /// Returns what the journal's segments and the tables hold. This walks all rows, which takes
-    /// seconds for millions of keys.
-    ///
-    /// @throws java.util.concurrent.CancellationException when the calling thread is interrupted
-    public List<FileUse> files() {
-        core.checkOpen();
-        return FileWalk.of(parts.reads(), parts.manifest(), parts.journal(), parts.compactions());
-    }
-
-    public StoreStatistics statistics() {
-        return parts.statistics();
-    }
-
-    /// Returns a future that completes with the cause when the store has failed and accepts no more
-    /// writes. The process should then stop; the next start will serve what is on the disk. Callers
-    /// that were waiting for an answer get it first. Code that depends on this future may block,
-    /// close the store or end the process.
-    public CompletableFuture<Throwable> failure() {
-        return parts.health().failure();
     }
 
     /// Commits everything that was accepted, and releases the directory. Later calls are refused.

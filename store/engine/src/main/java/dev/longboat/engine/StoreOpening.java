@@ -26,12 +26,11 @@ import dev.longboat.engine.internal.check.StoreFiles;
 import dev.longboat.engine.internal.commit.Background;
 import dev.longboat.engine.internal.commit.CallerDriver;
 import dev.longboat.engine.internal.commit.ClockMonitor;
+import dev.longboat.engine.internal.commit.CommitParts;
 import dev.longboat.engine.internal.commit.Committer;
 import dev.longboat.engine.internal.commit.Compressor;
 import dev.longboat.engine.internal.commit.DamagedFiles;
 import dev.longboat.engine.internal.commit.InlineWriter;
-import dev.longboat.engine.internal.commit.Lessor;
-import dev.longboat.engine.internal.commit.LessorDriver;
 import dev.longboat.engine.internal.commit.MemtableLimit;
 import dev.longboat.engine.internal.commit.Prefetcher;
 import dev.longboat.engine.internal.commit.Replicator;
@@ -56,6 +55,8 @@ import dev.longboat.engine.internal.compaction.SegmentCollector;
 import dev.longboat.engine.internal.compaction.WriteBursts;
 import dev.longboat.engine.internal.core.OpenStore;
 import dev.longboat.engine.internal.core.ReplicaWriter;
+import dev.longboat.engine.internal.lease.Lessor;
+import dev.longboat.engine.internal.lease.LessorDriver;
 import dev.longboat.engine.internal.lsm.AppliedState;
 import dev.longboat.engine.internal.lsm.EntryLog;
 import dev.longboat.engine.internal.lsm.LiveTable;
@@ -360,7 +361,7 @@ final class StoreOpening implements FrameVisitor {
         try {
             switch (head.type()) {
                 case MAP -> log.foundMap(payloadAt, generation, payload);
-                case SHEET -> log.foundSheet(payload);
+                case CHUNK -> log.foundChunk(payload);
                 case TRUNCATION -> log.foundTruncation(head.index(), payloadAt);
                 case ENTRY -> {
                     if (log.found(head, payloadAt, generation, payload)) {
@@ -398,8 +399,8 @@ final class StoreOpening implements FrameVisitor {
         Uptime uptime = new Uptime(ports.clock(), log.lastIndex());
         Shortage shortage = new Shortage(space, state, ports.clock());
         space.explainBy(shortage::explain);
-        Committer committer = new Committer(
-                log, replicator, state, values, pins, commits, uptime, health, limit, space, shortage, options);
+        Committer committer = new Committer(new CommitParts(
+                log, replicator, state, values, pins, commits, uptime, health, limit, space, shortage, options));
         Writer writer = writer(committer, health, writeBudget);
         ClockMonitor monitor = new ClockMonitor(state, commits, writer, replicator);
         CompactionTally compactions = new CompactionTally();

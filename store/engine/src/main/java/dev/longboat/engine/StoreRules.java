@@ -21,7 +21,7 @@ final class StoreRules {
 
     /// Does what [Store#configureHistory] says. Each step leaves settings that go together, and a
     /// refusal comes before the first change.
-    static void configure(Store store, HistorySettings wanted) {
+    static void configure(StoreAdministration store, HistorySettings wanted) {
         AppliedState state = store.parts.state();
         HistorySettings present = store.historySettings();
         boolean changesTrim = !wanted.trim().equals(present.trim());
@@ -52,7 +52,7 @@ final class StoreRules {
     }
 
     /// Does what [Store#configureRetentionRules] says.
-    static void configure(Store store, List<RetentionRule> rules) {
+    static void configure(StoreAdministration store, List<RetentionRule> rules) {
         List<RetentionRule> before = store.prefixHorizons().rules();
         store.core().intake().change(new TrimChange.Rules(rules));
         warnings(before, rules).forEach(warning -> LOGGER.log(Level.WARNING, warning));
@@ -83,8 +83,8 @@ final class StoreRules {
     }
 
     /// Does what [Store#trimTo(Key, long)] says.
-    static void trimTo(Store store, Key prefix, long revision) {
-        store.snapshot().close(); // The rules are now those of the leader.
+    static void trimTo(StoreAdministration store, Key prefix, long revision) {
+
         RetentionRule rule = store.prefixHorizons().rules().stream()
                 .filter(each -> each.prefix().equals(prefix))
                 .findAny()

@@ -11,7 +11,7 @@ import dev.longboat.api.Transaction;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.internal.commit.CommitQueue;
 import dev.longboat.engine.internal.commit.Committer;
-import dev.longboat.engine.internal.commit.Lane;
+import dev.longboat.engine.internal.commit.FairQueue;
 import dev.longboat.engine.internal.commit.Proposal;
 import dev.longboat.engine.internal.lsm.TransactionBudget;
 import dev.longboat.engine.internal.shared.Caller;
@@ -34,37 +34,37 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Tests that callers take turns on the one thread that commits for all of them (E22).
 final class CallerTest {
     private final SimClock clock = new SimClock(1000);
-    private final CommitQueue lanes = new CommitQueue(clock);
+    private final CommitQueue waiting = new CommitQueue(clock);
     private final Caller many = new Caller();
     private final Caller one = new Caller();
 
     @Test
     void whoAsksForOneThing_doesNotWaitForAllThatSomebodyElseAsksFor() {
         for (int i = 0; i < 1000; i++) {
-            lanes.add(proposal(many));
+            waiting.add(proposal(many));
         }
-        lanes.add(proposal(one));
+        waiting.add(proposal(one));
 
         assertThat(takeAll(2)).containsExactly(many, one);
         assertThat(takeAll(999)).containsOnly(many);
-        assertThat(lanes.isEmpty()).isTrue();
-        assertThat(lanes.bytes()).isZero();
+        assertThat(waiting.isEmpty()).isTrue();
+        assertThat(waiting.bytes()).isZero();
     }
 
     /// The caller's later requests keep their order, and their bytes are counted wherever they
     /// wait.
     @Test
     void transactionThatTakesLong_holdsUpItsOwnCaller() {
-        lanes.add(proposal(many));
-        lanes.add(proposal(many));
-        lanes.putOff(laneOfCallers(), TransactionBudget.Limit.WHOLE);
-        lanes.end();
-        lanes.add(proposal(one));
-        lanes.add(proposal(many));
-        assertThat(lanes.bytes()).isEqualTo(40);
+        waiting.add(proposal(many));
+        waiting.add(proposal(many));
+        waiting.putOff(queueOfCallers(), TransactionBudget.Limit.WHOLE);
+        waiting.end();
+        waiting.add(proposal(one));
+        waiting.add(proposal(many));
+        assertThat(waiting.bytes()).isEqualTo(40);
 
         assertThat(takeAll(4)).containsExactly(many, one, many, many);
-        assertThat(lanes.bytes()).isZero();
+        assertThat(waiting.bytes()).isZero();
     }
 
     @Test
@@ -72,11 +72,11 @@ final class CallerTest {
         takeQuickOne();
         takeLongOne(100);
         putOff(many, TransactionBudget.Limit.WHOLE);
-        assertThat(lanes.millisToRest()).isEqualTo(300);
+        assertThat(waiting.millisToRest()).isEqualTo(300);
         takeQuickOne();
         clock.advance(Duration.ofMillis(300));
-        assertThat(lanes.millisToRest()).isZero();
-        lanes.add(proposal(one));
+        assertThat(waiting.millisToRest()).isZero();
+        waiting.add(proposal(one));
         assertThat(takeAll(2)).containsExactly(many, one);
     }
 
@@ -128,32 +128,32 @@ final class CallerTest {
     }
 
     @Test
-    void stepThatIsTriedAgain_keepsTheOrderOfACallerWhoWasInTwoLanes() {
+    void stepThatIsTriedAgain_keepsTheOrderOfACallerWhoWasInTwoQueues() {
         List<Proposal> asked = List.of(proposal(many), proposal(many));
-        asked.forEach(lanes::add);
-        lanes.putOff(laneOfCallers(), TransactionBudget.Limit.SHORT);
+        asked.forEach(waiting::add);
+        waiting.putOff(queueOfCallers(), TransactionBudget.Limit.SHORT);
         for (int i = 0; i < asked.size(); i++) {
-            Lane lane = laneOfCallers();
-            lane.answers().add(new Committer.Answer(() -> {}, lanes.remove(lane)));
+            FairQueue queue = queueOfCallers();
+            queue.answers().add(new Committer.Answer(() -> {}, waiting.remove(queue)));
         }
 
-        lanes.putBack();
+        waiting.putBack();
 
-        assertThat(List.of(lanes.remove(laneOfCallers()), lanes.remove(laneOfCallers())))
+        assertThat(List.of(waiting.remove(queueOfCallers()), waiting.remove(queueOfCallers())))
                 .isEqualTo(asked);
     }
 
     @Test
     void costlyStep_takesEverybody_whenNoSlightTransactionHasComeForASecond() {
-        lanes.add(proposal(one));
-        Lane lane = laneOfCallers();
-        lanes.note(lane, TransactionBudget.Limit.SLIGHT);
-        assertThat(lanes.limit(lane, false)).contains(TransactionBudget.Limit.SHORT);
-        assertThat(lanes.limit(lane, true)).contains(TransactionBudget.Limit.SLIGHT);
-        lanes.end();
+        waiting.add(proposal(one));
+        FairQueue queue = queueOfCallers();
+        waiting.note(queue, TransactionBudget.Limit.SLIGHT);
+        assertThat(waiting.limit(queue, false)).contains(TransactionBudget.Limit.SHORT);
+        assertThat(waiting.limit(queue, true)).contains(TransactionBudget.Limit.SLIGHT);
+        waiting.end();
 
         clock.advance(Duration.ofSeconds(1));
-        assertThat(lanes.limit(laneOfCallers(), true)).contains(TransactionBudget.Limit.SHORT);
+        assertThat(waiting.limit(queueOfCallers(), true)).contains(TransactionBudget.Limit.SHORT);
     }
 
     @Test
@@ -214,11 +214,11 @@ final class CallerTest {
         takeLongOne(100);
         putOff(many, TransactionBudget.Limit.WHOLE);
         putOff(one, TransactionBudget.Limit.MEDIUM);
-        assertThat(lanes.millisToRest()).isZero();
+        assertThat(waiting.millisToRest()).isZero();
         assertThat(takeSlowOne(50)).isSameAs(one);
 
         putOff(one, TransactionBudget.Limit.MEDIUM);
-        assertThat(lanes.millisToRest()).isEqualTo(150);
+        assertThat(waiting.millisToRest()).isEqualTo(150);
         clock.advance(Duration.ofMillis(150));
         assertThat(takeSlowOne(100)).isSameAs(one);
         assertThat(takeSlowOne(100)).isSameAs(many);
@@ -227,12 +227,12 @@ final class CallerTest {
     @Test
     void mediumOnes_leaveLongOnesTheirTurns() {
         Caller other = new Caller();
-        List.of(one, other, many).forEach(caller -> lanes.add(proposal(caller)));
-        Lane lane = laneOfCallers();
-        lanes.putOff(lane, TransactionBudget.Limit.MEDIUM);
-        lanes.putOff(lane, TransactionBudget.Limit.MEDIUM);
-        lanes.putOff(lane, TransactionBudget.Limit.WHOLE);
-        lanes.end();
+        List.of(one, other, many).forEach(caller -> waiting.add(proposal(caller)));
+        FairQueue queue = queueOfCallers();
+        waiting.putOff(queue, TransactionBudget.Limit.MEDIUM);
+        waiting.putOff(queue, TransactionBudget.Limit.MEDIUM);
+        waiting.putOff(queue, TransactionBudget.Limit.WHOLE);
+        waiting.end();
 
         assertThat(List.of(takeSlowOne(1), takeSlowOne(1), takeSlowOne(1))).containsExactly(one, many, other);
     }
@@ -244,7 +244,7 @@ final class CallerTest {
         clock.advance(Duration.ofSeconds(10));
         for (int i = 0; i < 3; i++) {
             takeLongOne(100);
-            assertThat(lanes.millisToRest()).isZero();
+            assertThat(waiting.millisToRest()).isZero();
         }
     }
 
@@ -254,7 +254,7 @@ final class CallerTest {
         takeQuickOne();
         takeLongOne(60_000);
         putOff(many, TransactionBudget.Limit.WHOLE);
-        assertThat(lanes.millisToRest()).isEqualTo(1000);
+        assertThat(waiting.millisToRest()).isEqualTo(1000);
     }
 
     @Test
@@ -306,7 +306,7 @@ final class CallerTest {
     }
 
     private void takeQuickOne() {
-        lanes.add(proposal(one));
+        waiting.add(proposal(one));
         assertThat(takeAll(1)).containsExactly(one);
     }
 
@@ -324,20 +324,20 @@ final class CallerTest {
     }
 
     private void putOff(Caller caller, TransactionBudget.Limit needed) {
-        lanes.add(proposal(caller));
-        lanes.putOff(laneOfCallers(), needed);
-        lanes.end();
+        waiting.add(proposal(caller));
+        waiting.putOff(queueOfCallers(), needed);
+        waiting.end();
     }
 
     private Caller takeSlowOne(long millis) {
-        Caller caller = lanes.remove(lanes.begin().getFirst()).caller();
+        Caller caller = waiting.remove(waiting.begin().getFirst()).caller();
         clock.advance(Duration.ofMillis(millis));
-        lanes.end();
+        waiting.end();
         return caller;
     }
 
-    private Lane laneOfCallers() {
-        return lanes.begin().stream()
+    private FairQueue queueOfCallers() {
+        return waiting.begin().stream()
                 .filter(each -> !each.isEmpty())
                 .findFirst()
                 .orElseThrow();
@@ -347,8 +347,8 @@ final class CallerTest {
     private List<Caller> takeAll(int count) {
         List<Caller> callers = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            callers.add(lanes.remove(laneOfCallers()).caller());
-            lanes.end();
+            callers.add(waiting.remove(queueOfCallers()).caller());
+            waiting.end();
         }
         return callers;
     }

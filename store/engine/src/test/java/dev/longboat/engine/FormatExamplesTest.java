@@ -6,14 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.longboat.api.Key;
 import dev.longboat.api.Retention;
 import dev.longboat.api.StoreSettings;
-import dev.longboat.engine.internal.commit.DraftWriter;
 import dev.longboat.engine.internal.lsm.ChangeTally;
-import dev.longboat.engine.internal.lsm.DraftSheets;
+import dev.longboat.engine.internal.lsm.DraftChunks;
 import dev.longboat.engine.internal.lsm.Memtable;
 import dev.longboat.engine.internal.lsm.SecondSteps;
 import dev.longboat.engine.internal.lsm.SegmentPins;
 import dev.longboat.engine.internal.lsm.TimeIndex;
 import dev.longboat.engine.internal.lsm.ValueReader;
+import dev.longboat.engine.internal.revert.DraftWriter;
 import dev.longboat.engine.internal.shared.Features;
 import dev.longboat.journal.ChainedSegment;
 import dev.longboat.journal.Pointer;
@@ -29,13 +29,13 @@ import dev.longboat.rows.Change;
 import dev.longboat.rows.Compressions;
 import dev.longboat.rows.DeadlineRows;
 import dev.longboat.rows.Draft;
+import dev.longboat.rows.DraftChunk;
 import dev.longboat.rows.Effect;
 import dev.longboat.rows.EntryCodec;
 import dev.longboat.rows.Moment;
 import dev.longboat.rows.Piece;
 import dev.longboat.rows.RowCodec;
 import dev.longboat.rows.SettingsCodec;
-import dev.longboat.rows.Sheet;
 import dev.longboat.rows.Stored;
 import dev.longboat.rows.StoredKeys;
 import dev.longboat.rows.Transacted;
@@ -242,20 +242,20 @@ final class FormatExamplesTest {
         writer.add(Key.of("a").stored(), 0, 2, new Change.Put(put, 2, 3, 0, old));
         writer.add(Key.of("b").stored(), -1, 0, new Change.Delete(delete));
         Draft draft = writer.finish(0x0123456789abcdefL);
-        Sheet sheet = draft.sheets().getFirst();
-        ByteBuffer payload = ByteBuffer.allocate(sheet.bytes()).order(ByteOrder.LITTLE_ENDIAN);
-        sheet.encode(payload, draft.id(), 0);
-        shows("sheet_v1", payload.flip());
+        DraftChunk chunk = draft.chunks().getFirst();
+        ByteBuffer payload = ByteBuffer.allocate(chunk.bytes()).order(ByteOrder.LITTLE_ENDIAN);
+        chunk.encode(payload, draft.id(), 0);
+        shows("chunk_v1", payload.flip());
 
         ByteBuffer entry =
-                ByteBuffer.allocate(EntryCodec.adoptionBytesMax(List.of())).order(ByteOrder.LITTLE_ENDIAN);
-        EntryCodec.encodeAdoption(entry, 7, 1_767_225_600_000L, draft, List.of());
-        shows("entry_adopts", entry.flip());
+                ByteBuffer.allocate(EntryCodec.draftCommitBytesMax(List.of())).order(ByteOrder.LITTLE_ENDIAN);
+        EntryCodec.encodeDraftCommit(entry, 7, 1_767_225_600_000L, draft, List.of());
+        shows("entry_commits_draft", entry.flip());
 
-        DraftSheets found = new DraftSheets();
+        DraftChunks found = new DraftChunks();
         found.add(payload);
         List<Effect> effects = new ArrayList<>();
-        found.draft().adopted(draft.id(), 1).forEach(8, 1_767_225_600_000L, effects::add);
+        found.draft().committed(draft.id(), 1).forEach(8, 1_767_225_600_000L, effects::add);
         assertThat(effects)
                 .extracting(Effect::change)
                 .containsExactly(
@@ -350,7 +350,7 @@ final class FormatExamplesTest {
             }
 
             @Override
-            public Draft draft(long id, long sheets) {
+            public Draft draft(long id, long chunks) {
                 return Draft.NONE;
             }
         };
@@ -369,7 +369,7 @@ final class FormatExamplesTest {
             }
 
             @Override
-            public Draft draft(long id, long sheets) {
+            public Draft draft(long id, long chunks) {
                 return Draft.NONE;
             }
         };

@@ -9,11 +9,11 @@ import dev.longboat.manifest.ManifestEdit;
 import dev.longboat.manifest.ManifestFile;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.Draft;
+import dev.longboat.rows.DraftChunk;
 import dev.longboat.rows.EntryCodec;
 import dev.longboat.rows.ExtentMap;
 import dev.longboat.rows.Piece;
 import dev.longboat.rows.RowCodec;
-import dev.longboat.rows.Sheet;
 import dev.longboat.rows.Stored;
 import dev.longboat.testkit.SimDisk;
 import java.io.IOException;
@@ -64,12 +64,12 @@ enum FuzzTarget {
         }
     },
 
-    /// A sheet of a draft.
-    SHEET {
+    /// A chunk of a draft.
+    CHUNK {
         @Override
         void decode(byte[] input) {
             ByteBuffer payload = rest(input, 0);
-            new Draft(Sheet.draft(payload), List.of(Sheet.decode(payload))).forEach(7, 5, _ -> {});
+            new Draft(DraftChunk.draft(payload), List.of(DraftChunk.decode(payload))).forEach(7, 5, _ -> {});
         }
     },
 
@@ -166,7 +166,7 @@ enum FuzzTarget {
         }
 
         @Override
-        public Draft draft(long id, long sheets) {
+        public Draft draft(long id, long chunks) {
             return Draft.NONE;
         }
     }

@@ -152,7 +152,7 @@ final class LoneWriterTest {
     }
 
     @Test
-    void costlyTransaction_whichMustWaitInASlowLane_isCommitted() {
+    void costlyTransaction_whichMustWaitInASlowQueue_isCommitted() {
         for (int i = 0; i < 3; i++) {
             var _ = putUntilOwnWrite(() -> {});
             long revision = store.commit(puts("costly/", 100, 20_000)).revision();

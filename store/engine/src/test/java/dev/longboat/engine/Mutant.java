@@ -35,7 +35,7 @@ enum Mutant {
     STAMP_FOLLOWS_THE_CLOCK_BACK(
             StoreProof.MODEL, Mutation.replaced("engine.internal.txn.Evaluation", "moment", "Math.max")),
     COMMIT_TIME_FOLLOWS_THE_CLOCK_BACK(
-            StoreProof.MODEL, Mutation.replaced("engine.internal.commit.Committer", "commitTime", "Math.max")),
+            StoreProof.MODEL, Mutation.replaced("engine.internal.commit.CommitParts", "commitTime", "Math.max")),
 
     // Merges
     MERGE_LEAVES_OUT_WHAT_THE_HORIZON_STILL_SEES(
@@ -89,7 +89,7 @@ enum Mutant {
     // Reverts
     DRAFT_OUTLIVES_A_CHANGE(
             StoreProof.MODEL,
-            Mutation.replaced("engine.internal.commit.RevertAttempt", "isCurrent", "ChangeFeed.isQuiet")),
+            Mutation.replaced("engine.internal.revert.RevertAttempt", "isCurrent", "ChangeFeed.isQuiet")),
     START_BEGINS_BEHIND_A_DRAFT(
             StoreProof.PINS,
             Mutation.notLookedAt("engine.internal.lsm.EntryLog", "applied", "BooleanSupplier.getAsBoolean")),
@@ -112,11 +112,11 @@ enum Mutant {
     LEASES_GO_WITH_THE_JOURNAL(
             StoreProof.LEASES, Mutation.dropped("engine.internal.lsm.Leases", "readUpwards", "Leases.apply")),
     WHAT_IS_DUE_IS_RENEWED(
-            StoreProof.LEASES, Mutation.dropped("engine.internal.commit.Lessor", "extend", "Lessor.nanos")),
+            StoreProof.LEASES, Mutation.dropped("engine.internal.lease.Lessor", "extend", "Lessor.nanos")),
     TIME_TO_LIVE_BEGINS_TOO_EARLY(
-            StoreProof.LEASES, Mutation.dropped("engine.internal.commit.Lessor", "add", "Lessor.nanos")),
+            StoreProof.LEASES, Mutation.dropped("engine.internal.lease.Lessor", "add", "Lessor.nanos")),
     REVOCATION_IS_TRIED_ONCE(
-            StoreProof.LEASES, Mutation.dropped("engine.internal.commit.Lessor", "retry", "Lessor.look")),
+            StoreProof.LEASES, Mutation.dropped("engine.internal.lease.Lessor", "retry", "Lessor.look")),
 
     // Times
     SECONDS_ARE_MERGED_AWAY(

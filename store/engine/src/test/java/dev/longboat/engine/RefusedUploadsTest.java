@@ -9,7 +9,7 @@ import dev.longboat.engine.internal.commit.Proposal;
 import dev.longboat.engine.internal.shared.Caller;
 import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.rows.Draft;
-import dev.longboat.rows.Sheet;
+import dev.longboat.rows.DraftChunk;
 import dev.longboat.testkit.CallKind;
 import dev.longboat.testkit.Fault;
 import dev.longboat.testkit.FaultEffect;
@@ -55,11 +55,11 @@ final class RefusedUploadsTest {
     @Timeout(value = HangTimeout.TEST_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void uploadBehindAnOpenDraft_givesItsRoomBack_whenTheDraftIsGivenUp() {
         options.quotaBytes(ROOM_BYTES);
-        Draft draft = new Draft(1, List.of(new Sheet(List.of(), ByteBuffer.allocate(0))));
+        Draft draft = new Draft(1, List.of(new DraftChunk(List.of(), ByteBuffer.allocate(0))));
         AtomicBoolean isOpen = new AtomicBoolean(true);
-        Proposal sheet = new Proposal.DraftSheet(draft, 0, false, isOpen::get, new Caller(), new CompletableFuture<>());
+        Proposal chunk = new Proposal.Chunk(draft, 0, false, isOpen::get, new Caller(), new CompletableFuture<>());
         try (Store store = open()) {
-            store.parts.writer().propose(sheet);
+            store.parts.writer().propose(chunk);
             assertThatThrownBy(() -> uploadTooMuch(store)).hasCauseInstanceOf(ResourceExhaustedException.class);
             assertThat(alarmAfterAWhile(store)).isEqualTo(SpaceStatistics.Alarm.OVER_QUOTA);
 

@@ -1,9 +1,9 @@
 package dev.longboat.engine;
 
-import dev.longboat.engine.internal.commit.DraftWriter;
 import dev.longboat.engine.internal.lsm.EntryLog;
 import dev.longboat.engine.internal.lsm.PlacedEntry;
 import dev.longboat.engine.internal.lsm.TableSet;
+import dev.longboat.engine.internal.revert.DraftWriter;
 import dev.longboat.journal.Pointer;
 import dev.longboat.rows.Draft;
 import dev.longboat.rows.Piece;
@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// An entry that is sent from one node to another, with the large values that it puts, and the
-/// draft that it adopts. Immutable.
+/// draft that it commits. Immutable.
 record Shipped(long term, long index, byte[] payload, List<Value> values, Draft draft) {
     /// A large value, as its stored pieces.
     record Value(long upload, long length, List<Part> parts) {}
@@ -38,7 +38,7 @@ record Shipped(long term, long index, byte[] payload, List<Value> values, Draft 
     }
 
     /// Appends the entry to the journal of another node, after its large values, or after the draft
-    /// that it adopts. The old values of a draft are already there.
+    /// that it commits. The old values of a draft are already there.
     void append(Store node) throws IOException {
         EntryLog log = node.parts.log();
         if (draft.equals(Draft.NONE)) {

@@ -56,7 +56,7 @@ final class StoreBatchTest {
             CompletableFuture<Boolean> deleted = store.deleteAsync(KEY);
             CompletableFuture<Void> covered = new CompletableFuture<>();
             disk.plan(Fault.nth(CallKind.WRITE, 2, new FaultEffect.NoSpace()).under(SEGMENTS));
-            store.parts.writer().propose(new Proposal.Cover(covered));
+            store.parts.writer().propose(new Proposal.SyncMark(covered));
             queued.countDown();
 
             first.get();

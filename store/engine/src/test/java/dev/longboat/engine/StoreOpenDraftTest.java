@@ -9,7 +9,7 @@ import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.journal.JournalFiles;
 import dev.longboat.journal.Position;
 import dev.longboat.rows.Draft;
-import dev.longboat.rows.Sheet;
+import dev.longboat.rows.DraftChunk;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
@@ -24,13 +24,13 @@ import org.junit.jupiter.api.Test;
 /// its journal behind.
 final class StoreOpenDraftTest {
     private final SimDisk disk = new SimDisk();
-    private final Draft draft = new Draft(1, List.of(new Sheet(List.of(), ByteBuffer.allocate(0))));
+    private final Draft draft = new Draft(1, List.of(new DraftChunk(List.of(), ByteBuffer.allocate(0))));
     private final AtomicBoolean isOpen = new AtomicBoolean(true);
 
     @Test
     void damageFoundWhileADraftIsOpen_doesNotStopTheNextStart() {
         try (Store store = open()) {
-            damageAnEntryBehindASheet(store);
+            damageAnEntryBehindAChunk(store);
             store.core().scrub().start();
             isOpen.set(false);
         }
@@ -43,17 +43,17 @@ final class StoreOpenDraftTest {
     @Test
     void imageOfADamagedJournal_isTaken_andTheDraftMustBeMadeAgain() {
         try (Store store = open()) {
-            damageAnEntryBehindASheet(store);
+            damageAnEntryBehindAChunk(store);
 
             try (Image image = store.core().image()) {
                 assertThat(image.revision()).isEqualTo(store.revision());
             }
 
-            CompletableFuture<OptionalLong> adopted = new CompletableFuture<>();
+            CompletableFuture<OptionalLong> committed = new CompletableFuture<>();
             store.parts
                     .writer()
-                    .propose(new Proposal.Adopt(draft, (_, _) -> List.of(), () -> true, new Caller(), adopted));
-            assertThat(adopted).isCompletedWithValue(OptionalLong.empty());
+                    .propose(new Proposal.CommitDraft(draft, (_, _) -> List.of(), () -> true, new Caller(), committed));
+            assertThat(committed).isCompletedWithValue(OptionalLong.empty());
         }
     }
 
@@ -61,11 +61,10 @@ final class StoreOpenDraftTest {
         return Store.open(new StorePorts(disk, new SimClock(), new SimRandomness(1), false), StoreOptions.tiny());
     }
 
-    private void damageAnEntryBehindASheet(Store store) {
+    private void damageAnEntryBehindAChunk(Store store) {
         store.parts
                 .writer()
-                .propose(
-                        new Proposal.DraftSheet(draft, 0, false, isOpen::get, new Caller(), new CompletableFuture<>()));
+                .propose(new Proposal.Chunk(draft, 0, false, isOpen::get, new Caller(), new CompletableFuture<>()));
         Position entry = store.parts.journal().durable();
         store.put("key", "value");
         disk.atRest().flipBit(JournalFiles.nameOf(entry.segment()), 8L * entry.offset());

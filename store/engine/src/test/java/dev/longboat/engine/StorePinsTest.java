@@ -17,7 +17,7 @@ import dev.longboat.engine.internal.commit.Proposal;
 import dev.longboat.engine.internal.shared.Caller;
 import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.rows.Draft;
-import dev.longboat.rows.Sheet;
+import dev.longboat.rows.DraftChunk;
 import dev.longboat.testkit.CrashChoice;
 import dev.longboat.testkit.Samples;
 import dev.longboat.testkit.SimClock;
@@ -67,10 +67,10 @@ final class StorePinsTest {
         StoreOptions options =
                 StoreOptions.tiny().toBuilder().memtableRowsMax(1).build();
         Store first = Store.open(new StorePorts(disk, new SimClock(), new SimRandomness(1), false), options);
-        Draft draft = new Draft(1, List.of(new Sheet(List.of(), ByteBuffer.allocate(0))));
+        Draft draft = new Draft(1, List.of(new DraftChunk(List.of(), ByteBuffer.allocate(0))));
         first.parts
                 .writer()
-                .propose(new Proposal.DraftSheet(draft, 0, false, () -> true, new Caller(), new CompletableFuture<>()));
+                .propose(new Proposal.Chunk(draft, 0, false, () -> true, new Caller(), new CompletableFuture<>()));
         String value = "v".repeat(100);
         first.put("key", value);
         first.commit(Transaction.of()); // This flushes, and appends no entry.

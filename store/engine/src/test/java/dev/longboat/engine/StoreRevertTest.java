@@ -27,12 +27,12 @@ import dev.longboat.api.internal.PinnedBatch;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
 import dev.longboat.engine.internal.base.Threads;
-import dev.longboat.engine.internal.commit.RevertAttempt;
 import dev.longboat.engine.internal.core.StoreWatch;
 import dev.longboat.engine.internal.lsm.EntryLog;
 import dev.longboat.engine.internal.lsm.NoteRow;
 import dev.longboat.engine.internal.lsm.StoredValue;
 import dev.longboat.engine.internal.lsm.TransactionBudget;
+import dev.longboat.engine.internal.revert.RevertAttempt;
 import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.journal.JournalFiles;
 import dev.longboat.journal.Pointer;
@@ -535,7 +535,7 @@ final class StoreRevertTest {
         }
     }
 
-    /// The memtable is sealed between the sheets of a long draft, and the next start needs all of
+    /// The memtable is sealed between the chunks of a long draft, and the next start needs all of
     /// them.
     @Test
     void longDraft_isThereAfterAKill() {
@@ -556,7 +556,7 @@ final class StoreRevertTest {
         }
     }
 
-    /// A start needs the sheets of a draft until its entry has been applied, and those of a draft
+    /// A start needs the chunks of a draft until its entry has been applied, and those of a draft
     /// that was given up no longer.
     @Test
     void draftThatIsGivenUp_holdsNothingBack() throws IOException {

@@ -21,7 +21,7 @@ import dev.longboat.api.internal.Keyspace;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
 import dev.longboat.engine.internal.base.Threads;
-import dev.longboat.engine.internal.commit.RevertAttempt;
+import dev.longboat.engine.internal.revert.RevertAttempt;
 import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.testkit.DelegatingDisk;
 import dev.longboat.testkit.HangTimeout;

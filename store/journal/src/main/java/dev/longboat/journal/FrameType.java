@@ -21,7 +21,7 @@ public enum FrameType {
     TRUNCATION(5),
 
     /// A part of the effects of a large transaction. A later entry makes them count.
-    SHEET(6);
+    CHUNK(6);
 
     private final int number;
 
@@ -42,7 +42,7 @@ public enum FrameType {
             case 3 -> Optional.of(EXTENT);
             case 4 -> Optional.of(MAP);
             case 5 -> Optional.of(TRUNCATION);
-            case 6 -> Optional.of(SHEET);
+            case 6 -> Optional.of(CHUNK);
             default -> Optional.empty();
         };
     }

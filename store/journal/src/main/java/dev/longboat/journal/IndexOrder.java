@@ -42,7 +42,7 @@ final class IndexOrder {
                 }
             }
             case TRUNCATION -> last(head.group(), head.index());
-            case EXTENT, SHEET, MAP, MARK -> {}
+            case EXTENT, CHUNK, MAP, MARK -> {}
         }
     }
 

@@ -6,7 +6,6 @@ import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
 import dev.longboat.disk.DiskFullException;
 import dev.longboat.disk.ExhaustedException;
-import dev.longboat.disk.ForeignFormatException;
 import dev.longboat.disk.Randomness;
 import dev.longboat.disk.TooManyFilesException;
 import java.io.Closeable;
@@ -324,7 +323,7 @@ public final class Journal implements Closeable {
 
     /// Like [#mark], for frames that a table will refer to. Only the mark keeps them in their place
     /// at the next start, so it lies before [#neededEnd].
-    public void cover() throws IOException {
+    public void markForTables() throws IOException {
         mark();
         neededEnd = durable;
     }

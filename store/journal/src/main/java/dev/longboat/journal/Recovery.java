@@ -239,7 +239,7 @@ final class Recovery {
         FrameHead head = frame.head();
         switch (head.type()) {
             case MARK -> {}
-            case EXTENT, SHEET, MAP, TRUNCATION, ENTRY -> {
+            case EXTENT, CHUNK, MAP, TRUNCATION, ENTRY -> {
                 if (follow(order, file, frame)) {
                     visitor.frame(head, frame.payloadAt(), frame.generation(), scanner.payload());
                 }

@@ -12,7 +12,7 @@ import java.util.UUID;
 /// bytes that a power cut would take away, so the entries cannot be used at their old place.
 /// Confined to the thread that opens the journal.
 ///
-/// Extents and sheets are not copied. An entry that makes them visible is begun after they were
+/// Extents and chunks are not copied. An entry that makes them visible is begun after they were
 /// synced, so its mark covers them, and no such entry exists for those above every mark. The copies
 /// carry a mark in the old segment, because a mark in a frame's own segment proves that this
 /// segment has joined the chain. This tells [Orphans] from segments that the chain has forgotten.
@@ -57,7 +57,7 @@ final class TailCopy {
         boolean counts = switch (head.type()) {
             case ENTRY -> order.step(head.group(), head.index()) == IndexOrder.Step.NEXT;
             case MAP, TRUNCATION -> true;
-            case EXTENT, SHEET, MARK -> false;
+            case EXTENT, CHUNK, MARK -> false;
         };
         if (!counts) {
             return;

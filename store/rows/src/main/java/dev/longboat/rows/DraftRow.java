@@ -5,7 +5,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
-/// What a [Draft] does to one key. Only the entry that adopts the draft knows its revision and
+/// What a [Draft] does to one key. Only the entry that commits the draft knows its revision and
 /// time, so both are left open here. Immutable, and so are its array and its buffer.
 ///
 /// ```
@@ -53,7 +53,7 @@ public record DraftRow(
         target.put(payload.duplicate());
     }
 
-    /// Decodes the next row of a sheet.
+    /// Decodes the next row of a chunk.
     ///
     /// @throws BufferUnderflowException when it is cut off
     static DraftRow decode(ByteBuffer source) {
@@ -78,7 +78,7 @@ public record DraftRow(
         return slice;
     }
 
-    /// Returns the effect that the row has when an entry adopts it.
+    /// Returns the effect that the row has when an entry commits it.
     ///
     /// @param revision the revision of the transaction
     /// @param commitTime that of the entry

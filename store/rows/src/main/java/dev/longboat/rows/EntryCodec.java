@@ -34,7 +34,7 @@ import java.util.Optional;
 ///   + 2  the number of its author
 ///   + 4  the length of the name u8 · the name, when no earlier entry has brought it
 ///   0    count of effects · effects; its revision is base + 1 + its place
-///   1    draft u64 · count of its sheets; see [Draft]. The entry has no other transaction, and
+///   1    draft u64 · count of its chunks; see [Draft]. The entry has no other transaction, and
 ///        this one has no author. In version 3: count of effects · effects on own rows
 /// an effect:     kind u8 · keyspace u8 · length · key · keys + 1 · ordinal · stamp
 ///                · previousRevision · removalRevision, then
@@ -94,7 +94,7 @@ public final class EntryCodec {
     public static final int TRIM_STATE_OFFSET = HEAD_BYTES + 1;
 
     /// The value of `about` when the effects of the transaction are in a draft.
-    private static final int ADOPTS = 1;
+    private static final int COMMITS_DRAFT = 1;
 
     /// Added to `about` when the transaction has an author.
     private static final int AUTHORED = 2;
@@ -214,8 +214,8 @@ public final class EntryCodec {
         return 1L + author.bytesMax() + Varint.BYTES_MAX;
     }
 
-    /// Returns the most bytes that an entry takes which adopts a draft.
-    public static int adoptionBytesMax(List<Effect> notes) {
+    /// Returns the most bytes that an entry takes which commits a draft.
+    public static int draftCommitBytesMax(List<Effect> notes) {
         long noteBytes = notes.stream().mapToLong(EffectCodec::bytesMax).sum();
         return Math.toIntExact(HEAD_BYTES + 2 + Long.BYTES + 2 * Varint.BYTES_MAX + noteBytes);
     }
@@ -223,13 +223,13 @@ public final class EntryCodec {
     /// Encodes an entry with one transaction, whose effects are in a draft.
     ///
     /// @param notes the effects that need the revision, which the draft does not know
-    public static void encodeAdoption(
+    public static void encodeDraftCommit(
             ByteBuffer target, long baseRevision, long commitTime, Draft draft, List<Effect> notes) {
         int start = target.position();
         begin(target, 0, new Head(1, baseRevision, commitTime));
         extend(target, start, new Extension(notes.isEmpty() ? 0 : DEADLINE_FEATURE, List.of()));
-        target.put((byte) ADOPTS).putLong(draft.id());
-        Varint.put(target, draft.sheets().size());
+        target.put((byte) COMMITS_DRAFT).putLong(draft.id());
+        Varint.put(target, draft.chunks().size());
         if (!notes.isEmpty()) {
             Varint.put(target, notes.size());
             notes.forEach(effect -> EffectCodec.encode(target, effect));
@@ -339,10 +339,10 @@ public final class EntryCodec {
                 : 0;
     }
 
-    /// Whether an entry adopts a draft.
+    /// Whether an entry commits a draft.
     ///
     /// @throws IllegalArgumentException when the payload is not an entry that this build reads
-    public static boolean adopts(ByteBuffer payload) {
+    public static boolean commitsDraft(ByteBuffer payload) {
         int about = payload.position() + HEAD_BYTES;
         if (head(payload).transactions() != 1) {
             return false;
@@ -351,7 +351,7 @@ public final class EntryCodec {
         } else if (features(payload) != 0) {
             return false;
         }
-        return payload.limit() > about && payload.get(about) == ADOPTS;
+        return payload.limit() > about && payload.get(about) == COMMITS_DRAFT;
     }
 
     /// Returns the settings that an entry brings, if it brings any.
@@ -391,7 +391,7 @@ public final class EntryCodec {
             for (int i = 0; i < head.transactions(); i++) {
                 int about = source.get();
                 long revision = head.baseRevision() + 1 + i;
-                if (about == ADOPTS && adopts(payload)) {
+                if (about == COMMITS_DRAFT && commitsDraft(payload)) {
                     places.draft(source.getLong(), Varint.take(source))
                             .forEach(revision, head.commitTime(), sink::effect);
                     for (long left = features(payload) == 0 ? 0 : Varint.take(source); left > 0; left--) {
@@ -446,11 +446,11 @@ public final class EntryCodec {
         /// @throws IllegalArgumentException when the upload should be there and is not
         Stored uploaded(long upload, long length);
 
-        /// Returns the draft that the entry adopts.
+        /// Returns the draft that the entry commits.
         ///
-        /// @param sheets how many sheets it has
+        /// @param chunks how many chunks it has
         /// @throws IllegalArgumentException when the draft should be there and is not
-        Draft draft(long id, long sheets);
+        Draft draft(long id, long chunks);
     }
 
     private static long author(ByteBuffer source, boolean isNew, long revision, Sink sink) {

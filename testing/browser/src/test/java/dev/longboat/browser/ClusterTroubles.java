@@ -235,7 +235,7 @@ final class ClusterTroubles {
         }
 
         @Override
-        public void pulse() {}
+        public void heartbeat() {}
 
         @Override
         public boolean isRunningHere() {

@@ -28,6 +28,8 @@ final class LayersTest {
             "read",
             "txn",
             "commit",
+            "lease",
+            "revert",
             "compaction",
             "check",
             "repair",

@@ -11,10 +11,10 @@ import dev.longboat.rows.Author;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.Compressions;
 import dev.longboat.rows.Draft;
+import dev.longboat.rows.DraftChunk;
 import dev.longboat.rows.Effect;
 import dev.longboat.rows.EntryCodec;
 import dev.longboat.rows.Moment;
-import dev.longboat.rows.Sheet;
 import dev.longboat.rows.Stored;
 import dev.longboat.rows.StoredKeys;
 import dev.longboat.rows.TrimState;
@@ -49,8 +49,8 @@ public final class EntryDump implements FrameVisitor {
                     payload.getLong(start),
                     payload.getInt(start + Long.BYTES),
                     payload.remaining() - EntryLog.EXTENT_HEAD_BYTES));
-        } else if (head.type() == FrameType.SHEET) {
-            sheet(payload);
+        } else if (head.type() == FrameType.CHUNK) {
+            chunk(payload);
         } else if (head.type() == FrameType.ENTRY) {
             entry(payloadAt, generation, payload);
         }
@@ -64,11 +64,11 @@ public final class EntryDump implements FrameVisitor {
         }
     }
 
-    private void sheet(ByteBuffer payload) {
+    private void chunk(ByteBuffer payload) {
         try {
-            out.accept(INDENT + "draft " + HexFormat.of().toHexDigits(Sheet.draft(payload)) + "  sheet "
-                    + Sheet.number(payload) + "  keys "
-                    + Sheet.decode(payload).decodedRows().size());
+            out.accept(INDENT + "draft " + HexFormat.of().toHexDigits(DraftChunk.draft(payload)) + "  chunk "
+                    + DraftChunk.number(payload) + "  keys "
+                    + DraftChunk.decode(payload).decodedRows().size());
         } catch (IllegalArgumentException e) {
             out.accept(INDENT + e.getMessage());
         }
@@ -179,8 +179,8 @@ public final class EntryDump implements FrameVisitor {
         }
 
         @Override
-        public Draft draft(long id, long sheets) {
-            out.accept(INDENT + "adopts draft " + HexFormat.of().toHexDigits(id) + " of " + sheets + " sheets");
+        public Draft draft(long id, long chunks) {
+            out.accept(INDENT + "commits draft " + HexFormat.of().toHexDigits(id) + " of " + chunks + " chunks");
             return Draft.NONE;
         }
     }

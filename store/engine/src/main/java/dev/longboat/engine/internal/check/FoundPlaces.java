@@ -11,7 +11,7 @@ import java.nio.ByteBuffer;
 /// Says where the values of an entry lie that was found in a stopped store. Confined to one
 /// thread.
 ///
-/// @param counts whether the rows of a draft that the entry adopts are wanted
+/// @param counts whether the rows of a draft that the entry commits are wanted
 public record FoundPlaces(Position at, int generation, UploadMaps maps, Draft draft, boolean counts)
         implements EntryCodec.Places {
     @Override
@@ -24,9 +24,9 @@ public record FoundPlaces(Position at, int generation, UploadMaps maps, Draft dr
         return maps.of(upload, length).value();
     }
 
-    /// The sheets of an entry that no longer counts may be gone already.
+    /// The chunks of an entry that no longer counts may be gone already.
     @Override
     public Draft draft(long id, long count) {
-        return counts ? draft.adopted(id, count) : Draft.NONE;
+        return counts ? draft.committed(id, count) : Draft.NONE;
     }
 }

@@ -2,7 +2,7 @@ package dev.longboat.engine.internal.check;
 
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.Disk;
-import dev.longboat.engine.internal.lsm.DraftSheets;
+import dev.longboat.engine.internal.lsm.DraftChunks;
 import dev.longboat.engine.internal.lsm.Memtable;
 import dev.longboat.engine.internal.lsm.SegmentPins;
 import dev.longboat.engine.internal.lsm.ValueCheck;
@@ -40,7 +40,7 @@ final class JournalExamination implements FrameVisitor {
     /// The last entry with changes, while a truncation may still take it back.
     private Optional<LastEntry> last = Optional.empty();
 
-    private final DraftSheets sheets = new DraftSheets();
+    private final DraftChunks chunks = new DraftChunks();
     private UploadMaps maps = new UploadMaps();
     private JournalVerifier verifier;
     private long index;
@@ -161,7 +161,7 @@ final class JournalExamination implements FrameVisitor {
         try {
             switch (head.type()) {
                 case MAP -> maps.add(at, generation, payload);
-                case SHEET -> sheets.add(payload);
+                case CHUNK -> chunks.add(payload);
                 case ENTRY -> entry(head, at, generation, payload);
                 case EXTENT, MARK -> {}
                 case TRUNCATION ->
@@ -178,7 +178,7 @@ final class JournalExamination implements FrameVisitor {
         EntryCodec.Head entry = EntryCodec.head(payload);
         boolean counts = head.index() > index && entry.baseRevision() == revision;
         List<Effect> effects = new ArrayList<>();
-        EntryCodec.decode(payload, new FoundPlaces(at, generation, maps, sheets.draft(), counts), effects::add);
+        EntryCodec.decode(payload, new FoundPlaces(at, generation, maps, chunks.draft(), counts), effects::add);
         if (counts) {
             keepLast();
             last = Optional.of(new LastEntry(head.index(), revision, effects));

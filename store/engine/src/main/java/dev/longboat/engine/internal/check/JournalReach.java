@@ -103,7 +103,7 @@ final class JournalReach implements FrameVisitor {
         }
 
         @Override
-        public Draft draft(long id, long sheets) {
+        public Draft draft(long id, long chunks) {
             return Draft.NONE;
         }
     }

@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Everything that waits for the store-journal thread, in lanes: the store's own housekeeping,
-/// callers' transactions, pieces of callers' large values, and two slow lanes. A normal step takes
-/// from all but the slow lanes, and the first two take turns at being first. So a merge does not
+/// Everything that waits for the store-journal thread, in queues: the store's own housekeeping,
+/// callers' transactions, pieces of callers' large values, and two slow queues. A normal step takes
+/// from all but the slow queues, and the first two take turns at being first. So a merge does not
 /// wait until callers have nothing more to write, callers do not wait for the end of a merge, and a
 /// small write does not wait for a large one.
 ///
@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
 /// who writes some hundred keys at a time.
 ///
 /// A transaction that turns out to cost more than [TransactionBudget.Limit#SHORT] allows moves to a
-/// slow lane, and waits for a step that takes only from that lane. After such a step, the lane
+/// slow queue, and waits for a step that takes only from that queue. After such a step, the queue
 /// pauses for three times as long. So it takes a quarter of the time, however many wait in it. When
-/// nothing waits for a normal step, it need not pause. There are two slow lanes so that a
+/// nothing waits for a normal step, it need not pause. There are two slow queues so that a
 /// transaction which is a little too costly does not wait behind all those that cost the most.
 ///
 /// The order between pieces and transactions does not matter, because the transaction that puts a
@@ -36,7 +36,7 @@ public final class CommitQueue {
     /// How soon it is asked again whether callers must wait.
     private static final long STALL_MILLIS = 2;
 
-    /// The longest pause of a slow lane, however long its last step took.
+    /// The longest pause of a slow queue, however long its last step took.
     private static final long REST_NANOS_MAX = 1_000_000_000;
 
     /// For how long after a slight transaction the steps are kept short for the next one.
@@ -46,25 +46,26 @@ public final class CommitQueue {
     private static final long LONG_AGO_NANOS = 1L << 50;
 
     private final Clock clock;
-    private final Map<Caller, Lane.Queue> queues = new HashMap<>();
-    private final Lane own = new Lane(TransactionBudget.Limit.WHOLE, new HashMap<>());
-    private final Lane transactions = new Lane(TransactionBudget.Limit.SHORT, queues);
-    private final Lane passedOver = new Lane(TransactionBudget.Limit.SHORT, queues);
-    private final Lane pieces = new Lane(TransactionBudget.Limit.WHOLE, new HashMap<>());
-    private final SlowLane mediumOnes = new SlowLane(new Lane(TransactionBudget.Limit.MEDIUM, queues));
-    private final SlowLane longOnes = new SlowLane(new Lane(TransactionBudget.Limit.WHOLE, queues));
+    private final Map<Caller, FairQueue.Flow> flows = new HashMap<>();
+    private final FairQueue own = new FairQueue(TransactionBudget.Limit.WHOLE, new HashMap<>());
+    private final FairQueue transactions = new FairQueue(TransactionBudget.Limit.SHORT, flows);
+    private final FairQueue passedOver = new FairQueue(TransactionBudget.Limit.SHORT, flows);
+    private final FairQueue pieces = new FairQueue(TransactionBudget.Limit.WHOLE, new HashMap<>());
+    private final SlowQueue mediumOnes = new SlowQueue(new FairQueue(TransactionBudget.Limit.MEDIUM, flows));
+    private final SlowQueue longOnes = new SlowQueue(new FairQueue(TransactionBudget.Limit.WHOLE, flows));
 
-    private final List<Lane> all = List.of(own, passedOver, transactions, mediumOnes.lane, longOnes.lane, pieces);
-    private final List<Lane> ownFirst = List.of(own, passedOver, transactions, pieces);
-    private final List<Lane> ownLater = List.of(passedOver, transactions, own, pieces);
+    private final List<FairQueue> all =
+            List.of(own, passedOver, transactions, mediumOnes.queue, longOnes.queue, pieces);
+    private final List<FairQueue> ownFirst = List.of(own, passedOver, transactions, pieces);
+    private final List<FairQueue> ownLater = List.of(passedOver, transactions, own, pieces);
 
     private boolean ownTurn;
 
     /// Whether only the store's own proposals are taken.
     private boolean isStalled;
 
-    /// The slow lane of the current step, or of the last one; null if that is a normal step.
-    private @Nullable SlowLane slowTurn;
+    /// The slow queue of the current step, or of the last one; null if that is a normal step.
+    private @Nullable SlowQueue slowTurn;
 
     private long begunNanos;
 
@@ -89,21 +90,21 @@ public final class CommitQueue {
         longOnes.restNanos = now;
     }
 
-    /// A lane that has steps of its own. Confined to the store-journal thread.
-    private static final class SlowLane {
-        private final Lane lane;
+    /// A queue that has steps of its own. Confined to the store-journal thread.
+    private static final class SlowQueue {
+        private final FairQueue queue;
 
         /// The time until which it pauses.
         private long restNanos;
 
-        SlowLane(Lane lane) {
-            this.lane = lane;
+        SlowQueue(FairQueue queue) {
+            this.queue = queue;
         }
     }
 
     /// Adds a caller's proposal.
     public void add(Proposal proposal) {
-        (proposal instanceof Proposal.Ahead ? pieces : transactions).add(proposal);
+        (proposal instanceof Proposal.Staged ? pieces : transactions).add(proposal);
     }
 
     /// Adds a proposal of the store's own housekeeping.
@@ -112,7 +113,7 @@ public final class CommitQueue {
     }
 
     public boolean isEmpty() {
-        return nextSlow().lane.isEmpty() && othersAreEmpty();
+        return nextSlow().queue.isEmpty() && othersAreEmpty();
     }
 
     /// Sets whether the proposals of callers wait, because space is being freed for them.
@@ -125,9 +126,9 @@ public final class CommitQueue {
         return isStalled ? !own.isEmpty() : !isEmpty();
     }
 
-    /// Whether a lane is one of these.
-    public boolean has(Lane lane) {
-        return all.contains(lane);
+    /// Whether a queue is one of these.
+    public boolean has(FairQueue queue) {
+        return all.contains(queue);
     }
 
     private boolean othersAreEmpty() {
@@ -137,19 +138,19 @@ public final class CommitQueue {
     /// How much `WriteBudget` all waiting proposals take.
     public long bytes() {
         long bytes = 0;
-        for (Lane lane : all) {
-            bytes += lane.bytes();
+        for (FairQueue queue : all) {
+            bytes += queue.bytes();
         }
         return bytes;
     }
 
-    /// Returns the slow lane with work whose pause ends first, or an empty one if neither has any.
-    private SlowLane nextSlow() {
-        boolean isLongFirst = !longOnes.lane.isEmpty() && longOnes.restNanos - mediumOnes.restNanos < 0;
-        return isLongFirst || mediumOnes.lane.isEmpty() ? longOnes : mediumOnes;
+    /// Returns the slow queue with work whose pause ends first, or an empty one if neither has any.
+    private SlowQueue nextSlow() {
+        boolean isLongFirst = !longOnes.queue.isEmpty() && longOnes.restNanos - mediumOnes.restNanos < 0;
+        return isLongFirst || mediumOnes.queue.isEmpty() ? longOnes : mediumOnes;
     }
 
-    /// How many milliseconds there is nothing to do, because only slow lanes have work and they
+    /// How many milliseconds there is nothing to do, because only slow queues have work and they
     /// pause, or because callers are stalled.
     public long millisToRest() {
         if (isStalled) {
@@ -160,8 +161,8 @@ public final class CommitQueue {
 
     /// Begins a step.
     ///
-    /// @return the lanes from which the step takes proposals, in this order
-    public List<Lane> begin() {
+    /// @return the queues from which the step takes proposals, in this order
+    public List<FairQueue> begin() {
         begunNanos = clock.monotonicNanos();
         hasServed = false;
         hasYielded = false;
@@ -169,18 +170,18 @@ public final class CommitQueue {
             slowTurn = null;
             return List.of(own);
         }
-        SlowLane next = nextSlow();
-        boolean isDue = slowTurn == null && !next.lane.isEmpty() && begunNanos - next.restNanos >= 0;
+        SlowQueue next = nextSlow();
+        boolean isDue = slowTurn == null && !next.queue.isEmpty() && begunNanos - next.restNanos >= 0;
         if (isDue || othersAreEmpty()) {
             slowTurn = next;
-            return List.of(next.lane);
+            return List.of(next.queue);
         }
         slowTurn = null;
         ownTurn = !ownTurn;
         return ownTurn ? ownFirst : ownLater;
     }
 
-    /// Ends the step. If it was for a slow lane, decides how long that pauses.
+    /// Ends the step. If it was for a slow queue, decides how long that pauses.
     public void end() {
         long now = clock.monotonicNanos();
         if (slowTurn != null) {
@@ -191,48 +192,48 @@ public final class CommitQueue {
         }
     }
 
-    /// Returns what the first transaction of a lane of this step may cost; empty if the lane must
+    /// Returns what the first transaction of a queue of this step may cost; empty if the queue must
     /// wait for the next step.
     ///
     /// @param isCostly whether the step has cost more than one short transaction may
-    public Optional<TransactionBudget.Limit> limit(Lane lane, boolean isCostly) {
+    public Optional<TransactionBudget.Limit> limit(FairQueue queue, boolean isCostly) {
         boolean isOnlySlight = isCostly && begunNanos - slightNanos < HEED_NANOS;
-        if (isOnlySlight && lane == passedOver) {
+        if (isOnlySlight && queue == passedOver) {
             return Optional.empty();
         }
-        return Optional.of(isOnlySlight && lane == transactions ? TransactionBudget.Limit.SLIGHT : lane.limit());
+        return Optional.of(isOnlySlight && queue == transactions ? TransactionBudget.Limit.SLIGHT : queue.limit());
     }
 
     /// Notes which limit was enough for a transaction of this step.
-    public void note(Lane lane, TransactionBudget.Limit needed) {
-        if (lane == transactions && needed == TransactionBudget.Limit.SLIGHT) {
+    public void note(FairQueue queue, TransactionBudget.Limit needed) {
+        if (queue == transactions && needed == TransactionBudget.Limit.SLIGHT) {
             slightNanos = begunNanos;
         }
     }
 
-    /// Removes the first proposal of a lane of this step. The calling code must see to its answer.
-    public Proposal remove(Lane lane) {
+    /// Removes the first proposal of a queue of this step. The calling code must see to its answer.
+    public Proposal remove(FairQueue queue) {
         hasServed = true;
-        return lane.remove(lane == own || lane == pieces ? lane : transactions);
+        return queue.remove(queue == own || queue == pieces ? queue : transactions);
     }
 
-    /// Moves the caller of a lane's first transaction to the lane with the limit that it needs.
-    public void putOff(Lane lane, TransactionBudget.Limit needed) {
-        lane.passTo(
+    /// Moves the caller of a queue's first transaction to the queue with the limit that it needs.
+    public void putOff(FairQueue queue, TransactionBudget.Limit needed) {
+        queue.passTo(
                 switch (needed) {
                     case SLIGHT, SHORT -> passedOver;
-                    case MEDIUM -> mediumOnes.lane;
-                    case WHOLE -> longOnes.lane;
+                    case MEDIUM -> mediumOnes.queue;
+                    case WHOLE -> longOnes.queue;
                 });
     }
 
-    /// Lets the first transaction of a lane go on in a later step.
+    /// Lets the first transaction of a queue go on in a later step.
     ///
-    /// @return whether it has left the lane, so that this step can take more from there
-    boolean yieldTurn(Lane lane) {
+    /// @return whether it has left the queue, so that this step can take more from there
+    boolean yieldTurn(FairQueue queue) {
         hasYielded = true;
-        boolean leaves = lane == transactions;
-        lane.yieldTo(leaves ? passedOver : lane);
+        boolean leaves = queue == transactions;
+        queue.yieldTo(leaves ? passedOver : queue);
         return leaves;
     }
 
@@ -242,16 +243,16 @@ public final class CommitQueue {
     }
 
     /// Puts all proposals of this step back, so that it can be tried again. A caller who was passed
-    /// over may have had a second turn among the others, so the last lane begins.
+    /// over may have had a second turn among the others, so the last queue begins.
     public void putBack() {
-        all.reversed().forEach(Lane::putBack);
+        all.reversed().forEach(FairQueue::putBack);
     }
 
     /// Fails every waiting proposal.
     public void fail(StoreException e) {
-        for (Lane lane : all) {
-            while (!lane.isEmpty()) {
-                lane.remove(lane).fail(e);
+        for (FairQueue queue : all) {
+            while (!queue.isEmpty()) {
+                queue.remove(queue).fail(e);
             }
         }
     }

@@ -9,7 +9,7 @@ import dev.longboat.engine.internal.lsm.Memtable;
 import dev.longboat.journal.Position;
 import dev.longboat.manifest.Manifest;
 import dev.longboat.rows.Draft;
-import dev.longboat.rows.Sheet;
+import dev.longboat.rows.DraftChunk;
 import java.io.IOException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -142,7 +142,7 @@ public final class MemtableLimit {
 
     /// Waits until the heap has room for the rows of a draft.
     void awaitRoom(Draft draft) throws DiskFullException {
-        long bytes = draft.sheets().stream().mapToLong(Sheet::bytes).sum();
+        long bytes = draft.chunks().stream().mapToLong(DraftChunk::bytes).sum();
         Objects.requireNonNull(background).await(() -> hasHeap(bytes));
     }
 
@@ -161,7 +161,7 @@ public final class MemtableLimit {
             Position applied = log.applied();
             if (applied.compareTo(log.journal().durable()) < 0) {
                 // Rows may point beyond that position, where a start moves what no mark covers.
-                log.journal().cover();
+                log.journal().markForTables();
             }
             state.seal(applied);
             Objects.requireNonNull(background).wake();

@@ -32,8 +32,13 @@ import java.util.function.Function;
 /// Something that is to be written to the journal, with the future of the caller that waits for it.
 /// Immutable but for its future.
 public sealed interface Proposal {
+    /// The future that the caller waits for.
+    CompletableFuture<?> done();
+
     /// Completes the future with a failure.
-    void fail(StoreException e);
+    default void fail(StoreException e) {
+        done().completeExceptionally(e);
+    }
 
     /// How much `WriteBudget` was taken for the proposal. It is given back when the proposal has
     /// been answered. 0 when the caller waits for the answer.
@@ -58,26 +63,16 @@ public sealed interface Proposal {
         public Transact(Transaction transaction, Caller caller, long bytes, CompletableFuture<Commit> done) {
             this(transaction, caller, bytes, done, Optional.empty());
         }
-
-        @Override
-        public void fail(StoreException e) {
-            done.completeExceptionally(e);
-        }
     }
 
     /// A revision that becomes the oldest readable one.
-    record Trim(long revision, Caller caller, long bytes, CompletableFuture<Void> done) implements Proposal {
-        @Override
-        public void fail(StoreException e) {
-            done.completeExceptionally(e);
-        }
-    }
+    record Trim(long revision, Caller caller, long bytes, CompletableFuture<Void> done) implements Proposal {}
 
     /// A change to leases that takes no revision. The future completes with what
     /// [LeaseUpkeep#run] has returned.
     record Upkeep(LeaseUpkeep.Task task, Caller caller, CompletableFuture<Boolean> done) implements Proposal {
         /// Proposes a task as the store's own work, and returns its future.
-        static CompletableFuture<Boolean> propose(LeaseUpkeep.Task task, Writer writer) {
+        public static CompletableFuture<Boolean> propose(LeaseUpkeep.Task task, Writer writer) {
             CompletableFuture<Boolean> done = new CompletableFuture<>();
             writer.proposeOwn(new Upkeep(task, new Caller(), done));
             return done;
@@ -91,51 +86,35 @@ public sealed interface Proposal {
         }
     }
 
+    /// A proposal that has a step of its own, so that a refused one has done nothing. [AdminStep]
+    /// carries it out.
+    sealed interface Admin extends Proposal {}
+
     /// New settings for the store.
-    record Configure(StoreSettings settings, Caller caller, CompletableFuture<Void> done) implements Proposal {
+    record Configure(StoreSettings settings, Caller caller, CompletableFuture<Void> done) implements Admin {
         public Configure(StoreSettings settings, CompletableFuture<Void> done) {
             this(settings, new Caller(), done);
-        }
-
-        @Override
-        public void fail(StoreException e) {
-            done.completeExceptionally(e);
         }
     }
 
     /// Moves the revision of the store ahead, unless it has come that far.
-    record Advance(long revision, Caller caller, long bytes, CompletableFuture<Void> done) implements Proposal {
-        @Override
-        public void fail(StoreException e) {
-            done.completeExceptionally(e);
-        }
-    }
+    record Advance(long revision, Caller caller, long bytes, CompletableFuture<Void> done) implements Admin {}
 
     /// A new compacted revision, or new settings for trimming.
-    record ChangeTrim(TrimChange change, Caller caller, long bytes, CompletableFuture<Void> done) implements Proposal {
-        @Override
-        public void fail(StoreException e) {
-            done.completeExceptionally(e);
-        }
-    }
+    record ChangeTrim(TrimChange change, Caller caller, long bytes, CompletableFuture<Void> done) implements Admin {}
 
     /// Writes a mark to the journal which says that everything before it is durable. Recovery keeps
     /// no extent for which nothing vouches, so a table may refer to an extent only after such a
     /// mark.
-    record Cover(Caller caller, CompletableFuture<Void> done) implements Proposal {
-        public Cover(CompletableFuture<Void> done) {
+    record SyncMark(Caller caller, CompletableFuture<Void> done) implements Admin {
+        public SyncMark(CompletableFuture<Void> done) {
             this(new Caller(), done);
-        }
-
-        @Override
-        public void fail(StoreException e) {
-            done.completeExceptionally(e);
         }
     }
 
     /// Seals the memtable. Once this has been flushed, older segments can be collected. The future
     /// completes with the position before which everything has been applied.
-    record Seal(Scope scope, Caller caller, CompletableFuture<Position> done) implements Proposal {
+    record Seal(Scope scope, Caller caller, CompletableFuture<Position> done) implements Admin {
         /// What is ended.
         public enum Scope {
             /// The memtable alone, which costs no room in the journal.
@@ -154,15 +133,10 @@ public sealed interface Proposal {
         public static Seal endingDraft(CompletableFuture<Position> done) {
             return new Seal(Scope.DRAFT, done);
         }
-
-        @Override
-        public void fail(StoreException e) {
-            done.completeExceptionally(e);
-        }
     }
 
-    /// Something that goes ahead into the journal. It does not count before an entry makes it so.
-    sealed interface Ahead extends Proposal {
+    /// Data that is staged in the journal. It does not count before an entry refers to it.
+    sealed interface Staged extends Proposal {
         /// How many bytes it adds to the journal.
         int length();
 
@@ -170,37 +144,32 @@ public sealed interface Proposal {
         Optional<StoreException> refusal(SpaceGuard space);
     }
 
-    /// A sheet of a draft.
+    /// A chunk of a draft.
     ///
     /// @param puts whether the draft has new values. One that only deletes needs less room
-    /// @param isOpen whether the draft may still be adopted
-    record DraftSheet(
+    /// @param isOpen whether the draft may still be committed
+    record Chunk(
             Draft draft, int number, boolean puts, BooleanSupplier isOpen, Caller caller, CompletableFuture<Void> done)
-            implements Ahead {
+            implements Staged {
         @Override
         public int length() {
-            return draft.sheets().get(number).bytes();
+            return draft.chunks().get(number).bytes();
         }
 
         @Override
         public Optional<StoreException> refusal(SpaceGuard space) {
             return puts ? space.refusal() : space.refusalOfDeletes(length());
         }
-
-        @Override
-        public void fail(StoreException e) {
-            done.completeExceptionally(e);
-        }
     }
 
-    /// Has an entry adopt a draft whose sheets are durable. The future completes with the revision;
-    /// it is empty, and nothing is done, when the draft is outdated.
+    /// Has an entry commit a draft whose chunks are durable. The future completes with the
+    /// revision; it is empty, and nothing is done, when the draft is outdated.
     ///
     /// @param isCurrent whether the draft still says what is to be done. Asked on the store-journal
     ///     thread when everything before the entry has been applied
-    record Adopt(
+    record CommitDraft(
             Draft draft, Noting noting, BooleanSupplier isCurrent, Caller caller, CompletableFuture<OptionalLong> done)
-            implements Proposal {
+            implements Admin {
         /// Returns the effects that go with the draft. If there is no result, this has failed.
         Optional<List<Effect>> notes(AppliedState state, Moment at) {
             TableSet set = state.hold();
@@ -212,11 +181,6 @@ public sealed interface Proposal {
             } finally {
                 state.release(set);
             }
-        }
-
-        @Override
-        public void fail(StoreException e) {
-            done.completeExceptionally(e);
         }
     }
 
@@ -242,7 +206,7 @@ public sealed interface Proposal {
             Caller caller,
             long bytes,
             CompletableFuture<Pointer> done)
-            implements Ahead {
+            implements Staged {
         /// Returns a piece that the store moves and waits for.
         public static Extent moving(long move, int number, ByteBuffer content, CompletableFuture<Pointer> done) {
             return new Extent(move, number, content, true, JobStep.NONE, new Caller(), 0, done);
@@ -273,11 +237,6 @@ public sealed interface Proposal {
         @Override
         public Optional<StoreException> refusal(SpaceGuard space) {
             return moves ? Optional.empty() : space.admit(this::step, length());
-        }
-
-        @Override
-        public void fail(StoreException e) {
-            done.completeExceptionally(e);
         }
     }
 }

@@ -20,7 +20,7 @@ public interface Replicator extends ReadBarrier {
 
     /// Lets a leader tell the other nodes that it is alive. It is called now and then while
     /// transactions are evaluated, which may take seconds.
-    default void pulse() {}
+    default void heartbeat() {}
 
     /// Commits and applies the last entry of the log, which is not durable here yet. The payload of
     /// the entry is lent. An implementation that does not commit the entry before anything else is
@@ -33,8 +33,8 @@ public interface Replicator extends ReadBarrier {
 
     /// Gives the answers of a step that has ended. An implementation whose [#commit] returns before
     /// the entry is committed keeps them until then.
-    default void answer(List<Lane> lanes) {
-        lanes.forEach(Lane::answer);
+    default void answer(List<FairQueue> queues) {
+        queues.forEach(FairQueue::answer);
     }
 
     /// Takes an entry that was found in the journal when the store was opened. It is the last one

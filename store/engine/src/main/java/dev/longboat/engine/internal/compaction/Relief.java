@@ -253,10 +253,10 @@ final class Relief {
                         : CompletableFuture.failedFuture(refusal));
     }
 
-    private CompletableFuture<Void> propose(long revision, Consumer<Proposal> lane) {
+    private CompletableFuture<Void> propose(long revision, Consumer<Proposal> queue) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         if (shortage.mayTrim()) {
-            lane.accept(new Proposal.Trim(revision, new Caller(), 0, done));
+            queue.accept(new Proposal.Trim(revision, new Caller(), 0, done));
         } else {
             done.complete(null);
         }

@@ -116,7 +116,7 @@ final class Relocation {
         flush(sink);
         if (pieces > 0) {
             CompletableFuture<Void> done = new CompletableFuture<>();
-            writer.proposeOwn(new Proposal.Cover(done));
+            writer.proposeOwn(new Proposal.SyncMark(done));
             writer.awaitOwn(done);
         }
     }

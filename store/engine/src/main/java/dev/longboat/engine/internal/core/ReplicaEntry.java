@@ -1,18 +1,18 @@
 package dev.longboat.engine.internal.core;
 
 import dev.longboat.engine.internal.base.UnreadableException;
-import dev.longboat.engine.internal.commit.DraftWriter;
 import dev.longboat.engine.internal.lsm.AppliedState;
 import dev.longboat.engine.internal.lsm.EntryLog;
 import dev.longboat.engine.internal.lsm.PlacedEntry;
 import dev.longboat.engine.internal.lsm.SegmentPins;
 import dev.longboat.engine.internal.lsm.TableSet;
+import dev.longboat.engine.internal.revert.DraftWriter;
 import dev.longboat.engine.internal.wire.Part;
 import dev.longboat.journal.Pointer;
 import dev.longboat.rows.Draft;
+import dev.longboat.rows.DraftChunk;
 import dev.longboat.rows.EntryCodec;
 import dev.longboat.rows.Piece;
-import dev.longboat.rows.Sheet;
 import dev.longboat.rows.Stored;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -29,15 +29,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// An entry in the journal of a `Replica`, from where it can be sent to others. Its *parts* go
-/// ahead of it: the pieces of the large values that it puts, or the sheets of the draft that it
-/// adopts. Confined to the store-journal thread.
+/// ahead of it: the pieces of the large values that it puts, or the chunks of the draft that it
+/// commits. Confined to the store-journal thread.
 ///
 /// Lifetime: keeps the segments with its bytes until it is closed.
 public final class ReplicaEntry implements AutoCloseable {
     /// How many bytes of the journal weigh as much as one of the heap.
     private static final int HEAP_WEIGHT = 16;
 
-    /// About how much heap an entry takes without its sheets.
+    /// About how much heap an entry takes without its chunks.
     private static final int HEAP_BYTES = 256;
 
     private final EntryLog log;
@@ -64,7 +64,7 @@ public final class ReplicaEntry implements AutoCloseable {
         List<Stored.Uploaded> uploads = entry.maps().uploads();
         parts.addAll(Part.of(uploads, log));
         uploads.forEach(value -> add(value, used));
-        entry.draft().sheets().forEach(sheet -> add(entry.draft().id(), sheet.rows()));
+        entry.draft().chunks().forEach(chunk -> add(entry.draft().id(), chunk.rows()));
         this.segments = Set.copyOf(used);
         log.pins().referByEntry(segments);
     }
@@ -150,8 +150,8 @@ public final class ReplicaEntry implements AutoCloseable {
         private final EntryLog log;
         private final SegmentPins.Range pinned;
         private final Map<Long, List<Piece>> uploads = new LinkedHashMap<>();
-        private final Queue<Sheet> untranslated = new ArrayDeque<>();
-        private int sheetCount;
+        private final Queue<DraftChunk> untranslated = new ArrayDeque<>();
+        private int chunkCount;
         private long unwrittenBytes;
         private long draft;
         private @Nullable Translation translation;
@@ -179,11 +179,11 @@ public final class ReplicaEntry implements AutoCloseable {
             switch (kind) {
                 case Part.PIECE -> addPiece(id, source);
                 case Part.EMPTY -> uploads.put(id, List.of());
-                case Part.SHEET -> {
+                case Part.CHUNK -> {
                     draft = id;
-                    sheetCount++;
+                    chunkCount++;
                     unwrittenBytes += Part.HEAD_BYTES + source.remaining();
-                    untranslated.add(new Sheet(List.of(), take(source, source.remaining())));
+                    untranslated.add(new DraftChunk(List.of(), take(source, source.remaining())));
                 }
                 default -> throw new IllegalArgumentException("a part of unknown kind " + kind);
             }
@@ -216,11 +216,11 @@ public final class ReplicaEntry implements AutoCloseable {
             return unwrittenBytes;
         }
 
-        public boolean hasSheets() {
-            return sheetCount > 0;
+        public boolean hasChunks() {
+            return chunkCount > 0;
         }
 
-        /// Looks up where the values are on this node, for the sheets that have come since the last
+        /// Looks up where the values are on this node, for the chunks that have come since the last
         /// call.
         ///
         /// @throws UnreadableException when they cannot be read
@@ -231,8 +231,8 @@ public final class ReplicaEntry implements AutoCloseable {
             }
             Translation begun = translation;
             while (!untranslated.isEmpty()) {
-                Sheet sheet = untranslated.remove();
-                UnreadableException.unlessDamaged(() -> begun.writer().translate(sheet, begun.set()));
+                DraftChunk chunk = untranslated.remove();
+                UnreadableException.unlessDamaged(() -> begun.writer().translate(chunk, begun.set()));
             }
         }
 
@@ -240,7 +240,7 @@ public final class ReplicaEntry implements AutoCloseable {
             if (translation == null || !untranslated.isEmpty()) {
                 throw new IllegalStateException("the draft has not been translated");
             }
-            return translation.writer().finish(draft).adopted(draft, sheetCount);
+            return translation.writer().finish(draft).committed(draft, chunkCount);
         }
 
         @Override

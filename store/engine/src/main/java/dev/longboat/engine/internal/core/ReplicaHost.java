@@ -17,7 +17,7 @@ public interface ReplicaHost {
 
     /// Lets the host tell the others that this node is alive. It is called now and then from
     /// within `Replica.propose`, which may take seconds, and must not change the replica.
-    void pulse();
+    void heartbeat();
 
     /// How many leases the other replicas have room for.
     default int othersLeasesHeldMax() {

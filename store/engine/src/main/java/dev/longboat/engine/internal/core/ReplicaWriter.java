@@ -16,8 +16,8 @@ import dev.longboat.engine.internal.base.Threads;
 import dev.longboat.engine.internal.base.WriteBudget;
 import dev.longboat.engine.internal.commit.CommitQueue;
 import dev.longboat.engine.internal.commit.Committer;
+import dev.longboat.engine.internal.commit.FairQueue;
 import dev.longboat.engine.internal.commit.InlineWriter;
-import dev.longboat.engine.internal.commit.Lane;
 import dev.longboat.engine.internal.commit.Proposal;
 import dev.longboat.engine.internal.commit.Replicator;
 import dev.longboat.engine.internal.commit.Writer;
@@ -48,7 +48,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Carries out the proposals of a `Replica`, in steps that its host calls for. No step waits for
 /// another node: the answers of a batch are kept until the host knows what has become of it. Work
-/// on the node's own journal has lanes of its own, and goes on meanwhile. The changes of callers
+/// on the node's own journal has queues of its own, and goes on meanwhile. The changes of callers
 /// become [Errands] first, because another node may have to make them.
 ///
 /// Safe for concurrent use by those who propose and read; the steps belong to the store-journal
@@ -69,7 +69,7 @@ public final class ReplicaWriter implements Writer, Replicator, Leader {
     private final CommitQueue local;
     private final Deque<ReplicaEntry> found = new ArrayDeque<>();
 
-    /// Adds the proposals that have not been taken yet to their lanes.
+    /// Adds the proposals that have not been taken yet to their queues.
     @GuardedBy("this")
     private final List<Runnable> came = new ArrayList<>();
 
@@ -95,8 +95,8 @@ public final class ReplicaWriter implements Writer, Replicator, Leader {
     /// Null until the store is wired.
     private volatile @Nullable Wiring wiring;
 
-    /// The lanes with the answers of the batch that is under way.
-    private List<Lane> unanswered = List.of();
+    /// The queues with the answers of the batch that is under way.
+    private List<FairQueue> unanswered = List.of();
 
     /// The entry of that batch.
     private Optional<ReplicaEntry> proposed = Optional.empty();
@@ -208,12 +208,12 @@ public final class ReplicaWriter implements Writer, Replicator, Leader {
             case Proposal.Trim it -> ask(new Request.Trim(it.revision()), it, it.done());
             case Proposal.Advance it -> ask(new Request.Advance(it.revision()), it, it.done());
             case Proposal.ChangeTrim it -> ask(new Request.ChangeTrim(it.change()), it, it.done());
-            case Proposal.Ahead _,
-                    Proposal.Adopt _,
+            case Proposal.Staged _,
+                    Proposal.CommitDraft _,
                     Proposal.Configure _,
                     Proposal.Upkeep _,
                     Proposal.Seal _,
-                    Proposal.Cover _ -> proposeHere(proposal);
+                    Proposal.SyncMark _ -> proposeHere(proposal);
         }
     }
 
@@ -278,9 +278,9 @@ public final class ReplicaWriter implements Writer, Replicator, Leader {
                     Proposal.ChangeTrim _,
                     Proposal.Advance _,
                     Proposal.Configure _,
-                    Proposal.Adopt _,
+                    Proposal.CommitDraft _,
                     Proposal.Upkeep _ -> true;
-            case Proposal.Ahead _, Proposal.Seal _, Proposal.Cover _ -> false;
+            case Proposal.Staged _, Proposal.Seal _, Proposal.SyncMark _ -> false;
         };
     }
 
@@ -327,7 +327,7 @@ public final class ReplicaWriter implements Writer, Replicator, Leader {
         return false;
     }
 
-    /// @return how much [WriteBudget] the proposals take that have left the lanes
+    /// @return how much [WriteBudget] the proposals take that have left the queues
     private long step(CommitQueue waiting) {
         wired().health().check();
         long before = waiting.bytes();
@@ -346,7 +346,7 @@ public final class ReplicaWriter implements Writer, Replicator, Leader {
             if (proposed.isPresent()) {
                 return Optional.of(new ReplicaBatch.Changing(proposed.get(), slips()));
             }
-            if (unanswered.stream().anyMatch(lane -> !lane.answers().isEmpty())) {
+            if (unanswered.stream().anyMatch(queue -> !queue.answers().isEmpty())) {
                 return Optional.of(new ReplicaBatch.Reading());
             }
             endBatch();
@@ -361,8 +361,8 @@ public final class ReplicaWriter implements Writer, Replicator, Leader {
     /// Returns the slips of the batch that is under way.
     private List<Slip> slips() {
         List<Slip> slips = new ArrayList<>();
-        for (Lane lane : unanswered) {
-            for (Committer.Answer answer : lane.answers()) {
+        for (FairQueue queue : unanswered) {
+            for (Committer.Answer answer : queue.answers()) {
                 Commit commit = answer.commit();
                 if (commit != null && answer.proposal() instanceof Proposal.Transact it) {
                     it.slips().ifPresent(making -> slips.addAll(making.apply(commit)));
@@ -378,8 +378,8 @@ public final class ReplicaWriter implements Writer, Replicator, Leader {
     }
 
     @Override
-    public void pulse() {
-        host.pulse();
+    public void heartbeat() {
+        host.heartbeat();
     }
 
     @Override
@@ -389,17 +389,17 @@ public final class ReplicaWriter implements Writer, Replicator, Leader {
     }
 
     @Override
-    public void answer(List<Lane> lanes) {
-        if (changes.has(lanes.getFirst())) {
-            unanswered = lanes;
+    public void answer(List<FairQueue> queues) {
+        if (changes.has(queues.getFirst())) {
+            unanswered = queues;
         } else {
-            lanes.forEach(Lane::answer);
+            queues.forEach(FairQueue::answer);
         }
     }
 
     /// Does what `Replica.answer` says.
     public void answerBatch() {
-        unanswered.forEach(Lane::answer);
+        unanswered.forEach(FairQueue::answer);
         endBatch();
     }
 

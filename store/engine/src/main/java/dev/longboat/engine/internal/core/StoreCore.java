@@ -2,14 +2,12 @@ package dev.longboat.engine.internal.core;
 
 import dev.longboat.api.Commit;
 import dev.longboat.api.Freshness;
-import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Lease;
 import dev.longboat.api.LeaseStatus;
 import dev.longboat.api.Operation;
-import dev.longboat.api.RevisionException;
 import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
@@ -24,16 +22,16 @@ import dev.longboat.engine.StoreOptions;
 import dev.longboat.engine.internal.base.Failures;
 import dev.longboat.engine.internal.base.MemoryBudget;
 import dev.longboat.engine.internal.commit.Intake;
-import dev.longboat.engine.internal.commit.LargeCommit;
 import dev.longboat.engine.internal.commit.LargeValues;
 import dev.longboat.engine.internal.commit.LeaseDraw;
-import dev.longboat.engine.internal.commit.RevertAttempt;
-import dev.longboat.engine.internal.commit.Reverts;
 import dev.longboat.engine.internal.commit.TrimChange;
 import dev.longboat.engine.internal.lsm.ReadState;
 import dev.longboat.engine.internal.lsm.SyncTimer;
 import dev.longboat.engine.internal.read.SiteKeyHistory;
 import dev.longboat.engine.internal.read.WatchPositions;
+import dev.longboat.engine.internal.revert.LargeCommit;
+import dev.longboat.engine.internal.revert.RevertAttempt;
+import dev.longboat.engine.internal.revert.Reverts;
 import dev.longboat.engine.internal.shared.Caller;
 import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.optimistic.Transactor;
@@ -234,7 +232,7 @@ public final class StoreCore {
     /// `TrimSettings.compactedHistory`, but keeps the revision just before it. When space is
     /// short, it trims earlier, and at last that revision too.
     ///
-    /// The future fails with a [RevisionException] when the revision is above the newest one, or
+    /// The future fails with a `RevisionException` when the revision is above the newest one, or
     /// not above the compacted one.
     public CompletableFuture<Void> compactAsync(long revision, Caller caller) {
         transactor.refuseInTransaction("a trim");

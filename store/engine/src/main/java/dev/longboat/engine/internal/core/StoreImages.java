@@ -11,7 +11,7 @@ import dev.longboat.backup.internal.MarkedImage;
 import dev.longboat.backup.internal.ScheduleSlot;
 import dev.longboat.backup.internal.UrlPaths;
 import dev.longboat.engine.internal.check.RevisionScan;
-import dev.longboat.engine.internal.commit.LessorDriver;
+import dev.longboat.engine.internal.lease.LessorDriver;
 import dev.longboat.engine.internal.repair.FileRepair;
 import dev.longboat.journal.JournalFiles;
 import dev.longboat.manifest.ManifestState;

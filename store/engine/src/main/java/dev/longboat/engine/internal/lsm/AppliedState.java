@@ -338,8 +338,8 @@ public final class AppliedState {
         }
 
         @Override
-        public Draft draft(long id, long sheets) {
-            Draft draft = entry.draft().adopted(id, sheets);
+        public Draft draft(long id, long chunks) {
+            Draft draft = entry.draft().committed(id, chunks);
             // A draft does not say how many bytes of each segment it needs. The first merge counts
             // them.
             draft.segments().forEach(segment -> memtable.refer(segment, 0));

@@ -10,8 +10,8 @@ import dev.longboat.journal.Position;
 import dev.longboat.manifest.Manifest;
 import dev.longboat.manifest.ManifestState;
 import dev.longboat.rows.Draft;
+import dev.longboat.rows.DraftChunk;
 import dev.longboat.rows.EntryCodec;
-import dev.longboat.rows.Sheet;
 import dev.longboat.rows.Stored;
 import dev.longboat.rows.UploadMaps;
 import java.io.IOException;
@@ -61,14 +61,14 @@ public final class EntryLog {
     /// Says where the uploads lie whose values the next entry puts.
     private UploadMaps maps = new UploadMaps();
 
-    /// The draft that an entry may still adopt.
-    private final DraftSheets sheets = new DraftSheets();
+    /// The draft that an entry may still commit.
+    private final DraftChunks chunks = new DraftChunks();
 
-    /// A position where a batch begins, before the first of these sheets.
-    private Position beforeSheets;
+    /// A position where a batch begins, before the first of these chunks.
+    private Position beforeChunks;
 
-    /// Whether an entry may still adopt the draft. While this is so, the applied position stays
-    /// before its sheets, because the next start needs them.
+    /// Whether an entry may still commit the draft. While this is so, the applied position stays
+    /// before its chunks, because the next start needs them.
     private BooleanSupplier isDraftOpen = () -> true;
 
     /// Where entries were last taken back. Any thread may read it.
@@ -89,21 +89,21 @@ public final class EntryLog {
         this.kept = pins.pin();
         this.manifest = manifest;
         this.from = manifest.state().applied().position();
-        this.beforeSheets = from;
+        this.beforeChunks = from;
         this.features = new Features(manifest.state().features());
     }
 
     /// Attaches the open journal. From now on entries can be appended. A draft that was found, and
-    /// that no entry has adopted, is garbage.
+    /// that no entry has committed, is garbage.
     public void attach(Journal open) {
         journal = open;
         endDraft();
     }
 
-    /// Gives up the open draft, if there is one. No further entry can adopt it.
+    /// Gives up the open draft, if there is one. No further entry can commit it.
     public void endDraft() {
         isDraftOpen = () -> false;
-        sheets.clear();
+        chunks.clear();
     }
 
     /// Returns the journal that holds the log.
@@ -152,7 +152,7 @@ public final class EntryLog {
         Position first = uncommitted.isEmpty()
                 ? journal().durable()
                 : uncommitted.getFirst().before();
-        return isDraftOpen.getAsBoolean() && beforeSheets.compareTo(first) < 0 ? beforeSheets : first;
+        return isDraftOpen.getAsBoolean() && beforeChunks.compareTo(first) < 0 ? beforeChunks : first;
     }
 
     /// Appends a piece of a large value.
@@ -176,35 +176,35 @@ public final class EntryLog {
         return pointer;
     }
 
-    /// Appends a sheet of a draft. All of them must be durable before the entry that adopts the
+    /// Appends a chunk of a draft. All of them must be durable before the entry that commits the
     /// draft is appended.
     ///
-    /// @param isOpen whether an entry may still adopt the draft
+    /// @param isOpen whether an entry may still commit the draft
     public void append(Draft draft, int number, BooleanSupplier isOpen) throws IOException {
-        Sheet sheet = draft.sheets().get(number);
+        DraftChunk chunk = draft.chunks().get(number);
         if (number == 0) {
-            beforeSheets = journal().durable();
+            beforeChunks = journal().durable();
             isDraftOpen = isOpen;
         }
-        begin(sheet.bytes(), target -> sheet.encode(target, draft.id(), number));
-        journal().end(new FrameHead(FrameType.SHEET, GROUP, 0, 0));
-        sheets.add(draft.id(), number, sheet);
+        begin(chunk.bytes(), target -> chunk.encode(target, draft.id(), number));
+        journal().end(new FrameHead(FrameType.CHUNK, GROUP, 0, 0));
+        chunks.add(draft.id(), number, chunk);
     }
 
-    /// Appends the sheets of a draft of another node. The next entry must be the one that adopts
+    /// Appends the chunks of a draft of another node. The next entry must be the one that commits
     /// it.
     ///
     /// @param draft translated for this node, see `DraftWriter.translated`
     public void append(Draft draft) throws IOException {
         long last = lastIndex();
-        for (int number = 0; number < draft.sheets().size(); number++) {
+        for (int number = 0; number < draft.chunks().size(); number++) {
             append(draft, number, () -> lastIndex() == last);
         }
     }
 
-    /// Whether all sheets of a draft are in the journal, and no other draft has begun since.
+    /// Whether all chunks of a draft are in the journal, and no other draft has begun since.
     public boolean holds(Draft draft) {
-        return sheets.draft().is(draft.id(), draft.sheets().size());
+        return chunks.draft().is(draft.id(), draft.chunks().size());
     }
 
     /// Appends an entry after the last one.
@@ -232,16 +232,16 @@ public final class EntryLog {
     }
 
     private void add(FrameHead head, Position before, Position at, int generation, ByteBuffer payload) {
-        boolean adopts = EntryCodec.adopts(payload);
+        boolean commitsDraft = EntryCodec.commitsDraft(payload);
         uncommitted.addLast(new PlacedEntry(
                 head.term(),
                 head.index(),
-                adopts ? beforeSheets : before,
+                commitsDraft ? beforeChunks : before,
                 at,
                 generation,
                 payload,
                 maps,
-                adopts ? sheets.draft() : Draft.NONE));
+                commitsDraft ? chunks.draft() : Draft.NONE));
     }
 
     /// Keeps out builds that could not read an entry, or the values that may follow it, before the
@@ -283,9 +283,9 @@ public final class EntryLog {
         maps.add(at, generation, payload);
     }
 
-    /// Takes a sheet that the opening has found in the journal.
-    public void foundSheet(ByteBuffer payload) {
-        sheets.add(payload);
+    /// Takes a chunk that the opening has found in the journal.
+    public void foundChunk(ByteBuffer payload) {
+        chunks.add(payload);
     }
 
     /// Takes an entry that the opening has found in the journal.
@@ -354,9 +354,9 @@ public final class EntryLog {
     public void commit(long index) {
         while (!uncommitted.isEmpty() && uncommitted.getFirst().index() <= index) {
             state.apply(uncommitted.getFirst());
-            Draft adopted = uncommitted.removeFirst().draft();
-            if (!isDraftOpen.getAsBoolean() || holds(adopted)) {
-                sheets.clear();
+            Draft committed = uncommitted.removeFirst().draft();
+            if (!isDraftOpen.getAsBoolean() || holds(committed)) {
+                chunks.clear();
             }
         }
         if (uncommitted.isEmpty() && !kept.isEmpty()) {

@@ -14,7 +14,7 @@ import java.nio.ByteOrder;
 /// @param generation the generation of the segment in which the payload lies
 /// @param payload the payload, little-endian
 /// @param maps the maps of the uploads whose values the entry puts
-/// @param draft the draft that the entry adopts; [Draft#NONE] when it adopts none
+/// @param draft the draft that the entry commits; [Draft#NONE] when it commits none
 public record PlacedEntry(
         long term,
         long index,

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// keys. Each step is a short loop of its own, so the processor overlaps the cache misses of
 /// several keys. Confined to one thread.
 final class ProbeBatch {
-    private final Runnable pulse;
+    private final Runnable heartbeat;
 
     /// For each probe, the place of its key in the caller's list.
     private final int[] places;
@@ -25,9 +25,9 @@ final class ProbeBatch {
     /// The answer to each probe so far.
     private final @Nullable Change[] found;
 
-    /// @param pulse is run for each look-up that may read the disk
-    ProbeBatch(List<Key> keys, long revision, Runnable pulse) {
-        this.pulse = pulse;
+    /// @param heartbeat is run for each look-up that may read the disk
+    ProbeBatch(List<Key> keys, long revision, Runnable heartbeat) {
+        this.heartbeat = heartbeat;
         this.places = KeySort.order(prefixesOf(keys), (a, b) -> keys.get(a).compareTo(keys.get(b)));
         this.probes = new Probe[places.length];
         this.found = new Change[places.length];
@@ -49,7 +49,7 @@ final class ProbeBatch {
         for (int i = 0; i < probes.length; i++) {
             if (found[i] == null) {
                 found[i] = memtable.find(probes[i]);
-                pulse.run();
+                heartbeat.run();
             }
         }
     }
@@ -93,7 +93,7 @@ final class ProbeBatch {
                 if (found[i] == null) {
                     Probe probe = probes[i];
                     found[i] = search.find(probe.key(), probe.hash(), probe.revision(), RowCodec.DECODER);
-                    pulse.run();
+                    heartbeat.run();
                 }
             }
         }

@@ -147,10 +147,10 @@ public final class TableSet implements RowSource {
     /// Does [#find] for many keys at once. It goes from run to run and not from key to key, so that
     /// the keys share the index and the filters of a table, as in RocksDB's `MultiGet`.
     ///
-    /// @param pulse is run for each look-up that may read the disk
+    /// @param heartbeat is run for each look-up that may read the disk
     /// @return the change of each key, or null
-    public @Nullable Change[] findAll(List<Key> keys, long revision, Runnable pulse) throws IOException {
-        ProbeBatch batch = new ProbeBatch(keys, revision, pulse);
+    public @Nullable Change[] findAll(List<Key> keys, long revision, Runnable heartbeat) throws IOException {
+        ProbeBatch batch = new ProbeBatch(keys, revision, heartbeat);
         for (Memtable memtable : memtables) {
             batch.search(memtable);
         }

@@ -10,8 +10,8 @@ import java.util.List;
 /// transaction that exceeds a limit is refused at that moment, and nothing of it is done. Besides
 /// the size of an entry, this is the store's only limit on what a transaction costs other callers.
 ///
-/// A transaction that looks at or writes more than the [Limit] of its lane allows is stopped too,
-/// and evaluated again in a lane with a higher one.
+/// A transaction that looks at or writes more than the [Limit] of its queue allows is stopped too,
+/// and evaluated again in a queue with a higher one.
 ///
 /// Rows that it scans because the index of live keys lacks their range never get it refused. After
 /// a *slice* of them it yields to the other writers. The index keeps what was found, so the next
@@ -78,7 +78,7 @@ public final class TransactionBudget implements CountedRows.Meter, RangeCost {
         }
     }
 
-    /// Thrown when a transaction exceeds the [Limit] of its lane. Nothing of it has been done.
+    /// Thrown when a transaction exceeds the [Limit] of its queue. Nothing of it has been done.
     public static final class TakesLongException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -148,10 +148,10 @@ public final class TransactionBudget implements CountedRows.Meter, RangeCost {
     /// The least number of bytes that reading a value from the journal counts as.
     private static final int READ_BYTES_MIN = 4096;
 
-    /// After how many costs the pulse is run. Each may stand for a read of the disk.
-    private static final int PULSE_COSTS = 32;
+    /// After how many costs the heartbeat is run. Each may stand for a read of the disk.
+    private static final int HEARTBEAT_COSTS = 32;
 
-    private final Runnable pulse;
+    private final Runnable heartbeat;
 
     /// What the transactions of the batch have cost that have ended.
     private final Cost batch = new Cost();
@@ -169,9 +169,9 @@ public final class TransactionBudget implements CountedRows.Meter, RangeCost {
     private boolean hasYielded;
     private Cost cost = new Cost();
 
-    /// @param pulse is run now and then while the work goes on
-    public TransactionBudget(Runnable pulse) {
-        this.pulse = pulse;
+    /// @param heartbeat is run now and then while the work goes on
+    public TransactionBudget(Runnable heartbeat) {
+        this.heartbeat = heartbeat;
     }
 
     /// Begins the next transaction of the batch.
@@ -211,7 +211,7 @@ public final class TransactionBudget implements CountedRows.Meter, RangeCost {
         return cost.needed().compareTo(neededMin) < 0 ? neededMin : cost.needed();
     }
 
-    /// Lets the transaction pass any number of rows. They still decide in which lane it runs.
+    /// Lets the transaction pass any number of rows. They still decide in which queue it runs.
     public void liftRows() {
         rowsMax = Long.MAX_VALUE;
     }
@@ -252,7 +252,7 @@ public final class TransactionBudget implements CountedRows.Meter, RangeCost {
     }
 
     /// Returns the meter for the search of what removals have left of one key. A long search
-    /// decides in which lane the transaction runs, but is never refused.
+    /// decides in which queue the transaction runs, but is never refused.
     public CountedRows.Meter search() {
         long rowsBefore = rowsSearched;
         return _ -> {
@@ -268,7 +268,7 @@ public final class TransactionBudget implements CountedRows.Meter, RangeCost {
         pass(LOOKUP_ROWS);
     }
 
-    /// Says that the transaction is about to look up some keys. If its lane has no room for them,
+    /// Says that the transaction is about to look up some keys. If its queue has no room for them,
     /// it is stopped before any work is wasted.
     ///
     /// @return whether the full limits have room for them
@@ -282,10 +282,10 @@ public final class TransactionBudget implements CountedRows.Meter, RangeCost {
         return expected.rows <= rowsMax;
     }
 
-    /// Notes some work that is counted elsewhere, so that the pulse goes on.
+    /// Notes some work that is counted elsewhere, so that the heartbeat goes on.
     public void beat() {
-        if (++costs % PULSE_COSTS == 0) {
-            pulse.run();
+        if (++costs % HEARTBEAT_COSTS == 0) {
+            heartbeat.run();
         }
     }
 

@@ -12,7 +12,7 @@ import dev.longboat.journal.JournalFiles;
 import dev.longboat.journal.JournalOptions;
 import dev.longboat.journal.Position;
 import dev.longboat.journal.SegmentChain;
-import dev.longboat.rows.Sheet;
+import dev.longboat.rows.DraftChunk;
 import dev.longboat.rows.Stored;
 import dev.longboat.rows.UploadMaps;
 import java.io.IOException;
@@ -56,16 +56,16 @@ public final class UncommittedTail {
     }
 
     private void add(PlacedEntry entry) {
-        List<Sheet> sheets = entry.draft().sheets();
-        for (int i = 0; i < sheets.size(); i++) {
-            Sheet sheet = sheets.get(i);
+        List<DraftChunk> chunks = entry.draft().chunks();
+        for (int i = 0; i < chunks.size(); i++) {
+            DraftChunk chunk = chunks.get(i);
             int number = i;
             add(
-                    FrameType.SHEET,
+                    FrameType.CHUNK,
                     0,
                     0,
-                    sheet.bytes(),
-                    to -> sheet.encode(to, entry.draft().id(), number));
+                    chunk.bytes(),
+                    to -> chunk.encode(to, entry.draft().id(), number));
         }
         for (Stored.Uploaded value : entry.maps().uploads()) {
             add(FrameType.MAP, entry.term(), 0, UploadMaps.bytes(value), to -> UploadMaps.encode(to, value));

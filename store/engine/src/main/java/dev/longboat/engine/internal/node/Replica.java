@@ -156,9 +156,9 @@ public final class Replica implements AutoCloseable {
     }
 
     /// Whether a part may be written, once [#hasRoomFor] has allowed it. Pieces of large values
-    /// must leave more room free, because their entry may never come. Sheets need not.
+    /// must leave more room free, because their entry may never come. Chunks need not.
     public boolean mayKeep(ByteBuffer part) {
-        return part.get(part.position()) == Part.SHEET || parts.space().admitsPiece(part.remaining());
+        return part.get(part.position()) == Part.CHUNK || parts.space().admitsPiece(part.remaining());
     }
 
     /// Gives up the ballast beforehand if a write of this many bytes would nearly fill the disk.
@@ -229,7 +229,7 @@ public final class Replica implements AutoCloseable {
         return append(term, payload, List.of());
     }
 
-    /// Prepares for an entry of another replica. If it adopts a draft, the values that it brings
+    /// Prepares for an entry of another replica. If it commits a draft, the values that it brings
     /// back are looked up here, as far as its parts have come. To be called after each part,
     /// because looking up all of them at once can take seconds.
     ///
@@ -237,7 +237,7 @@ public final class Replica implements AutoCloseable {
     /// @return false when they cannot be read, so that the entry cannot be appended
     /// @throws TooManyFilesException when they cannot be read now. The parts are then of no use
     public boolean prepare(long previous, ReplicaEntry.Parts ahead) throws IOException {
-        if (!ahead.hasSheets()) {
+        if (!ahead.hasChunks()) {
             return true;
         }
         commit(previous); // The draft names versions that these entries may have put.
@@ -256,7 +256,7 @@ public final class Replica implements AutoCloseable {
 
     /// Appends an entry of another replica for which this one is prepared.
     public ReplicaEntry append(long term, ByteBuffer payload, ReplicaEntry.Parts ahead) throws IOException {
-        if (ahead.hasSheets()) {
+        if (ahead.hasChunks()) {
             log.append(ahead.translated());
             log.sync();
         }

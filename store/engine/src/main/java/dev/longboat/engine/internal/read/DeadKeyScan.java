@@ -54,7 +54,7 @@ final class DeadKeyScan {
             when !unknown.isEvicted() -> {
                 RowSource rows = new UncachedRows(read.set());
                 VersionReader reader = new VersionReader(rows, read.reach(), read.revision(), View.NEWEST);
-                try (ScanCursor keys = ScanCursor.living(rows, reader, values, unknown.range(), order);
+                try (ScanCursor keys = ScanCursor.live(rows, reader, values, unknown.range(), order);
                         ScanReport report = new ScanReport(index, unknown, order, now)) {
                     return scan(unknown.range(), keys, report);
                 }

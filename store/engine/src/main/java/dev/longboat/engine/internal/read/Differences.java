@@ -50,7 +50,7 @@ public final class Differences {
 
     private KeyCursor cursor(KeyRange keys, long revision) throws IOException {
         return new RangeReader(read.owner().liveIndex(), read.set(), reader(revision), values)
-                .living(keys, Order.ASCENDING, RangeCost.FREE);
+                .live(keys, Order.ASCENDING, RangeCost.FREE);
     }
 
     private VersionReader reader(long revision) {

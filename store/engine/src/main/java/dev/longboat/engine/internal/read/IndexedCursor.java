@@ -122,7 +122,7 @@ final class IndexedCursor implements SteppingCursor {
         switch (next) {
             case Stretch.Listed known -> stretch = listed(known.keys());
             case Stretch.Unknown unknown -> {
-                stretch = ScanCursor.living(set, reader, ranges.values(), unknown.range(), order);
+                stretch = ScanCursor.live(set, reader, ranges.values(), unknown.range(), order);
                 report = counts
                         ? new ScanReport(ranges.index(), unknown, order, ranges.asOf())
                         : ScanReport.ofList(ranges.index(), unknown, order, ranges.asOf());

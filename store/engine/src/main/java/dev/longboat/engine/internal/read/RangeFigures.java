@@ -81,7 +81,7 @@ public final class RangeFigures {
     private Tally count() throws IOException {
         long keys = 0;
         long valueBytes = 0;
-        try (SteppingCursor living = ranges.known(range)) {
+        try (SteppingCursor living = ranges.liveUnlessForgotten(range)) {
             while (living.next()) {
                 Cancellation.check();
                 keys++;

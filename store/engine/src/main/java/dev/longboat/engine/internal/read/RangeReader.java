@@ -30,22 +30,22 @@ public record RangeReader(LiveIndex index, TableSet set, VersionReader reader, V
         return reader.seesOneRevision() && DATA.contains(range);
     }
 
-    /// Returns a cursor like [ScanCursor#living].
+    /// Returns a cursor like [ScanCursor#live].
     ///
     /// @param cost need not be told of the keys that are shown
-    public SteppingCursor living(KeyRange range, Order order, RangeCost cost) throws IOException {
+    public SteppingCursor live(KeyRange range, Order order, RangeCost cost) throws IOException {
         if (isIndexed(range)) {
             return new IndexedCursor(this, range, order, cost);
         }
         RowSource counted = new CountedRows(set, cost::meet);
-        return ScanCursor.living(counted, reader, values, range, order);
+        return ScanCursor.live(counted, reader, values, range, order);
     }
 
-    /// Returns an ascending cursor like [ScanCursor#known].
-    public SteppingCursor known(KeyRange range) throws IOException {
+    /// Returns an ascending cursor like [ScanCursor#liveUnlessForgotten].
+    public SteppingCursor liveUnlessForgotten(KeyRange range) throws IOException {
         return isIndexed(range)
-                ? living(range, Order.ASCENDING, RangeCost.FREE)
-                : ScanCursor.known(set, reader, values, range, Order.ASCENDING);
+                ? live(range, Order.ASCENDING, RangeCost.FREE)
+                : ScanCursor.liveUnlessForgotten(set, reader, values, range, Order.ASCENDING);
     }
 
     /// Counts the keys of a range that [#isIndexed].

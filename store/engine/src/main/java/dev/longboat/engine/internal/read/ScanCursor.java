@@ -64,29 +64,30 @@ public final class ScanCursor implements SteppingCursor {
     }
 
     /// Returns a cursor over the keys that the reader sees alive.
-    public static ScanCursor living(
-            RowSource set, VersionReader reader, ValueReader values, KeyRange range, Order order) throws IOException {
+    public static ScanCursor live(RowSource set, VersionReader reader, ValueReader values, KeyRange range, Order order)
+            throws IOException {
         Choice choice = new Choice(reader.living(), reader.isSilent(), reader::decide);
         return new ScanCursor(set, reader, choice, values, range, order);
     }
 
-    /// Returns a cursor like [#living] that leaves out keys of which the reader cannot know whether
+    /// Returns a cursor like [#live] that leaves out keys of which the reader cannot know whether
     /// they existed.
-    public static ScanCursor known(RowSource set, VersionReader reader, ValueReader values, KeyRange range, Order order)
-            throws IOException {
+    public static ScanCursor liveUnlessForgotten(
+            RowSource set, VersionReader reader, ValueReader values, KeyRange range, Order order) throws IOException {
         Choice choice = new Choice(reader.living(), true, reader::seen);
         return new ScanCursor(set, reader, choice, values, range, order);
     }
 
-    /// Returns a cursor like [#known] whose [#look()] stops at every key that has a row.
-    public static ScanCursor every(RowSource set, VersionReader reader, ValueReader values, KeyRange range, Order order)
-            throws IOException {
+    /// Returns a cursor like [#liveUnlessForgotten] whose [#look()] stops at every key that has a
+    /// row.
+    public static ScanCursor allKeys(
+            RowSource set, VersionReader reader, ValueReader values, KeyRange range, Order order) throws IOException {
         return new ScanCursor(set, reader, new Choice(Interest.ALL, false, reader::seen), values, range, order);
     }
 
     /// Returns a cursor over the keys of which any version can be seen, whether they are alive or
     /// deleted. It stands on the newest version of each.
-    static ScanCursor remembered(RowSource set, VersionReader reader, ValueReader values, KeyRange range)
+    static ScanCursor liveOrDeleted(RowSource set, VersionReader reader, ValueReader values, KeyRange range)
             throws IOException {
         Choice choice = new Choice(Interest.ALL, false, reader::newestVersion);
         return new ScanCursor(set, reader, choice, values, range, Order.ASCENDING);

@@ -544,10 +544,11 @@ public final class SiteKeyHistory {
         return isSite() && hasRows(SiteKeys.BESIDE_ANY);
     }
 
-    /// Returns the keys of [ScanCursor#remembered], and those that have versions only beside them.
+    /// Returns the keys of [ScanCursor#liveOrDeleted], and those that have versions only beside
+    /// them.
     public KeyCursor remembered(VersionReader sight, KeyRange range) throws IOException {
         boolean hasAnyBeside = hasAnyBeside() || (isSite() && hasRows(SiteKeys.KEPT_ANY));
-        ScanCursor rows = ScanCursor.remembered(set, sight, values, range);
+        ScanCursor rows = ScanCursor.liveOrDeleted(set, sight, values, range);
         return hasAnyBeside
                 ? new RankedCursor(rows, (key, seen) -> seen.isPresent() ? seen : new TrimReach(this).loser(key))
                 : rows;
@@ -563,7 +564,7 @@ public final class SiteKeyHistory {
 
     /// Returns a cursor over the keys of a range that exist.
     public ScanCursor keys(KeyRange range, Order order) throws IOException {
-        return ScanCursor.known(set, reader, values, range, order);
+        return ScanCursor.liveUnlessForgotten(set, reader, values, range, order);
     }
 
     /// Whether the store may have forgotten versions that nobody has removed.

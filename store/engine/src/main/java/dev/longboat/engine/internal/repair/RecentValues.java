@@ -1,7 +1,7 @@
 package dev.longboat.engine.internal.repair;
 
 import dev.longboat.engine.internal.check.FoundPlaces;
-import dev.longboat.engine.internal.lsm.DraftSheets;
+import dev.longboat.engine.internal.lsm.DraftChunks;
 import dev.longboat.journal.FrameHead;
 import dev.longboat.journal.Pointer;
 import dev.longboat.rows.Change;
@@ -21,7 +21,7 @@ import java.util.TreeMap;
 /// have been committed, and the next leader may have given its revision to another value of the
 /// same key. Confined to one thread.
 final class RecentValues {
-    private final DraftSheets sheets = new DraftSheets();
+    private final DraftChunks chunks = new DraftChunks();
     private final UploadMaps maps = new UploadMaps();
 
     /// The entries that no later frame has taken back, without the notes, by their indexes.
@@ -45,7 +45,7 @@ final class RecentValues {
     void take(FrameHead head, Pointer written, ByteBuffer payload) {
         switch (head.type()) {
             case MAP -> maps.add(written.position(), written.generation(), payload);
-            case SHEET -> sheets.add(payload);
+            case CHUNK -> chunks.add(payload);
             case TRUNCATION -> log.tailMap(head.index(), false).clear();
             case ENTRY -> takeEntry(head, written, payload);
             case EXTENT, MARK -> {}
@@ -61,7 +61,7 @@ final class RecentValues {
         Entry entry = new Entry(head, time, time > commitTime);
         commitTime = Math.max(commitTime, time);
         log.put(head.index(), entry);
-        FoundPlaces places = new FoundPlaces(written.position(), written.generation(), maps, sheets.draft(), true);
+        FoundPlaces places = new FoundPlaces(written.position(), written.generation(), maps, chunks.draft(), true);
         EntryCodec.decode(payload, places, effect -> {
             if (effect.change() instanceof Change.Put put) {
                 byKey.computeIfAbsent(ByteBuffer.wrap(effect.storedKey()), _ -> new ArrayList<>())

@@ -93,7 +93,7 @@ final class EntryReplay {
 
     /// Applies an entry with a higher index than all before it.
     ///
-    /// @return false if its effects are lost with the sheets of its draft
+    /// @return false if its effects are lost with the chunks of its draft
     boolean apply(PlacedEntry entry) throws IOException {
         EntryCodec.Head head = EntryCodec.head(entry.payload());
         boolean isNew = entry.index() > applied.index();
@@ -248,8 +248,8 @@ final class EntryReplay {
         }
 
         @Override
-        public Draft draft(long id, long sheets) {
-            return entry.draft().adopted(id, sheets);
+        public Draft draft(long id, long chunks) {
+            return entry.draft().committed(id, chunks);
         }
     }
 

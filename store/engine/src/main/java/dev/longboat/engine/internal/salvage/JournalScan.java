@@ -1,7 +1,7 @@
 package dev.longboat.engine.internal.salvage;
 
 import dev.longboat.disk.Disk;
-import dev.longboat.engine.internal.lsm.DraftSheets;
+import dev.longboat.engine.internal.lsm.DraftChunks;
 import dev.longboat.engine.internal.lsm.PlacedEntry;
 import dev.longboat.journal.ChainedSegment;
 import dev.longboat.journal.FrameHead;
@@ -26,7 +26,7 @@ final class JournalScan implements SegmentRemains.Visitor {
     private final EntryReplay replay;
     private final Losses losses;
     private final Truncations truncations = new Truncations();
-    private final DraftSheets sheets = new DraftSheets();
+    private final DraftChunks chunks = new DraftChunks();
     private final Position applied;
     private UploadMaps maps = new UploadMaps();
     private int countsBefore;
@@ -95,14 +95,14 @@ final class JournalScan implements SegmentRemains.Visitor {
             if (head.index() > replay.lastIndex() && !truncations.voids(at, head.index())) {
                 entry(
                         new PlacedEntry(
-                                head.term(), head.index(), at, at, written.generation(), payload, maps, sheets.draft()),
+                                head.term(), head.index(), at, at, written.generation(), payload, maps, chunks.draft()),
                         isWhole);
             }
             maps = new UploadMaps();
         } else if (isWhole && head.type() == FrameType.MAP) {
             maps.add(at, written.generation(), payload);
-        } else if (isWhole && head.type() == FrameType.SHEET) {
-            sheets.add(payload);
+        } else if (isWhole && head.type() == FrameType.CHUNK) {
+            chunks.add(payload);
         }
     }
 

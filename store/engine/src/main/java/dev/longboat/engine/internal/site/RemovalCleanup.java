@@ -181,7 +181,8 @@ final class RemovalCleanup {
         Salvage salvage = reads.salvage(read);
         VersionReader reader = new VersionReader(salvage, read.reach(), read.revision(), View.NEWEST);
         List<Chore> chores = new ArrayList<>();
-        try (ScanCursor notes = ScanCursor.known(salvage, reader, reads.values(), range, Order.ASCENDING)) {
+        try (ScanCursor notes =
+                ScanCursor.liveUnlessForgotten(salvage, reader, reads.values(), range, Order.ASCENDING)) {
             while (chores.size() < KEYS_MAX && notes.next()) {
                 KeyVersion note = notes.current().version();
                 if (note.createRevision() <= begun && !resting.contains(note) && !refusals.contains(note)) {

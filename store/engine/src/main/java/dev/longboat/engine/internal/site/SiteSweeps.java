@@ -103,7 +103,7 @@ record SiteSweeps(Store store) {
             SiteKeyHistory history = SiteKeyHistory.of(read, 0, reads.values());
             Salvage salvage = reads.salvage(read);
             VersionReader reader = new VersionReader(salvage, read.reach(), read.revision(), View.NEWEST);
-            try (ScanCursor keys = ScanCursor.every(salvage, reader, reads.values(), range, Order.ASCENDING)) {
+            try (ScanCursor keys = ScanCursor.allKeys(salvage, reader, reads.values(), range, Order.ASCENDING)) {
                 while (keys.look()) {
                     Key key = keys.key().isIn(Keyspace.DATA)
                             ? keys.key()

@@ -72,7 +72,7 @@ public final class UpdateScan implements AutoCloseable {
         this.history = SiteKeyHistory.of(read, 0, reads.values());
         this.salvage = reads.salvage(read);
         VersionReader reader = new VersionReader(salvage, read.reach(), read.revision(), View.NEWEST);
-        this.keys = ScanCursor.every(salvage, reader, reads.values(), range, Order.ASCENDING);
+        this.keys = ScanCursor.allKeys(salvage, reader, reads.values(), range, Order.ASCENDING);
     }
 
     static UpdateScan open(ReadPath reads, KeyRange range) {

@@ -12,7 +12,7 @@ import java.util.List;
 
 /// The effects of one transaction: first those on keys, in their order, then those on leases. Their
 /// size is added up as they come, so that a transaction which is too large for an entry or for its
-/// lane is stopped at once. Confined to the store-journal thread.
+/// queue is stopped at once. Confined to the store-journal thread.
 final class Effects {
     private final List<Effect> onKeys = new ArrayList<>();
     private final List<Effect> onLeases = new ArrayList<>();

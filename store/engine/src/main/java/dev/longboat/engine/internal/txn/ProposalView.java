@@ -405,7 +405,7 @@ public final class ProposalView {
     /// Returns the existing keys of a range, overlaid with what a transaction has done so far.
     LiveKeys liveKeys(KeyRange range, Order order, NavigableMap<Key, KeyState> own) throws IOException {
         budget.lookUp();
-        return new LiveKeys(ranges.living(range, order, budget), range, order, inFlight.states(), own, budget);
+        return new LiveKeys(ranges.live(range, order, budget), range, order, inFlight.states(), own, budget);
     }
 
     /// Counts the keys that [#liveKeys] would return.

@@ -15,20 +15,20 @@ import java.util.Optional;
 /// Something that goes to another node ahead of the entry or the request to which it belongs. It
 /// is read when it is sent. Confined to the store-journal thread.
 ///
-/// Each part costs a round trip and a sync, so short pieces share one. A sheet stands alone.
+/// Each part costs a round trip and a sync, so short pieces share one. A chunk stands alone.
 ///
 /// ```
 /// one or more times: kind u8 · id of the upload or draft u64, then
 ///   1  a piece: compression u8 · length u32 · stored length u32 · its stored bytes
 ///   2  an upload without pieces: nothing
-///   3  a sheet: its rows
+///   3  a chunk: its rows
 /// or, to a desk only: kind u8 = 4, which withdraws the parts before it
 /// ```
 @FunctionalInterface
 public interface Part {
     byte PIECE = 1;
     byte EMPTY = 2;
-    byte SHEET = 3;
+    byte CHUNK = 3;
     byte WITHDRAWAL = 4;
     int HEAD_BYTES = 9;
     int PIECE_HEAD_BYTES = HEAD_BYTES + 9;
@@ -50,10 +50,10 @@ public interface Part {
         return List.copyOf(bundles);
     }
 
-    /// Returns the part with the rows of a sheet.
+    /// Returns the part with the rows of a chunk.
     static Part of(long draft, ByteBuffer rows) {
         return () -> allocate(HEAD_BYTES + rows.remaining())
-                .put(SHEET)
+                .put(CHUNK)
                 .putLong(draft)
                 .put(rows.duplicate())
                 .flip();

@@ -1,4 +1,4 @@
-package dev.longboat.engine.internal.commit;
+package dev.longboat.engine.internal.revert;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.ResourceExhaustedException;
@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// The leases to which a draft attaches keys. It grants those again that ended before their
-/// deadline, and may be adopted only while all others exist. Confined to one thread at a time.
+/// deadline, and may be committed only while all others exist. Confined to one thread at a time.
 final class JoinedLeases {
     private final ReadState read;
     private final Leases leases;

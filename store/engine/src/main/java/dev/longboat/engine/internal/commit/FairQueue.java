@@ -9,70 +9,70 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 
-/// The callers who wait for their turn, and the answers for what the current step has done. A turn
-/// is one proposal, and the proposals of one caller keep their order. Confined to the store-journal
-/// thread.
-public final class Lane {
+/// A queue that serves its callers round robin, with the answers for what the current step has
+/// done. A turn is one proposal, and the proposals of one caller, a *flow*, keep their order.
+/// Confined to the store-journal thread.
+public final class FairQueue {
     private final TransactionBudget.Limit limit;
 
-    /// The queues of all waiting callers, in this lane and in those that share the map.
-    private final Map<Caller, Queue> queues;
+    /// The flows of all waiting callers, in this queue and in those that share the map.
+    private final Map<Caller, Flow> flows;
 
-    /// The queues whose next turn is in this lane, in order.
-    private final Deque<Queue> turns = new ArrayDeque<>();
+    /// The flows whose next turn is in this queue, in order.
+    private final Deque<Flow> turns = new ArrayDeque<>();
 
     private final List<Committer.Answer> answers = new ArrayList<>();
     private long bytes;
 
-    /// @param limit what a transaction may cost in this lane
-    /// @param queues the map that is shared by all lanes between which callers move
-    Lane(TransactionBudget.Limit limit, Map<Caller, Queue> queues) {
+    /// @param limit what a transaction may cost in this queue
+    /// @param flows the map that is shared by all queues between which callers move
+    FairQueue(TransactionBudget.Limit limit, Map<Caller, Flow> flows) {
         this.limit = limit;
-        this.queues = queues;
+        this.flows = flows;
     }
 
     /// The proposals of one caller that no step has taken yet, in the order of the calls. Never
     /// empty while it waits. Confined to the store-journal thread.
-    static final class Queue {
+    static final class Flow {
         private final Caller caller;
         private final Deque<Proposal> waiting = new ArrayDeque<>(4);
-        private Lane lane;
+        private FairQueue queue;
         private long bytes;
 
         /// How often the first proposal has yielded its turn.
         private int yields;
 
-        private Queue(Caller caller, Lane lane) {
+        private Flow(Caller caller, FairQueue queue) {
             this.caller = caller;
-            this.lane = lane;
+            this.queue = queue;
         }
 
         private void count(long more) {
             bytes += more;
-            lane.bytes += more;
+            queue.bytes += more;
         }
     }
 
-    /// What a transaction may cost in this lane.
+    /// What a transaction may cost in this queue.
     TransactionBudget.Limit limit() {
         return limit;
     }
 
-    /// Adds a proposal. If its caller already waits in another lane, it is added there.
+    /// Adds a proposal. If its caller already waits in another queue, it is added there.
     void add(Proposal proposal) {
-        Queue queue = queues.get(proposal.caller());
-        if (queue == null) {
-            queue = begin(proposal.caller());
-            turns.addLast(queue);
+        Flow flow = flows.get(proposal.caller());
+        if (flow == null) {
+            flow = begin(proposal.caller());
+            turns.addLast(flow);
         }
-        queue.waiting.addLast(proposal);
-        queue.count(proposal.bytes());
+        flow.waiting.addLast(proposal);
+        flow.count(proposal.bytes());
     }
 
-    private Queue begin(Caller caller) {
-        Queue queue = new Queue(caller, this);
-        queues.put(caller, queue);
-        return queue;
+    private Flow begin(Caller caller) {
+        Flow flow = new Flow(caller, this);
+        flows.put(caller, flow);
+        return flow;
     }
 
     public boolean isEmpty() {
@@ -86,8 +86,8 @@ public final class Lane {
 
     /// Removes the proposal whose turn it is. The calling code must see to its answer.
     ///
-    /// @param next the lane in which its caller has the next turn, after all others there
-    Proposal remove(Lane next) {
+    /// @param next the queue in which its caller has the next turn, after all others there
+    Proposal remove(FairQueue next) {
         Proposal first = turns.getFirst().waiting.removeFirst();
         turns.getFirst().count(-first.bytes());
         turns.getFirst().yields = 0;
@@ -101,23 +101,23 @@ public final class Lane {
     }
 
     /// Does what [#passTo] does, for a proposal that yields.
-    void yieldTo(Lane next) {
+    void yieldTo(FairQueue next) {
         turns.getFirst().yields++;
         passTo(next);
     }
 
-    /// Moves the caller whose turn it is to the end of the lane `next`. A caller without further
+    /// Moves the caller whose turn it is to the end of the queue `next`. A caller without further
     /// proposals is removed.
-    void passTo(Lane next) {
-        Queue queue = turns.removeFirst();
-        if (queue.waiting.isEmpty()) {
-            queues.remove(queue.caller);
+    void passTo(FairQueue next) {
+        Flow flow = turns.removeFirst();
+        if (flow.waiting.isEmpty()) {
+            flows.remove(flow.caller);
             return;
         }
-        next.turns.addLast(queue);
-        bytes -= queue.bytes;
-        next.bytes += queue.bytes;
-        queue.lane = next;
+        next.turns.addLast(flow);
+        bytes -= flow.bytes;
+        next.bytes += flow.bytes;
+        flow.queue = next;
     }
 
     /// How much `WriteBudget` the proposals that still wait here take.
@@ -148,13 +148,13 @@ public final class Lane {
     void putBack() {
         for (Committer.Answer answer : answers.reversed()) {
             Proposal proposal = answer.proposal();
-            Queue queue = queues.get(proposal.caller());
-            if (queue == null) {
-                queue = begin(proposal.caller());
-                turns.addFirst(queue);
+            Flow flow = flows.get(proposal.caller());
+            if (flow == null) {
+                flow = begin(proposal.caller());
+                turns.addFirst(flow);
             }
-            queue.waiting.addFirst(proposal);
-            queue.count(proposal.bytes());
+            flow.waiting.addFirst(proposal);
+            flow.count(proposal.bytes());
         }
         answers.clear();
     }

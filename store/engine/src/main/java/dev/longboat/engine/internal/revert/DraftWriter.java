@@ -1,4 +1,4 @@
-package dev.longboat.engine.internal.commit;
+package dev.longboat.engine.internal.revert;
 
 import dev.longboat.api.InvalidRequestException;
 import dev.longboat.engine.internal.base.MemoryBudget;
@@ -6,10 +6,10 @@ import dev.longboat.engine.internal.base.UnreadableException;
 import dev.longboat.engine.internal.lsm.ValueReader;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.Draft;
+import dev.longboat.rows.DraftChunk;
 import dev.longboat.rows.DraftRow;
 import dev.longboat.rows.RowCodec;
 import dev.longboat.rows.RowSource;
-import dev.longboat.rows.Sheet;
 import dev.longboat.rows.Stored;
 import dev.longboat.rows.StoredKeys;
 import java.io.IOException;
@@ -22,24 +22,24 @@ import java.util.TreeSet;
 
 /// Makes a [Draft] in limited memory. Confined to one thread.
 public final class DraftWriter {
-    /// The heap that a row counts for besides its key and payload: in its sheet and in the
+    /// The heap that a row counts for besides its key and payload: in its chunk and in the
     /// memtable.
     static final int ROW_OVERHEAD_BYTES = 192;
     private final ValueReader values;
-    private final int sheetBytes;
+    private final int chunkBytes;
     private final Optional<MemoryBudget> memory;
-    private final List<Sheet> sheets = new ArrayList<>();
+    private final List<DraftChunk> chunks = new ArrayList<>();
     private final Set<Integer> segments = new TreeSet<>();
     private ByteBuffer rows = ByteBuffer.allocate(0);
     private long bytes;
     private long keyBytes;
     private int count;
 
-    /// @param sheetBytes the size of a sheet; one with a single row may be larger
+    /// @param chunkBytes the size of a chunk; one with a single row may be larger
     /// @param memory limits the rows; empty if the caller does, or for the draft of another node
-    public DraftWriter(ValueReader values, int sheetBytes, Optional<MemoryBudget> memory) {
+    public DraftWriter(ValueReader values, int chunkBytes, Optional<MemoryBudget> memory) {
         this.values = values;
-        this.sheetBytes = sheetBytes;
+        this.chunkBytes = chunkBytes;
         this.memory = memory;
     }
 
@@ -58,8 +58,8 @@ public final class DraftWriter {
                             + " memory: take a smaller range, or give the store more memory and heap");
         }
         if (row.bytesMax() > rows.remaining()) {
-            endSheet();
-            rows = ByteBuffer.allocate(Math.max(sheetBytes - Sheet.HEAD_BYTES, row.bytesMax()));
+            endChunk();
+            rows = ByteBuffer.allocate(Math.max(chunkBytes - DraftChunk.HEAD_BYTES, row.bytesMax()));
         }
         row.encode(rows);
         count++;
@@ -86,20 +86,20 @@ public final class DraftWriter {
         }
     }
 
-    private void endSheet() {
+    private void endChunk() {
         if (rows.position() > 0) {
-            if (rows.position() < rows.capacity() / 2) { // A replica keeps the sheet for long.
+            if (rows.position() < rows.capacity() / 2) { // A replica keeps the chunk for long.
                 rows = ByteBuffer.allocate(rows.position()).order(rows.order()).put(rows.flip());
             }
-            sheets.add(new Sheet(List.copyOf(segments), rows.flip()));
+            chunks.add(new DraftChunk(List.copyOf(segments), rows.flip()));
             segments.clear();
         }
     }
 
     /// Returns the draft. Nothing can be added any more.
     public Draft finish(long id) {
-        endSheet();
-        return new Draft(id, sheets);
+        endChunk();
+        return new Draft(id, chunks);
     }
 
     /// Returns the draft of another node with the values where they are on this one. The store must
@@ -107,17 +107,17 @@ public final class DraftWriter {
     ///
     /// @param set finds the older versions whose values come back
     public Draft translated(Draft other, RowSource set) throws IOException {
-        for (Sheet sheet : other.sheets()) {
-            translate(sheet, set);
+        for (DraftChunk chunk : other.chunks()) {
+            translate(chunk, set);
         }
         return finish(other.id());
     }
 
-    /// Does what [#translated] does, for the next sheet only.
+    /// Does what [#translated] does, for the next chunk only.
     ///
     /// @return this writer
-    public DraftWriter translate(Sheet sheet, RowSource set) throws IOException {
-        for (DraftRow row : sheet.decodedRows()) {
+    public DraftWriter translate(DraftChunk chunk, RowSource set) throws IOException {
+        for (DraftRow row : chunk.decodedRows()) {
             add(row, set);
         }
         return this;

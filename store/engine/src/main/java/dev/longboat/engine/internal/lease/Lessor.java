@@ -1,4 +1,4 @@
-package dev.longboat.engine.internal.commit;
+package dev.longboat.engine.internal.lease;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.longboat.api.Commit;
@@ -9,6 +9,8 @@ import dev.longboat.api.OperationResult;
 import dev.longboat.api.Transaction;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.internal.base.Uptime;
+import dev.longboat.engine.internal.commit.Proposal;
+import dev.longboat.engine.internal.commit.Writer;
 import dev.longboat.engine.internal.lsm.Leases;
 import dev.longboat.engine.internal.shared.Caller;
 import dev.longboat.engine.internal.txn.LeaseUpkeep;
@@ -236,7 +238,7 @@ public final class Lessor implements Leases.Listener {
     }
 
     /// Does what [EmptyLeases#endNow] says.
-    void endIfEmpty(List<Lease> leases) {
+    public void endIfEmpty(List<Lease> leases) {
         emptyLeases.endNow(leases);
     }
 

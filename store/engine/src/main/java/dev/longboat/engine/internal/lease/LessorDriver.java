@@ -1,4 +1,4 @@
-package dev.longboat.engine.internal.commit;
+package dev.longboat.engine.internal.lease;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.longboat.engine.internal.base.StoreHealth;

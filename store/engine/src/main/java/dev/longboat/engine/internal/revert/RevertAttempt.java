@@ -1,4 +1,4 @@
-package dev.longboat.engine.internal.commit;
+package dev.longboat.engine.internal.revert;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
@@ -7,6 +7,9 @@ import dev.longboat.api.Revert;
 import dev.longboat.api.View;
 import dev.longboat.engine.internal.base.MemoryBudget;
 import dev.longboat.engine.internal.base.Threads;
+import dev.longboat.engine.internal.commit.Proposal;
+import dev.longboat.engine.internal.commit.Writer;
+import dev.longboat.engine.internal.lease.Lessor;
 import dev.longboat.engine.internal.lsm.ChangeFeed;
 import dev.longboat.engine.internal.lsm.NoteRow;
 import dev.longboat.engine.internal.lsm.ReadState;
@@ -121,7 +124,7 @@ public final class RevertAttempt implements AutoCloseable {
     private final LeftLeases leases;
     private final JoinedLeases joined;
 
-    /// Whether an entry may still adopt the draft. The journal keeps this object, and not the
+    /// Whether an entry may still commit the draft. The journal keeps this object, and not the
     /// attempt.
     private final AtomicBoolean isOpen = new AtomicBoolean(true);
 
@@ -248,13 +251,13 @@ public final class RevertAttempt implements AutoCloseable {
             return Optional.empty();
         }
         Caller caller = new Caller();
-        List<CompletableFuture<Void>> sheets = new ArrayList<>();
-        for (int number = 0; number < draft.sheets().size(); number++) {
+        List<CompletableFuture<Void>> chunks = new ArrayList<>();
+        for (int number = 0; number < draft.chunks().size(); number++) {
             CompletableFuture<Void> done = new CompletableFuture<>();
-            parts.writer().propose(new Proposal.DraftSheet(draft, number, found.puts() > 0, isOpen::get, caller, done));
-            sheets.add(done);
+            parts.writer().propose(new Proposal.Chunk(draft, number, found.puts() > 0, isOpen::get, caller, done));
+            chunks.add(done);
         }
-        sheets.forEach(Threads::join);
+        chunks.forEach(Threads::join);
         CompletableFuture<OptionalLong> done = new CompletableFuture<>();
         AtomicLong change = new AtomicLong();
         Proposal.Noting noting = (applied, at) -> {
@@ -268,7 +271,7 @@ public final class RevertAttempt implements AutoCloseable {
             change.set(rows.add(note, purpose, found.changedKeys()));
             return rows.effects();
         };
-        parts.writer().propose(new Proposal.Adopt(draft, noting, this::isCurrent, caller, done));
+        parts.writer().propose(new Proposal.CommitDraft(draft, noting, this::isCurrent, caller, done));
         OptionalLong revision = parts.writer().await(done);
         revision.ifPresent(_ -> leases.endEmpty());
         return revision.stream()

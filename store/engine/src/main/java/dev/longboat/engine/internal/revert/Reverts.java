@@ -1,4 +1,4 @@
-package dev.longboat.engine.internal.commit;
+package dev.longboat.engine.internal.revert;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;

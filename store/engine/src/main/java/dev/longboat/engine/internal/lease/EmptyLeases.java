@@ -1,7 +1,9 @@
-package dev.longboat.engine.internal.commit;
+package dev.longboat.engine.internal.lease;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.longboat.api.Lease;
+import dev.longboat.engine.internal.commit.Proposal;
+import dev.longboat.engine.internal.commit.Writer;
 import dev.longboat.engine.internal.txn.LeaseUpkeep;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,8 +1,9 @@
-package dev.longboat.engine.internal.commit;
+package dev.longboat.engine.internal.revert;
 
 import dev.longboat.api.Lease;
 import dev.longboat.api.View;
 import dev.longboat.engine.internal.base.UnreadableException;
+import dev.longboat.engine.internal.lease.Lessor;
 import dev.longboat.engine.internal.lsm.AppliedState;
 import dev.longboat.engine.internal.lsm.Leases;
 import dev.longboat.engine.internal.lsm.ReadState;
@@ -49,7 +50,7 @@ final class LeftLeases {
     }
 
     /// Ends those that hold no key any more, and waits for that. To be called after the draft has
-    /// been adopted.
+    /// been committed.
     void endEmpty() {
         lessor.endIfEmpty(List.copyOf(left));
     }

@@ -18,13 +18,13 @@ import java.util.List;
 /// Immutable, and so is its buffer.
 ///
 /// @param segments the segments of this node's journal in which the values of its rows are
-public record Sheet(List<Integer> segments, ByteBuffer rows) {
+public record DraftChunk(List<Integer> segments, ByteBuffer rows) {
     public static final int HEAD_BYTES = 16;
 
     private static final int NUMBER_OFFSET = 8;
     private static final int SEGMENTS_OFFSET = 12;
 
-    public Sheet {
+    public DraftChunk {
         segments = List.copyOf(segments);
     }
 
@@ -33,7 +33,7 @@ public record Sheet(List<Integer> segments, ByteBuffer rows) {
         return HEAD_BYTES + segments.size() * Integer.BYTES + rows.remaining();
     }
 
-    /// Writes the sheet.
+    /// Writes the chunk.
     ///
     /// @param number its place in the draft, from 0
     public void encode(ByteBuffer target, long draft, int number) {
@@ -48,16 +48,16 @@ public record Sheet(List<Integer> segments, ByteBuffer rows) {
         return payload.getLong(payload.position());
     }
 
-    /// Returns which sheet of its draft the payload of a frame is.
+    /// Returns which chunk of its draft the payload of a frame is.
     public static int number(ByteBuffer payload) {
         check(payload, HEAD_BYTES);
         return payload.getInt(payload.position() + NUMBER_OFFSET);
     }
 
-    /// Returns the sheet in the payload of a frame, with a copy of its rows.
+    /// Returns the chunk in the payload of a frame, with a copy of its rows.
     ///
-    /// @throws IllegalArgumentException when the payload is not a sheet
-    public static Sheet decode(ByteBuffer payload) {
+    /// @throws IllegalArgumentException when the payload is not a chunk
+    public static DraftChunk decode(ByteBuffer payload) {
         check(payload, HEAD_BYTES);
         int start = payload.position();
         long count = Integer.toUnsignedLong(payload.getInt(start + SEGMENTS_OFFSET));
@@ -67,13 +67,13 @@ public record Sheet(List<Integer> segments, ByteBuffer rows) {
             segments.add(payload.getInt(start + HEAD_BYTES + i * Integer.BYTES));
         }
         ByteBuffer rest = payload.duplicate().position(start + HEAD_BYTES + segments.size() * Integer.BYTES);
-        return new Sheet(
+        return new DraftChunk(
                 segments, ByteBuffer.allocate(rest.remaining()).put(rest).flip());
     }
 
     private static void check(ByteBuffer payload, long bytes) {
         if (payload.remaining() < bytes) {
-            throw new IllegalArgumentException("a sheet of " + payload.remaining() + " bytes is cut off");
+            throw new IllegalArgumentException("a chunk of " + payload.remaining() + " bytes is cut off");
         }
     }
 
@@ -88,7 +88,7 @@ public record Sheet(List<Integer> segments, ByteBuffer rows) {
                 decoded.add(DraftRow.decode(source));
             }
         } catch (BufferUnderflowException | ArithmeticException e) {
-            throw new IllegalArgumentException("a sheet of " + rows.remaining() + " bytes is cut off in a row", e);
+            throw new IllegalArgumentException("a chunk of " + rows.remaining() + " bytes is cut off in a row", e);
         }
         return decoded;
     }
