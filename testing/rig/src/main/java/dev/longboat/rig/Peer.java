@@ -97,7 +97,7 @@ public enum Peer {
     /// Returns the file of the server: the one that a property such as `longboat.bench.etcd` names,
     /// or else the one that `scripts/etcd-tool` or `scripts/tool` has installed, or else the one on
     /// the path.
-    String executable() {
+    public String executable() {
         return executable(System.getenv());
     }
 

@@ -106,6 +106,10 @@ public enum Sheet {
             "batches.csv",
             "experiment system pairs key_bytes value_bytes clients batch_size heap_bytes trial job",
             "seconds server_cpu_s peak_rss_bytes written_bytes p99_ms"),
+    /// A row has the figures of one job in one run of `calls`. Its `call_ms` is the p99 of a call,
+    /// or the whole time of a command.
+    CALLS("calls.csv", "experiment job system clients value_bytes pairs trial", "per_second call_ms"),
+
     /// A row has one count of a crash test or a concurrency test.
     CORRECTNESS("correctness.csv", "experiment job figure", "amount"),
     /// A row has the times of a job at a server with a long history, warm or after a restart.
