@@ -58,7 +58,7 @@ public final class StoreWatch extends AbstractWatch {
     /// How much of the values of one revision, which may be huge, a batch of `Watch` loads.
     private static final long LOADED_BYTES_MAX = 64 << 20;
 
-    /// How many revisions without events one call may pass.
+    /// How many revisions one call may look at.
     private static final int REVISIONS_MAX = 4096;
 
     /// About how many rows one call may read to find changed keys. It may read as many again
@@ -411,7 +411,7 @@ public final class StoreWatch extends AbstractWatch {
     }
 
     private List<WatchEvent> recent(WatchReader reader, long revision) throws IOException {
-        List<ChangedKeys> changed = feed.changed(watcher, next, revision, revisionsMax());
+        List<ChangedKeys> changed = feed.changed(watcher, next, nextSubRevision == 0 ? revision : next, REVISIONS_MAX);
         return changed.isEmpty()
                 ? List.of()
                 : tell(reader, changed, changed.getLast().revision());

@@ -6,6 +6,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
 
 /// Tells watches that their keys have changed, and remembers which keys the newest revisions
 /// changed. It learns of a revision when that is durable, and before any reader can see it. It
@@ -22,6 +24,7 @@ public final class ChangeFeed {
     private static final int PASSES_MAX = 256;
 
     private final long passesBytes;
+    private final LongAdder passedKeysTotal = new LongAdder();
 
     @GuardedBy("this")
     private final RecentChanges recent;
@@ -35,6 +38,9 @@ public final class ChangeFeed {
 
     @GuardedBy("this")
     private long registered;
+
+    @GuardedBy("this")
+    private boolean isSorting;
 
     /// The watchers to signal when the changes that were added can be seen.
     @GuardedBy("this")
@@ -161,28 +167,107 @@ public final class ChangeFeed {
         return Math.max(next, watcher.unread()) < recent.first();
     }
 
-    /// Returns which keys in the range of a watcher were changed, for each revision from `first`
-    /// on.
+    /// Returns which keys in the range of a watcher were changed, from `first` on. Revisions that
+    /// changed none of them are left out, except the last one that was searched.
     ///
-    /// @param revisionsMax the most revisions to return
+    /// @param revisionsMax about how many revisions to look at one by one
     /// @return the revisions in order; empty when the keys of the first one are no longer
     ///     remembered
     public List<ChangedKeys> changed(Watcher watcher, long first, long last, int revisionsMax) {
-        List<byte[][]> found = new ArrayList<>();
+        List<SortedChanges> runs;
+        long end;
         synchronized (this) {
             if (first < recent.first()) {
                 return List.of();
             }
-            long end = Math.min(Math.min(last + 1, recent.end()), first + revisionsMax);
-            for (long revision = first; revision < end; revision++) {
-                found.add(recent.of(revision));
+            runs = recent.runs();
+            end = Math.min(last + 1, recent.end());
+        }
+        List<ChangedKeys> changed = new ArrayList<>();
+        long next = first;
+        long left = revisionsMax;
+        for (int run = 0; run <= runs.size() && next < end && left > 0; run++) {
+            boolean isSorted = run < runs.size();
+            long to = isSorted ? Math.min(runs.get(run).end(), end) : end;
+            if (next >= to) {
+                continue;
+            }
+            Optional<List<ChangedKeys>> found = isSorted ? runs.get(run).find(watcher, next, to - 1) : Optional.empty();
+            if (found.isPresent()) {
+                changed.addAll(found.get());
+                left -= found.get().size();
+                next = to;
+            } else {
+                int scanned = scan(watcher, next, Math.min(to, next + left), changed);
+                next += scanned;
+                left = next < to ? 0 : left - scanned;
             }
         }
-        List<ChangedKeys> changed = new ArrayList<>(found.size());
-        for (int i = 0; i < found.size(); i++) {
-            changed.add(ChangedKeys.within(first + i, found.get(i), watcher.from(), watcher.to()));
+        if (next > first && (changed.isEmpty() || changed.getLast().revision() < next - 1)) {
+            changed.add(new ChangedKeys(next - 1, List.of()));
         }
         return changed;
+    }
+
+    /// Looks at every key of some revisions, and adds those of a watcher to `changed`.
+    ///
+    /// @return how many revisions these were; none if the first has been forgotten meanwhile
+    private int scan(Watcher watcher, long first, long end, List<ChangedKeys> changed) {
+        List<byte[][]> revisions = new ArrayList<>();
+        boolean isUnsorted;
+        synchronized (this) {
+            isUnsorted = first >= recent.firstUnsorted();
+            for (long revision = first; revision < end && first >= recent.first(); revision++) {
+                revisions.add(recent.of(revision));
+            }
+        }
+        long passed = 0;
+        for (int i = 0; i < revisions.size(); i++) {
+            ChangedKeys own = ChangedKeys.within(first + i, revisions.get(i), watcher.from(), watcher.to());
+            passed += revisions.get(i).length - own.storedKeys().size();
+            if (!own.storedKeys().isEmpty()) {
+                changed.add(own);
+            }
+        }
+        passedKeysTotal.add(passed);
+        if (passed > 0 && isUnsorted) {
+            sortIfDue(passed);
+        }
+        return revisions.size();
+    }
+
+    /// Makes one more run if watches have passed over enough keys. No writer waits for that. Runs
+    /// of about one size are merged, so that there are few.
+    private void sortIfDue(long passedKeys) {
+        List<SortedChanges> runs;
+        List<byte[][]> unsorted;
+        long first;
+        long runBytesMax;
+        synchronized (this) {
+            if (!recent.notePassed(passedKeys) || isSorting) {
+                return;
+            }
+            runs = new ArrayList<>(recent.runs());
+            first = recent.firstUnsorted();
+            unsorted = recent.unsorted();
+            runBytesMax = recent.runBytesMax();
+            isSorting = true;
+        }
+        SortedChanges run = SortedChanges.of(first, unsorted);
+        while (!runs.isEmpty()
+                && runs.getLast().heapBytes() <= Math.min(2 * run.heapBytes(), runBytesMax - run.heapBytes())) {
+            run = runs.removeLast().followedBy(run);
+        }
+        runs.add(run);
+        synchronized (this) {
+            recent.sorted(runs);
+            isSorting = false;
+        }
+    }
+
+    /// Returns how many changes of other keys all watches have passed over one by one.
+    long passedKeysTotal() {
+        return passedKeysTotal.sum();
     }
 
     /// Begins a pass over older revisions. The less memory passes have, the more of them a watch

@@ -20,7 +20,7 @@ public record ChangedKeys(long revision, List<byte[]> storedKeys, List<byte[]> r
 
     /// Returns those of a revision's keys that lie in a range of stored keys.
     static ChangedKeys within(long revision, byte[][] storedKeys, byte[] from, byte[] to) {
-        List<byte[]> within = new ArrayList<>(storedKeys.length);
+        List<byte[]> within = new ArrayList<>();
         for (byte[] key : storedKeys) {
             if (isWithin(key, from, to)) {
                 within.add(key);
