@@ -63,16 +63,22 @@ record EmbeddedLeases(Store store) implements LeaseRenewalDriver.Lessor {
     /// restored store ends the lease too.
     @Override
     public void revoke(long lease) {
+        Commit commit = release(Transaction.of(new Operation.Revoke(lease, Operation.Revoke.KEYS_MAX)));
+        if (!((OperationResult.Revoke) commit.results().getFirst()).ended()) {
+            store.revoke(lease);
+        }
+    }
+
+    /// Commits what a restored store would do by itself, when it ends the marked leases.
+    Commit release(Transaction transaction) {
         CompletableFuture<Commit> done = new CompletableFuture<>();
         store.parts.lessor().ends().expect(done);
         try {
-            done.complete(store.commit(Transaction.of(new Operation.Revoke(lease, Operation.Revoke.KEYS_MAX))));
+            done.complete(store.commit(transaction));
         } finally {
             done.cancel(false); // It has no effect after a success.
         }
-        if (!((OperationResult.Revoke) done.resultNow().results().getFirst()).ended()) {
-            store.revoke(lease);
-        }
+        return done.resultNow();
     }
 
     private static boolean isShared(Store store) {

@@ -1,9 +1,11 @@
 package dev.longboat.engine;
 
+import dev.longboat.api.Commit;
 import dev.longboat.api.KeptLease;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.RangeQuery;
+import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
 import dev.longboat.optimistic.Backend;
 import dev.longboat.optimistic.LeaseRenewalDriver;
@@ -25,6 +27,11 @@ record EnginePort(Store store, Transactor transactor) implements StorePort {
     @Override
     public KeptLease keepLease(Duration ttl) {
         return LeaseRenewalDriver.grant(new EmbeddedLeases(store), ttl);
+    }
+
+    @Override
+    public Commit release(Transaction transaction) {
+        return new EmbeddedLeases(store).release(transaction);
     }
 
     /// Reads from a snapshot. Confined to one thread.

@@ -5,6 +5,7 @@ import static dev.longboat.optimistic.QueueLayout.OPEN;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.concurrent.Codec;
+import dev.longboat.optimistic.GroupCommitDriver.Part;
 import dev.longboat.optimistic.OpenJobs.Job;
 import java.util.List;
 import java.util.Objects;
@@ -118,9 +119,11 @@ final class ClaimDriver {
     }
 
     /// Commits the claim; false if a rival was faster.
-    boolean acquire() {
+    ///
+    /// @param along is sent in the same commit
+    boolean acquire(List<Part> along) {
         try {
-            commit();
+            commit(along);
             if (token == 0) {
                 ended();
                 return false;
@@ -140,7 +143,7 @@ final class ClaimDriver {
         }
     }
 
-    private void commit() {
+    private void commit(List<Part> along) {
         claims.requireOpen();
         Optional<LeaseDriver.Held> spare = claims.leases.takeSpare(queue.ttl());
         LeaseDriver.Held held = spare.orElseGet(() -> claims.leases.grant(queue.ttl()));
@@ -150,7 +153,7 @@ final class ClaimDriver {
                 queue.layout().put(OPEN, id(), state.encode()),
                 new Write.Put(queue.layout().claimKey(id()), Codec.TEXT.encode(claims.port.holder()), held.id(), 0));
         try {
-            token = claims.commitIfUnchanged(queue.layout(), job, writes).orElse(0L);
+            token = claims.commitIfUnchanged(queue.layout(), job, writes, along).orElse(0L);
         } catch (RuntimeException e) {
             StorePort.FailureKind kind = claims.port.kindOf(e);
             if (kind == StorePort.FailureKind.OUTCOME_UNKNOWN) {
@@ -161,7 +164,7 @@ final class ClaimDriver {
             if (spare.isEmpty() || kind == StorePort.FailureKind.UNAVAILABLE) {
                 throw e;
             }
-            commit(); // The spare one may have been revoked.
+            commit(List.of()); // The spare one may have been revoked.
         }
     }
 
@@ -219,6 +222,7 @@ final class ClaimDriver {
     void giveUp(JobState state, long pauseMillis) {
         if (isOver.compareAndSet(false, true)) {
             unreported = state;
+            claims.reporting.add(this);
             Thread.ofVirtual().name("job-report").start(() -> reportAndRelease(state, pauseMillis));
         }
     }
@@ -271,6 +275,7 @@ final class ClaimDriver {
 
     private void settle() {
         RunningJobsDriver.PROCESS.remove(this);
+        claims.reporting.remove(this);
         settled.complete(null);
     }
 }

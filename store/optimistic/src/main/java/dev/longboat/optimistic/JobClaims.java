@@ -2,8 +2,12 @@ package dev.longboat.optimistic;
 
 import static dev.longboat.optimistic.QueueLayout.OPEN;
 
+import dev.longboat.api.Condition;
+import dev.longboat.api.Key;
+import dev.longboat.optimistic.GroupCommitDriver.Part;
 import dev.longboat.optimistic.OpenJobs.Job;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -13,8 +17,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
 
 /// What the workers of one store or client share. It repeats a [JobSearch] until that has claimed a
 /// job (OC7). Safe for concurrent use.
@@ -25,7 +27,16 @@ final class JobClaims {
     final StorePort port;
     final LeaseDriver leases;
 
-    /// The jobs that threads are claiming just now. The others try them last.
+    /// Claims and their ends share commits with each other only, because a full store has a
+    /// reserve for them.
+    final GroupCommitDriver commits;
+
+    final GroupCommitDriver additions;
+
+    /// The claims that have ended, of which the store has yet to be told.
+    final Set<ClaimDriver> reporting = ConcurrentHashMap.newKeySet();
+
+    /// The jobs that threads are claiming just now. The others pass them over.
     final Set<String> contested = ConcurrentHashMap.newKeySet();
 
     private final Waiters waiters;
@@ -36,48 +47,59 @@ final class JobClaims {
         this.port = port;
         this.waiters = waiters;
         this.leases = leases;
+        this.commits = new GroupCommitDriver(port);
+        this.additions = new GroupCommitDriver(port);
     }
 
     <T> Optional<LeasedJob<T>> claim(PrefixQueue<T> queue, RetryPolicy policy, Duration timeout)
             throws InterruptedException {
         Countdown countdown = new Countdown(timeout);
-        AtomicBoolean wasLast = new AtomicBoolean();
-        Optional<LeasedJob<T>> job = waiters.awaitOneOfMany(queue.layout().span(OPEN), queue.codec(), countdown, () -> {
-            wasLast.set(countdown.isOver());
-            return search(queue, policy, countdown);
-        });
+        try (JobSearch<T> search = new JobSearch<>(queue, policy, countdown)) {
+            Optional<LeasedJob<T>> job = waiters.awaitOneOfMany(
+                    queue.layout().span(OPEN),
+                    queue.codec(),
+                    countdown,
+                    () -> new Waiters.Try<>(run(search, queue, policy, countdown), 0, Countdown.ENDLESS),
+                    () -> {
+                        awaitReports(queue.layout(), policy);
+                        return search.findOrWait();
+                    });
+            if (job.isPresent()) {
+                return job;
+            } else if (search.wasLast()) {
+                leases.takeSpare(queue.ttl()).ifPresent(LeaseDriver.Held::abandon);
+                return job;
+            }
+        }
         // Only a search after the timeout trusts the clocks of other processes.
-        return job.isPresent() || wasLast.get() ? job : claim(queue, policy, Duration.ZERO);
+        return claim(queue, policy, Duration.ZERO);
     }
 
     /// A claim with an unknown outcome can be made anew, because it is given up.
-    private <T> Waiters.Try<LeasedJob<T>> search(PrefixQueue<T> queue, RetryPolicy policy, Countdown countdown) {
-        do {
+    private <T> Optional<LeasedJob<T>> run(
+            JobSearch<T> search, PrefixQueue<T> queue, RetryPolicy policy, Countdown countdown)
+            throws InterruptedException {
+        while (true) {
             try {
-                if (policy.isLoop()) {
-                    awaitReports(queue.layout());
-                }
-                Waiters.Try<LeasedJob<T>> tried = new JobSearch<>(queue, policy, countdown).run();
-                if (tried.result().isEmpty()) {
-                    leases.takeSpare(queue.ttl()).ifPresent(LeaseDriver.Held::abandon);
-                }
-                return tried;
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
+                awaitReports(queue.layout(), policy);
+                return search.run();
             } catch (RuntimeException e) {
                 if (port.kindOf(e) != StorePort.FailureKind.OUTCOME_UNKNOWN || countdown.isOver()) {
                     throw e;
+                } else if (Thread.interrupted()) {
+                    throw new InterruptedException("interrupted while claiming a job");
                 }
             }
-        } while (!Thread.currentThread().isInterrupted());
-        throw port.failure(StorePort.Reason.INTERRUPTED, "interrupted while claiming a job");
+        }
     }
 
     /// Waits for the jobs that loops are giving back in the background, so that none is overtaken.
-    private void awaitReports(QueueLayout layout) throws InterruptedException {
-        for (ClaimDriver claim : own().filter(each -> !each.isRunning() && each.isOfLoop() && each.isOfQueue(layout))
-                .toList()) {
-            if (port.get(layout.claimKey(claim.id()), 0) != null) { // This throws while the store is away.
+    private void awaitReports(QueueLayout layout, RetryPolicy policy) throws InterruptedException {
+        for (ClaimDriver claim : reporting) {
+            if (policy.isLoop()
+                    && claim.isOfLoop()
+                    && claim.isOfQueue(layout)
+                    && port.get(layout.claimKey(claim.id()), 0) != null) { // This throws while the store is away.
                 try {
                     claim.settled().get(REPORT_WAIT_MILLIS, TimeUnit.MILLISECONDS);
                 } catch (ExecutionException | TimeoutException e) {
@@ -92,20 +114,31 @@ final class JobClaims {
         JobState stored = job.state();
         return stored.crashes() == 0
                 ? stored
-                : own().flatMap(claim -> claim.unreported(job).stream())
+                : reporting.stream()
+                        .flatMap(claim -> claim.unreported(job).stream())
                         .findAny()
                         .orElse(stored);
     }
 
-    private Stream<ClaimDriver> own() {
-        return RunningJobsDriver.PROCESS.all().stream().filter(claim -> claim.isOf(this));
+    Optional<Long> commitIfUnchanged(QueueLayout layout, Job job, List<Write> writes) {
+        return commitIfUnchanged(layout, job, writes, List.of());
     }
 
-    Optional<Long> commitIfUnchanged(QueueLayout layout, Job job, List<Write> writes) {
-        ReadSet unchanged = new ReadSet();
-        unchanged.add(layout.key(OPEN, job.id()), job.revision());
-        unchanged.add(layout.claimKey(job.id()), job.claimRevision());
-        return port.transactor().changes().apart(() -> port.commit(unchanged, 0, writes, false));
+    /// @param along is sent in the same commit, and has an outcome of its own
+    Optional<Long> commitIfUnchanged(QueueLayout layout, Job job, List<Write> writes, List<Part> along) {
+        byte[] claim = layout.claimKey(job.id());
+        Part change = new Part(
+                claim,
+                List.of(isAt(layout.key(OPEN, job.id()), job.revision()), isAt(claim, job.claimRevision())),
+                writes);
+        List<Part> parts = new ArrayList<>(along);
+        parts.add(change);
+        commits.commit(false, parts);
+        return change.succeeded() ? Optional.of(change.revision()) : Optional.empty();
+    }
+
+    private static Condition isAt(byte[] key, long revision) {
+        return Condition.on(Key.ofStored(key)).revision(Condition.Is.EQUAL, revision);
     }
 
     /// Whether the store is away or full for an ordinary put; false inside a transaction. Only a
@@ -151,6 +184,9 @@ final class JobClaims {
     List<CompletableFuture<Void>> close() {
         closed.countDown();
         workers.forEach(WorkersDriver::abort);
-        return own().map(ClaimDriver::settled).toList();
+        return RunningJobsDriver.PROCESS.all().stream()
+                .filter(claim -> claim.isOf(this))
+                .map(ClaimDriver::settled)
+                .toList();
     }
 }

@@ -3,15 +3,13 @@ package dev.longboat.optimistic;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Collections;
 import java.util.HexFormat;
-import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// The clock and the randomness by which jobs are ordered. Safe for concurrent use.
 final class JobOrderDriver {
+    private static final int MICROS_DIGITS = 16;
     private static final AtomicLong LAST_MICROS = new AtomicLong();
     static final String PROCESS = HexFormat.of().toHexDigits(new SecureRandom().nextLong());
 
@@ -21,15 +19,16 @@ final class JobOrderDriver {
     /// transactions that add jobs conflict.
     static String nextId() {
         long now = ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
-        return String.format(
-                Locale.ROOT, "%016d-%s", LAST_MICROS.updateAndGet(last -> Math.max(last + 1, now)), PROCESS);
+        String micros = Long.toString(LAST_MICROS.updateAndGet(last -> Math.max(last + 1, now)));
+        return "0".repeat(Math.max(0, MICROS_DIGITS - micros.length())) + micros + "-" + PROCESS;
     }
 
     static long nowMillis() {
         return System.currentTimeMillis();
     }
 
-    static void shuffle(List<?> jobs) {
-        Collections.shuffle(jobs, ThreadLocalRandom.current());
+    /// Returns a random number from 0.
+    static int below(int bound) {
+        return ThreadLocalRandom.current().nextInt(bound);
     }
 }

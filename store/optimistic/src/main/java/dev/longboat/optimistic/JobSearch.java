@@ -3,168 +3,141 @@ package dev.longboat.optimistic;
 import static dev.longboat.optimistic.QueueLayout.JOB;
 import static dev.longboat.optimistic.QueueLayout.OPEN;
 
-import dev.longboat.concurrent.JobStatus;
+import dev.longboat.optimistic.GroupCommitDriver.Part;
 import dev.longboat.optimistic.OpenJobs.Job;
+import dev.longboat.optimistic.ReadyJobs.Candidate;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
-/// One pass of a worker over a queue, which ends when it has claimed a job. Confined to its thread.
+/// One call of a worker that ends when it has claimed a job. Confined to its thread.
 ///
-/// A claim is a compare-and-set on one job, so it conflicts with no producer and with no claim of
-/// another job. Each worker first tries the oldest job. If it loses that, it tries the next ones in
-/// random order, or all losers would meet again. Jobs whose [JobPause] is due come last.
-final class JobSearch<T> {
-    /// To pass over fewer jobs is cheap, and keeps their order.
-    private static final int SHORTCUT_JOBS_MIN = 16;
-
-    private static final Duration SUSPECT_RECHECK = Duration.ofMillis(250);
-
+/// The [JobFeed] names a job, and the claim is a compare-and-set on that one. So it conflicts with
+/// no producer and with no claim of another job. Jobs whose [JobPause] is due come last.
+final class JobSearch<T> implements AutoCloseable {
     /// A codec may need a service that is away, so it is asked again, ever more rarely.
-    private static final long DECODE_AGAIN_MILLIS_MIN = 1000;
+    static final long DECODE_AGAIN_MILLIS_MIN = 1000;
 
     private static final long DECODE_AGAIN_MILLIS_MAX = 300_000;
 
     private final PrefixQueue<T> queue;
     private final JobClaims claims;
     private final QueueLayout layout;
+    private final JobFeed feed;
     private final RetryPolicy policy;
     private final Countdown timeout;
-    private final List<Job> postponed = new ArrayList<>();
-    private final List<Job> paused = new ArrayList<>();
+    private final long began;
 
-    /// When there may be something to take although the queue has not changed.
-    private Duration recheck = Countdown.ENDLESS;
+    /// The suspects that have to wait for their turn.
+    private final Set<String> passed = new HashSet<>();
 
-    private long revision;
+    /// The job that this thread will try next. It is among [JobClaims#contested].
+    private @Nullable Candidate found;
+
+    /// Whether the last look at the queue was made after the timeout.
+    private boolean wasLast;
 
     JobSearch(PrefixQueue<T> queue, RetryPolicy policy, Countdown timeout) {
         this.queue = queue;
         this.claims = queue.claims();
         this.layout = queue.layout();
+        this.feed = queue.hints().feed;
         this.policy = policy;
         this.timeout = timeout;
+        this.began = feed.now();
+        feed.searchers.incrementAndGet();
     }
 
-    Waiters.Try<LeasedJob<T>> run() throws InterruptedException {
-        String shortcut = queue.hints().shortcut();
-        Optional<LeasedJob<T>> job = scan(shortcut);
-        if (job.isEmpty() && !shortcut.isEmpty()) {
-            queue.hints().closeShortcut();
-            paused.clear();
-            job = scan("");
-        }
-        if (job.isEmpty()) {
-            job = takePaused();
-        }
-        return new Waiters.Try<>(job, revision, recheck);
+    boolean wasLast() {
+        return wasLast;
     }
 
-    private Optional<LeasedJob<T>> scan(String firstId) throws InterruptedException {
-        OpenJobs open = new OpenJobs(queue.port(), layout, firstId);
+    /// Claims a job if one is free.
+    Optional<LeasedJob<T>> run() throws InterruptedException {
         Optional<LeasedJob<T>> job = Optional.empty();
-        Duration reading = Duration.ZERO;
-        int passed = 0;
-        while (job.isEmpty() && open.hasMore()) {
-            Countdown clock = new Countdown(Countdown.ENDLESS);
-            List<Job> free = new ArrayList<>();
-            for (Job each : open.nextPage()) {
-                if (isFree(each)) {
-                    free.add(each);
-                } else if (free.isEmpty() && each.status() != JobStatus.RUNNING) {
-                    passed++;
-                }
-            }
-            reading = reading.plus(clock.elapsed());
-            if (passed >= SHORTCUT_JOBS_MIN && !free.isEmpty()) {
-                noteShortcut(firstId, free.getFirst(), reading);
-            }
-            job = takeAny(free);
+        while (job.isEmpty() && (found != null || find().result().isPresent())) {
+            job = takeFound(List.of());
         }
-        while (job.isEmpty() && !postponed.isEmpty()) {
-            job = take(postponed.removeFirst(), () -> {});
-        }
-        revision = open.firstRevision();
         return job;
     }
 
-    private void noteShortcut(String firstId, Job found, Duration reading) {
-        if (firstId.isEmpty()) {
-            queue.hints().openShortcut(found.id(), reading);
-        } else {
-            queue.hints().moveShortcut(found.id());
-        }
+    /// Claims a job in one commit with the end of the last, if that takes no wait. Otherwise the
+    /// end is not sent.
+    Optional<LeasedJob<T>> runWith(Part end) throws InterruptedException {
+        found = feed.poll(policy.isLoop(), began);
+        return found == null ? Optional.empty() : takeFound(List.of(end));
     }
 
-    /// Also notes a job that may become free.
-    private boolean isFree(Job job) {
-        Duration refusal = queue.hints().refusedFor(job.id());
-        if (refusal.isPositive()) {
-            recheckIn(refusal.plusMillis(DECODE_AGAIN_MILLIS_MIN)); // One search then serves many.
-            return false;
-        } else if (job.status() == JobStatus.PAUSED) {
-            if (policy.isLoop() && job.pause().orElseThrow().isOfLoop()) {
-                return true; // A job that a loop has failed keeps its place (OC10).
-            }
-            paused.add(job);
+    /// Like [#find], for the first thread in the line, which waits if it finds nothing.
+    Waiters.Try<Boolean> findOrWait() throws InterruptedException {
+        Waiters.Try<Boolean> tried = find();
+        if (tried.result().isEmpty()) {
+            passed.clear();
         }
-        return job.status() == JobStatus.WAITING;
-    }
-
-    private void recheckIn(Duration time) {
-        recheck = time.compareTo(recheck) < 0 ? time : recheck;
-    }
-
-    private Optional<LeasedJob<T>> takeAny(List<Job> free) throws InterruptedException {
-        Optional<LeasedJob<T>> job = Optional.empty();
-        while (job.isEmpty() && !free.isEmpty()) {
-            Job next = free.removeFirst();
-            if (claims.contested.add(next.id())) {
-                try {
-                    job = take(next, () -> JobOrderDriver.shuffle(free));
-                } finally {
-                    claims.contested.remove(next.id());
-                }
-            } else {
-                postponed.add(next);
-            }
-        }
-        return job;
+        return tried;
     }
 
     /// A loop such as `while (runNext(…))` should not end while a job is due. So at its timeout
     /// it trusts the clocks of other processes.
-    private Optional<LeasedJob<T>> takePaused() throws InterruptedException {
-        boolean isLastChance = policy.isLoop() && timeout.isOver();
-        paused.sort(Comparator.comparingLong(job -> job.pause().orElseThrow().dueMillis()));
-        for (Job job : paused) {
+    private Waiters.Try<Boolean> find() throws InterruptedException {
+        wasLast = timeout.isOver();
+        JobFeed.Found next = feed.next(queue, policy.isLoop(), began, passed);
+        found = next.candidate();
+        Duration recheck = next.read().recheck;
+        for (Job job : found == null ? next.read().paused : List.<Job>of()) {
             JobPause pause = job.pause().orElseThrow();
-            long leftMillis = pause.leftMillis();
-            if (leftMillis == 0 && (isLastChance || pause.isExact())) {
-                Optional<LeasedJob<T>> taken = take(job, () -> {});
-                if (taken.isPresent()) {
-                    return taken;
+            Duration left = Duration.ofMillis(pause.leftMillis());
+            if (left.isZero() && (pause.isExact() || (policy.isLoop() && wasLast))) {
+                if (!passed.contains(job.id()) && claims.contested.add(job.id())) {
+                    found = new Candidate(job, null, next.read());
+                    break;
                 }
-            } else if (pause.isExact()) {
-                recheckIn(Duration.ofMillis(leftMillis));
+                left = ReadyJobs.PASSED_RECHECK;
             }
+            recheck = pause.isExact() && left.compareTo(recheck) < 0 ? left : recheck;
         }
-        return Optional.empty();
+        return found == null
+                ? new Waiters.Try<>(Optional.empty(), next.read().revision, recheck)
+                : Waiters.Try.got(true);
+    }
+
+    private Optional<LeasedJob<T>> takeFound(List<Part> along) throws InterruptedException {
+        try {
+            return take(Objects.requireNonNull(found), along);
+        } finally {
+            drop();
+        }
+    }
+
+    private void drop() {
+        if (found != null) {
+            claims.contested.remove(found.job().id());
+            found = null;
+        }
+    }
+
+    @Override
+    public void close() {
+        drop();
+        feed.searchers.decrementAndGet();
     }
 
     /// Claims a job, unless it has to be set aside or left to others.
-    private Optional<LeasedJob<T>> take(Job job, Runnable onConflict) throws InterruptedException {
+    private Optional<LeasedJob<T>> take(Candidate candidate, List<Part> along) throws InterruptedException {
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
+        Job job = candidate.job();
         JobState state = claims.stateOf(job);
-        byte[] bytes = queue.port().get(layout.key(JOB, job.id()), 0);
+        byte[] bytes =
+                candidate.bytes() != null ? candidate.bytes() : queue.port().get(layout.key(JOB, job.id()), 0);
         if (bytes == null) { // A rival has finished it, or somebody has deleted it by hand.
             if (claims.commitIfUnchanged(layout, job, layout.remove(job.id())).isEmpty()) {
-                onConflict.run();
+                feed.lost(candidate);
             }
             return Optional.empty();
         } else if (policy.isSpent(state)) {
@@ -179,11 +152,16 @@ final class JobSearch<T> {
             return Optional.empty();
         }
         ClaimDriver claim = new ClaimDriver(queue, job, state.decoded(), policy);
-        if (!RunningJobsDriver.PROCESS.admit(claim, timeout)) {
-            recheckIn(SUSPECT_RECHECK);
+        if (!(along.isEmpty()
+                ? RunningJobsDriver.PROCESS.admit(claim, timeout)
+                : RunningJobsDriver.PROCESS.admitAtOnce(claim))) {
+            passed.add(job.id());
+            if (!along.isEmpty()) {
+                feed.forget();
+            }
             return Optional.empty();
-        } else if (!claim.acquire()) {
-            onConflict.run();
+        } else if (!claim.acquire(along)) {
+            feed.lost(candidate);
             return Optional.empty();
         } else if (claim.isSuspect()) {
             queue.logSuspect(job.id());
@@ -208,7 +186,6 @@ final class JobSearch<T> {
                 policy.decodeGraceMillis() - waitedMillis,
                 Math.clamp(waitedMillis, DECODE_AGAIN_MILLIS_MIN, DECODE_AGAIN_MILLIS_MAX)));
         queue.hints().refuse(job.id(), time);
-        recheckIn(time);
         if (state.refusedMillis() == 0) {
             Write note = layout.put(OPEN, job.id(), state.refused(now, reason).encode());
             claims.commitIfUnchanged(layout, job, List.of(note)).ifPresent(done -> queue.logLeft(job.id()));

@@ -42,6 +42,9 @@ record JobState(int loopTries, int tries, int crashes, int deferrals, int doubts
 
     /// A state that somebody has overwritten counts as new, so that it stops no worker.
     static JobState decode(byte[] bytes) {
+        if (bytes.length == 1 && bytes[0] == '0') {
+            return NEW;
+        }
         Matcher form = FORM.matcher(new String(bytes, UTF_8));
         if (!form.matches()) {
             return NEW;
@@ -61,7 +64,7 @@ record JobState(int loopTries, int tries, int crashes, int deferrals, int doubts
     /// Uses the first form wherever that says the same.
     byte[] encode() {
         byte[] plain = (loopTries + " " + reason).strip().getBytes(UTF_8);
-        return decode(plain).equals(this)
+        return tries == loopTries && (equals(NEW) || decode(plain).equals(this))
                 ? plain
                 : (loopTries + " [" + tries + "," + crashes + "," + deferrals + "," + doubts + "," + refusedMillis
                                 + "] " + reason)

@@ -5,9 +5,12 @@ import dev.longboat.api.Lease;
 import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.StoreException;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
@@ -18,12 +21,18 @@ import java.util.concurrent.locks.ReentrantLock;
 final class LeaseDriver {
     static final String CLOSED = "the store is closed";
 
+    /// Each spare lease takes a thread and renewals, so there are only so many beside one for each
+    /// worker.
+    private static final int SPARES_MAX = 64;
+
     private final StorePort port;
-    private final Set<Held> open = ConcurrentHashMap.newKeySet();
+    private final Map<Long, Held> open = new ConcurrentHashMap<>();
 
-    /// Leases whose jobs have ended. To use them again saves two of a job's four commits.
-    private final Set<Held> spares = ConcurrentHashMap.newKeySet();
+    /// Leases whose locks and jobs have ended, the latest last. To use them again saves a grant and
+    /// a revocation. This and the next field are guarded by this deque's monitor.
+    private final Deque<Held> spares = new ArrayDeque<>();
 
+    private int sparesMax = SPARES_MAX;
     private volatile boolean isClosed;
 
     LeaseDriver(StorePort port) {
@@ -32,7 +41,7 @@ final class LeaseDriver {
 
     Held grant(Duration ttl) {
         Held lease = new Held(port.transactor().changes().apart(() -> port.keepLease(ttl)), ttl);
-        open.add(lease);
+        open.put(lease.id(), lease);
         var unused = lease.kept.lost().thenAccept(reason -> {
             lease.lose(reason);
             lease.forget();
@@ -45,23 +54,38 @@ final class LeaseDriver {
     }
 
     Optional<Held> takeSpare(Duration ttl) {
-        return List.copyOf(spares).stream()
-                .filter(spare -> spare.ttl.equals(ttl) && spare.isHeld() && spares.remove(spare))
-                .findAny();
+        synchronized (spares) {
+            for (Iterator<Held> each = spares.descendingIterator(); each.hasNext() && !isClosed; ) {
+                Held spare = each.next();
+                if (spare.ttl.equals(ttl) && spare.isHeld()) {
+                    each.remove();
+                    return Optional.of(spare);
+                }
+            }
+            return Optional.empty();
+        }
+    }
+
+    /// Lets more spare leases be kept, or fewer for a negative count.
+    void allowSpares(int count) {
+        synchronized (spares) {
+            sparesMax += count;
+        }
+    }
+
+    boolean has(long lease) {
+        return open.containsKey(lease);
     }
 
     /// Reports all leases as lost, and refuses new ones.
     void loseAll() {
         isClosed = true;
-        open.forEach(lease -> lease.lose(new StoreClosedException(CLOSED)));
+        open.values().forEach(lease -> lease.lose(new StoreClosedException(CLOSED)));
     }
 
     /// Revokes all leases at once, on threads of their own, because the store may not answer.
     List<CompletableFuture<Void>> revokeAll() {
-        return open.stream()
-                .map(lease -> CompletableFuture.runAsync(
-                        lease::abandon, Thread.ofVirtual().name("lock-release")::start))
-                .toList();
+        return open.values().stream().map(Held::abandonInBackground).toList();
     }
 
     /// One of the leases. Safe for concurrent use.
@@ -123,12 +147,23 @@ final class LeaseDriver {
             onLoss.run();
         }
 
-        /// Offers a lease that certainly has no key to the next claim.
+        /// Offers a lease that certainly has no key to the next lock or claim.
         void recycle() {
-            spares.add(this);
-            if (lost.isDone()) {
-                spares.remove(this);
+            Held oldest = null;
+            onLoss = () -> {};
+            synchronized (spares) {
+                if (!lost.isDone()) {
+                    spares.add(this);
+                    oldest = spares.size() > sparesMax ? spares.removeFirst() : null;
+                }
             }
+            if (oldest != null) {
+                var unused = oldest.abandonInBackground();
+            }
+        }
+
+        CompletableFuture<Void> abandonInBackground() {
+            return CompletableFuture.runAsync(this::abandon, Thread.ofVirtual().name("lock-release")::start);
         }
 
         /// Like [#revoke], for a caller who can do nothing about a failure.
@@ -166,8 +201,10 @@ final class LeaseDriver {
         }
 
         private void forget() {
-            open.remove(this);
-            spares.remove(this);
+            open.remove(id(), this);
+            synchronized (spares) {
+                spares.remove(this);
+            }
         }
     }
 }

@@ -4,6 +4,8 @@ import static dev.longboat.optimistic.QueueLayout.OPEN;
 
 import dev.longboat.concurrent.ClaimedJob;
 import dev.longboat.concurrent.JobLostException;
+import dev.longboat.optimistic.GroupCommitDriver.Part;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -116,6 +118,45 @@ final class LeasedJob<T> implements ClaimedJob<T> {
                 release();
             }
         }
+    }
+
+    /// Without results, the end needs no read, and shares its commit.
+    @Override
+    public void finish() {
+        Transactor transactor = queue.port().transactor();
+        if (transactor.isRunning() || transactor.changes().isNoting() || !isHeld()) {
+            finish(() -> {});
+        } else {
+            finishBy(beginFinish());
+        }
+    }
+
+    /// Whether [#conclude()] would finish the job, so that [#beginFinish] can stand in for it.
+    boolean isUntouched() {
+        return !wasEndTried && isHeld();
+    }
+
+    /// Returns what finishes the job, for [#finishBy]. It may be sent with a claim before that.
+    Part beginFinish() {
+        wasEndTried = true;
+        return Part.ending(layout.claimKey(id()), claim.token(), claim.lease().id(), layout.remove(id()));
+    }
+
+    void finishBy(Part end) {
+        try {
+            if (!end.wasSent()) {
+                queue.claims().commits.commit(false, List.of(end));
+            }
+            if (!end.succeeded()) {
+                throw lost();
+            }
+        } catch (RuntimeException e) {
+            noteOutage(e);
+            throw e;
+        }
+        isFinished = true;
+        isEnded = true;
+        claim.ended();
     }
 
     @Override
@@ -232,9 +273,13 @@ final class LeasedJob<T> implements ClaimedJob<T> {
         if (isEnded || attempt.writes().containsKey(layout.claimKey(id()))) {
             throw new JobLostException(this + " was finished, failed or closed before");
         } else if (lease.loss().isPresent() || !attempt.holds(layout.claimKey(id()), claim.token(), lease.id())) {
-            throw new JobLostException(this + " is lost, and another worker may have it: "
-                    + lease.loss().orElse("its claim has expired, or was deleted"));
+            throw lost();
         }
+    }
+
+    private JobLostException lost() {
+        return new JobLostException(this + " is lost, and another worker may have it: "
+                + claim.lease().loss().orElse("its claim has expired, or was deleted"));
     }
 
     @Override

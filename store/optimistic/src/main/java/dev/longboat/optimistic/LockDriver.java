@@ -6,31 +6,29 @@ import dev.longboat.api.Condition;
 import dev.longboat.api.Key;
 import dev.longboat.concurrent.FencedLock;
 import dev.longboat.concurrent.LockLostException;
+import dev.longboat.optimistic.GroupCommitDriver.Part;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// A lock that has been taken, with the thread that notices its loss. The thread watches the key.
-/// While the watch fails, it reads the key instead; while that fails too, the lease decides. Safe
-/// for concurrent use.
+/// A lock that has been taken. If it is held for more than a moment, a thread guards it by watching
+/// its key. While the watch fails, the guard reads the key instead; while that fails too, the lease
+/// decides. Safe for concurrent use.
 final class LockDriver implements FencedLock {
-    private static final String KEY_CHANGED = "is lost: its key has expired, or was changed or deleted";
-
+    private final Locks locks;
     private final StorePort port;
     private final String name;
-    private final byte[] key;
+    private final Key key;
     private final LeaseDriver.Held lease;
     private final long token;
-    private final Consumer<LockDriver> onEnd;
     private final Thread taker = Thread.currentThread();
-    private final Thread watcher =
-            Thread.ofPlatform().daemon().name("lock-guard").unstarted(this::watch);
     private final CompletableFuture<LockLostException> lost = new CompletableFuture<>();
 
     /// Completes when the holder has closed the lock, or its actions on the loss have run.
@@ -41,30 +39,63 @@ final class LockDriver implements FencedLock {
 
     private final CountDownLatch ended = new CountDownLatch(1);
 
+    /// Opens when the lock is lost, or its release is answered.
+    private final CountDownLatch gone = new CountDownLatch(1);
+
+    /// Whoever sets this disposes of the lease, which may then serve another lock.
+    private final AtomicBoolean isReleased = new AtomicBoolean();
+
     /// The attempt that has closed the lock, whose release waits for the end of the transaction.
     private volatile @Nullable Attempt closer;
 
-    LockDriver(
-            StorePort port, String name, byte[] key, LeaseDriver.Held lease, long token, Consumer<LockDriver> onEnd) {
-        this.port = port;
+    private volatile boolean wasVisited;
+    private volatile @Nullable Thread guard;
+
+    LockDriver(Locks locks, String name, Key key, LeaseDriver.Held lease, long token) {
+        this.locks = locks;
+        this.port = locks.port;
         this.name = name;
         this.key = key;
         this.lease = lease;
         this.token = token;
-        this.onEnd = onEnd;
     }
 
-    void start() {
-        watcher.start();
-        var unused = lease.lost().thenAccept(reason -> lose("is lost: " + reason.getMessage()));
+    LockDriver begin() {
+        locks.held.add(this);
+        lease.onLoss(() -> lose("is lost: " + lease.loss().orElseThrow()));
+        return this;
+    }
+
+    /// Is called in each round of [HeldLocksDriver]. Returns whether it needs no further one.
+    boolean visit() {
+        boolean isDue = wasVisited;
+        wasVisited = true;
+        if (isDue && guard == null && !hasEnded()) {
+            Thread thread = Thread.ofPlatform().daemon().name("lock-guard").unstarted(this::watch);
+            guard = thread;
+            thread.start();
+        }
+        return isDue;
     }
 
     String name() {
         return name;
     }
 
-    boolean wasTakenByThisThread(String wanted) {
-        return name.equals(wanted) && taker.equals(Thread.currentThread());
+    Key key() {
+        return key;
+    }
+
+    boolean hasEnded() {
+        return end.get() != null;
+    }
+
+    boolean isHeldByThisThread() {
+        return taker.equals(Thread.currentThread()) && !hasEnded();
+    }
+
+    void awaitGone(Countdown timeout) throws InterruptedException {
+        var unused = gone.await(timeout.leftNanos(), TimeUnit.NANOSECONDS);
     }
 
     @Override
@@ -89,7 +120,7 @@ final class LockDriver implements FencedLock {
 
     @Override
     public Condition condition() {
-        return Condition.on(Key.ofStored(key)).revision(Condition.Is.EQUAL, token);
+        return Condition.on(key).revision(Condition.Is.EQUAL, token);
     }
 
     @Override
@@ -97,8 +128,8 @@ final class LockDriver implements FencedLock {
         if (isClosedByThisAttempt()) {
             throw new LockLostException("the lock " + name + " is closed");
         }
-        if (end.get() == null && !port.transact(attempt -> attempt.holds(key, token, lease.id()))) {
-            lose(KEY_CHANGED);
+        if (end.get() == null && !port.transact(attempt -> attempt.holds(key.stored(), token, lease.id()))) {
+            loseKey();
         }
         String sentence = end.get();
         if (sentence != null) {
@@ -111,18 +142,19 @@ final class LockDriver implements FencedLock {
         return lost.copy();
     }
 
+    /// It reads first, because the store may have forgotten a change since the lock was taken.
     private void watch() {
         Countdown endless = new Countdown(Countdown.ENDLESS);
         long heldAt = token;
         try {
             while (end.get() == null) {
+                heldAt = confirm().orElse(heldAt);
                 try {
-                    if (port.awaitChange(Span.only(key), heldAt, endless)) {
-                        lose(KEY_CHANGED);
+                    if (end.get() == null && port.awaitChange(Span.only(key.stored()), heldAt, endless)) {
+                        loseKey();
                     }
                 } catch (RuntimeException e) {
                     endless.pause();
-                    heldAt = confirm().orElse(heldAt);
                 }
             }
         } catch (InterruptedException e) {
@@ -142,9 +174,14 @@ final class LockDriver implements FencedLock {
         }
     }
 
+    void loseKey() {
+        lose("is lost: its key has expired, or was changed or deleted");
+    }
+
     /// The notice has its own thread, because this one may be interrupted, or in a transaction.
     private void lose(String how) {
         if (finish(how)) {
+            leave();
             LockLostException notice = new LockLostException(requireNonNull(end.get()));
             Thread.ofPlatform().daemon().name("lock-lost").start(() -> {
                 lost.complete(notice);
@@ -161,8 +198,10 @@ final class LockDriver implements FencedLock {
         boolean isFirst = end.compareAndSet(null, "the lock " + name + " " + how);
         if (isFirst) {
             ended.countDown();
-            watcher.interrupt();
-            onEnd.accept(this);
+            Thread thread = guard;
+            if (thread != null) {
+                thread.interrupt();
+            }
         }
         return isFirst;
     }
@@ -173,20 +212,73 @@ final class LockDriver implements FencedLock {
         Attempt attempt = port.transactor().current();
         if (attempt != null
                 && end.get() == null
-                && (attempt.isFencedBy(key) || !attempt.writes().isEmpty())) {
+                && (attempt.isFencedBy(key.stored()) || !attempt.writes().isEmpty())) {
             closer = attempt;
-            attempt.atEnd(() -> release(lease::abandon));
+            attempt.atEnd(this::releaseQuietly);
         } else {
             port.transactor().beforeUse();
-            release(lease::revoke);
+            release();
         }
     }
 
-    private void release(Runnable revocation) {
-        finish("is closed");
+    private void releaseQuietly() {
+        try {
+            release();
+        } catch (RuntimeException e) {
+            // The lease is no longer renewed, and so ends by itself.
+        }
+    }
+
+    /// The lease is kept for the next lock only if it certainly has no key.
+    private void release() {
+        if (isReleased.getAndSet(true)) {
+            return;
+        }
+        boolean wasHeld = finish("is closed") && lease.isHeld();
         closer = null;
         noticed.complete(null);
         port.transactor().overlaps.removeLock(lease.id());
-        revocation.run();
+        try {
+            if (wasHeld && delete()) {
+                lease.recycle();
+            } else {
+                lease.revoke();
+            }
+        } catch (RuntimeException | Error e) {
+            var unused = lease.abandonInBackground();
+            throw e;
+        } finally {
+            leave();
+        }
+    }
+
+    /// Returns false if the key may still exist. An earlier interrupt is put off.
+    private boolean delete() {
+        Countdown clock = new Countdown(Countdown.ENDLESS);
+        Part delete = Part.ending(key.stored(), token, lease.id(), List.of(new Write.Delete(key.stored())));
+        boolean wasInterrupted = Thread.interrupted();
+        try {
+            locks.commits.commit(true, List.of(delete.asRelease()));
+            if (wasVisited) {
+                locks.held.giveHeadStart(key, clock.elapsed());
+            }
+            return delete.succeeded();
+        } catch (RuntimeException e) {
+            if (port.kindOf(e) == StorePort.FailureKind.UNAVAILABLE
+                    && !Thread.currentThread().isInterrupted()
+                    && lease.isHeld()) {
+                throw e; // A revocation would only wait as long again.
+            }
+            return false;
+        } finally {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    private void leave() {
+        locks.held.remove(this);
+        gone.countDown();
     }
 }

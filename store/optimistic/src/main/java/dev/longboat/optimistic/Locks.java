@@ -2,43 +2,42 @@ package dev.longboat.optimistic;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.longboat.api.Condition;
 import dev.longboat.api.Key;
 import dev.longboat.concurrent.Codec;
 import dev.longboat.concurrent.FencedLock;
+import dev.longboat.optimistic.GroupCommitDriver.Part;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
-/// Takes locks. A lock is a key that is put on a lease of its own if it does not exist (OC6). Safe
-/// for concurrent use.
+/// Takes locks. A lock is a key that is put on a lease of its own if it does not exist (OC6). With
+/// a lease that an earlier lock has left, that is one commit and no read. Safe for concurrent use.
 final class Locks {
-    private final StorePort port;
+    final StorePort port;
+    final HeldLocksDriver held = new HeldLocksDriver();
+    final GroupCommitDriver commits;
+
     private final Waiters waiters;
     private final LeaseDriver leases;
     private final Overlaps overlaps;
-
-    /// The locks of this store or client that are neither lost nor closed.
-    private final Set<LockDriver> held = ConcurrentHashMap.newKeySet();
 
     Locks(StorePort port, Waiters waiters, LeaseDriver leases, Overlaps overlaps) {
         this.leases = leases;
         this.overlaps = overlaps;
         this.port = port;
         this.waiters = waiters;
-    }
-
-    List<LockDriver> held() {
-        return List.copyOf(held);
+        this.commits = new GroupCommitDriver(port);
     }
 
     FencedLock lock(String name, Duration ttl) throws InterruptedException {
-        if (held.stream().anyMatch(lock -> lock.wasTakenByThisThread(name))) {
+        byte[] bytes = Codec.TEXT.encode(name);
+        LockDriver holder = held.get(Key.of(bytes));
+        if (holder != null && holder.isHeldByThisThread()) {
             throw new IllegalStateException("this thread has the lock " + name
                     + " already, and locks are not reentrant; if another thread will close it, wait with tryLock");
         }
-        return take(Codec.TEXT.encode(name), Countdown.ENDLESS, ttl, true).orElseThrow();
+        return take(bytes, Countdown.ENDLESS, ttl, true).orElseThrow();
     }
 
     Optional<FencedLock> tryLock(byte[] name, Duration timeout, Duration ttl) throws InterruptedException {
@@ -49,12 +48,13 @@ final class Locks {
     private Optional<FencedLock> take(byte[] name, Duration timeout, Duration ttl, boolean refusesData)
             throws InterruptedException {
         String shown = new String(name, UTF_8);
-        byte[] key = Key.of(name).stored();
+        Key key = Key.of(name);
         overlaps.checkLock(shown);
         Countdown countdown = new Countdown(timeout);
-        return waiters.await(Span.only(key), timeout, () -> {
+        return waiters.await(Span.only(key.stored()), countdown, () -> {
+            held.awaitTurn(key, countdown);
             Waiters.Try<FencedLock> tried = settle(shown, key, ttl, countdown);
-            if (refusesData && tried.result().isEmpty() && holdsData(key)) {
+            if (refusesData && tried.result().isEmpty() && holdsData(key.stored())) {
                 throw new IllegalStateException("the key " + shown
                         + " holds data and no lock, so the wait would not end. Name the lock otherwise, such as lock/"
                         + shown);
@@ -73,55 +73,54 @@ final class Locks {
 
     /// Claims a lock until it is known who has it. A claim with an unknown outcome can be made
     /// anew, because its lease is given up. That happens once even after the timeout.
-    private Waiters.Try<FencedLock> settle(String name, byte[] key, Duration ttl, Countdown countdown) {
-        Optional<Waiters.Try<FencedLock>> tried = Optional.empty();
-        boolean hasFailed = false;
-        while (tried.isEmpty()) {
-            Backend backend = port.backend(0);
+    private Waiters.Try<FencedLock> settle(String name, Key key, Duration ttl, Countdown countdown) {
+        for (boolean hasFailed = false; ; hasFailed = true) {
             try {
-                tried = claim(backend, name, key, ttl);
+                return claim(name, key, ttl);
             } catch (RuntimeException e) {
                 if (port.kindOf(e) != StorePort.FailureKind.OUTCOME_UNKNOWN || (hasFailed && countdown.isOver())) {
                     throw e;
                 } else if (Thread.currentThread().isInterrupted()) {
                     throw port.failure(StorePort.Reason.INTERRUPTED, "interrupted while taking the lock " + name);
                 }
-                hasFailed = true;
-            } finally {
-                backend.release();
             }
         }
-        return tried.get();
     }
 
-    /// Returns nothing if a rival has come between the read and the put.
-    private Optional<Waiters.Try<FencedLock>> claim(Backend backend, String name, byte[] key, Duration ttl) {
-        if (backend.get(key).isPresent()) {
-            return Optional.of(Waiters.Try.missedAt(backend.revision()));
+    /// Without a spare lease it reads first, so that a wait alone writes nothing.
+    private Waiters.Try<FencedLock> claim(String name, Key key, Duration ttl) {
+        Optional<LeaseDriver.Held> spare = leases.takeSpare(ttl);
+        if (spare.isPresent()) {
+            try {
+                return put(name, key, spare.get());
+            } catch (RuntimeException e) {
+                if (!port.isRefusal(e) || Thread.currentThread().isInterrupted()) {
+                    throw e;
+                } // The lease may have been revoked.
+            }
         }
-        LeaseDriver.Held lease = leases.grant(ttl);
-        return putOrRevoke(name, key, lease).map(token -> {
-            LockDriver lock = new LockDriver(port, name, key, lease, token, held::remove);
-            held.add(lock);
-            lock.start();
-            return Waiters.Try.got(lock);
-        });
+        long heldAt = port.at(0, backend -> backend.get(key.stored()).isPresent() ? backend.revision() : 0);
+        return heldAt == 0 ? put(name, key, leases.grant(ttl)) : Waiters.Try.missedAt(heldAt);
     }
 
-    private Optional<Long> putOrRevoke(String name, byte[] key, LeaseDriver.Held lease) {
-        ReadSet absent = new ReadSet();
-        absent.add(key, 0);
-        Optional<Long> token = Optional.empty();
+    private Waiters.Try<FencedLock> put(String name, Key key, LeaseDriver.Held lease) {
+        Part put = new Part(
+                key.stored(),
+                List.of(Condition.on(key).revision(Condition.Is.EQUAL, 0)),
+                List.of(new Write.Put(key.stored(), port.holder().getBytes(UTF_8), lease.id(), 0)));
         try {
             overlaps.addLock(lease.id(), name);
-            Write put = new Write.Put(key, port.holder().getBytes(UTF_8), lease.id(), 0);
-            token = port.transactor().changes().apart(() -> port.commit(absent, 0, List.of(put), true));
-            return token;
-        } finally {
-            if (token.isEmpty()) {
+            commits.commit(true, List.of(put));
+            if (!put.succeeded()) {
                 overlaps.removeLock(lease.id());
-                lease.close();
+                lease.recycle();
+                return Waiters.Try.missedAt(put.revision());
             }
+        } catch (RuntimeException | Error e) {
+            overlaps.removeLock(lease.id());
+            lease.abandon();
+            throw e;
         }
+        return Waiters.Try.got(new LockDriver(this, name, key, lease, put.revision()).begin());
     }
 }

@@ -29,11 +29,13 @@ final class OpenJobs {
     private @Nullable Job incomplete;
 
     /// @param claimRevision 0 if the job has no claim
+    /// @param claimLease 0 if there is none
     record Job(
             String id,
             byte[] storedState,
             long revision,
             long claimRevision,
+            long claimLease,
             JobStatus status,
             Optional<JobPause> pause) {
         JobState state() {
@@ -44,7 +46,13 @@ final class OpenJobs {
         private Job with(KeyVersion claim, Optional<JobPause> found) {
             JobStatus ofPause = claim.isLeaseKnown() && claim.lease() == 0 ? JobStatus.WAITING : JobStatus.PAUSED;
             return new Job(
-                    id, storedState, revision, revisionOf(claim), found.isEmpty() ? JobStatus.RUNNING : ofPause, found);
+                    id,
+                    storedState,
+                    revision,
+                    revisionOf(claim),
+                    claim.isLeaseKnown() ? claim.lease() : 0,
+                    found.isEmpty() ? JobStatus.RUNNING : ofPause,
+                    found);
         }
     }
 
@@ -63,10 +71,11 @@ final class OpenJobs {
         return firstRevision;
     }
 
-    List<Job> nextPage() {
+    /// @param wanted how many more jobs the caller needs; the page may have fewer or more
+    List<Job> nextPage(int wanted) {
         pages++;
         return port.at(0, backend -> {
-            List<KeyValue> pairs = pager.next(backend, PAGE_KEYS_FIRST * pages * pages, 0);
+            List<KeyValue> pairs = pager.next(backend, PAGE_KEYS_FIRST * pages * pages, 2 * wanted);
             firstRevision = Math.min(firstRevision, backend.revision());
             return jobsOf(pairs, pager.hasMore());
         });
@@ -85,7 +94,7 @@ final class OpenJobs {
 
     private Optional<Job> next(Deque<Job> page) {
         while (page.isEmpty() && hasMore()) {
-            page.addAll(nextPage());
+            page.addAll(nextPage(0));
         }
         return Optional.ofNullable(page.poll());
     }
@@ -108,7 +117,7 @@ final class OpenJobs {
                         .with(version, JobPause.decode(pair.value().bytes())));
             } else if (QueueLayout.ID.matcher(name).matches()) {
                 jobs.add(new Job(
-                        name, pair.value().bytes(), revisionOf(version), 0, JobStatus.WAITING, Optional.empty()));
+                        name, pair.value().bytes(), revisionOf(version), 0, 0, JobStatus.WAITING, Optional.empty()));
             }
         }
         incomplete = isContinued && !jobs.isEmpty() ? jobs.removeLast() : null;

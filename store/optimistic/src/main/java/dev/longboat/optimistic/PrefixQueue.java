@@ -13,7 +13,9 @@ import dev.longboat.concurrent.JobStatus;
 import dev.longboat.concurrent.JobWorkers;
 import dev.longboat.concurrent.PendingJob;
 import dev.longboat.concurrent.WorkerOptions;
+import dev.longboat.optimistic.GroupCommitDriver.Part;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -35,6 +37,9 @@ record PrefixQueue<T>(
     private static final Duration TTL_MIN = Duration.ofMillis(100);
     private static final int CAUSES_MAX = 20;
 
+    /// A longer job has a commit of its own, so that it holds up no other.
+    private static final int SHARING_BYTES_MAX = 4096;
+
     PrefixQueue {
         if (tries.orElse(1) < 1) {
             throw new IllegalArgumentException("a job has at least 1 try, not " + tries.orElseThrow());
@@ -53,11 +58,18 @@ record PrefixQueue<T>(
         byte[] bytes = Objects.requireNonNull(
                 codec.encode(Objects.requireNonNull(job, "the job is null")), "the codec has returned null");
         String id = JobOrderDriver.nextId();
-        return port().transact(attempt -> {
-            attempt.write(layout.put(JOB, id, bytes));
-            attempt.write(layout.put(OPEN, id, JobState.NEW.encode()));
-            return id;
-        });
+        List<Write> writes = List.of(layout.put(JOB, id, bytes), layout.put(OPEN, id, JobState.NEW.encode()));
+        Transactor transactor = port().transactor();
+        if (transactor.isRunning() || transactor.changes().isNoting() || bytes.length > SHARING_BYTES_MAX) {
+            return port().transact(attempt -> {
+                writes.forEach(attempt::write);
+                return id;
+            });
+        }
+        Part add = new Part(writes.getFirst().key(), List.of(), writes);
+        claims.additions.commit(true, List.of(add));
+        var unused = add.succeeded();
+        return id;
     }
 
     @Override

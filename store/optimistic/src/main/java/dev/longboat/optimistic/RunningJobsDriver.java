@@ -77,6 +77,20 @@ final class RunningJobsDriver {
         }
     }
 
+    /// Like [#admit], but false if there are suspects, for whom the caller would have to wait.
+    boolean admitAtOnce(ClaimDriver claim) {
+        lock.lock();
+        try {
+            boolean isAdmitted = suspect == null && !claim.isSuspect();
+            if (isAdmitted) {
+                add(claim);
+            }
+            return isAdmitted;
+        } finally {
+            lock.unlock();
+        }
+    }
+
     private boolean hasTurn(ClaimDriver claim) {
         Duration turn = TURNS.get(Math.clamp(claim.before().crashes() - 2L, 0, TURNS.size() - 1));
         return claim.isRunning() && clockOf(claim).elapsed().compareTo(turn) < 0;

@@ -12,6 +12,8 @@ final class SearchHints {
 
     private static final int SWEEP_SIZE_MIN = 1024;
 
+    final JobFeed feed = new JobFeed();
+
     /// The jobs that the codec has refused, each with the time until it is asked again.
     private final Map<String, Countdown> refused = new HashMap<>();
 

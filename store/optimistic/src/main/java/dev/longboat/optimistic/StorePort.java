@@ -53,6 +53,12 @@ public interface StorePort {
         return store().commit(transaction);
     }
 
+    /// Commits a transaction that only releases locks, as the end of their leases would. An
+    /// interrupt may end the wait.
+    default Commit release(Transaction transaction) {
+        return commit(transaction, true);
+    }
+
     /// Begins the watch of a waiter.
     ///
     /// @param isEndless whether the wait has no end of its own

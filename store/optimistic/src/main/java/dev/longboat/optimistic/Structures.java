@@ -106,7 +106,8 @@ public final class Structures {
     /// @param mayWait whether the calling thread may wait for the holders and the store
     public void close(boolean mayWait) {
         waiters.close();
-        List<LockDriver> held = locks.held();
+        List<LockDriver> held = locks.held.all();
+        locks.held.close();
         warnOf(held);
         List<CompletableFuture<Void>> jobs = claims.close();
         leases.loseAll();

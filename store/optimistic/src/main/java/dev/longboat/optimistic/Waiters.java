@@ -10,7 +10,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /// The threads of one store or client that wait for a lock or for the head of a queue. Safe for
 /// concurrent use.
@@ -39,6 +38,11 @@ final class Waiters {
         }
     }
 
+    /// Makes one try.
+    interface Trying<T> {
+        Try<T> get() throws InterruptedException;
+    }
+
     Waiters(StorePort port) {
         this.port = port;
     }
@@ -64,16 +68,18 @@ final class Waiters {
                 .map(pair -> Try.got(action.apply(pair)))
                 .orElseGet(() -> Try.missedAt(attempt.backend().revision()));
         return await(
-                span, timeout, () -> port.transactor().run(port, false, taking).result());
+                span,
+                new Countdown(timeout),
+                () -> port.transactor().run(port, false, taking).result());
     }
 
     /// Tries at least once, and again whenever the span has changed, until the timeout.
-    <T> Optional<T> await(Span span, Duration timeout, Supplier<Try<T>> trying) throws InterruptedException {
+    <T> Optional<T> await(Span span, Countdown timeout, Trying<T> trying) throws InterruptedException {
         refuseInTransaction();
-        return awaitInLine(span, "", new Countdown(timeout), trying);
+        return awaitInLine(span, "", timeout, trying);
     }
 
-    private <T> Optional<T> awaitInLine(Span span, Object kind, Countdown countdown, Supplier<Try<T>> trying)
+    private <T> Optional<T> awaitInLine(Span span, Object kind, Countdown countdown, Trying<T> trying)
             throws InterruptedException {
         List<Object> name = List.of(ByteBuffer.wrap(span.from()), ByteBuffer.wrap(span.to()), kind);
         Semaphore head = join(name);
@@ -89,15 +95,22 @@ final class Waiters {
         }
     }
 
-    /// Like [#await], for things of which many threads can each get one at the same time. So the
-    /// first try does not stand in the line.
+    /// Like [#await], for things of which many threads can each get one at the same time. So only
+    /// the wait for one stands in the line, and no try does.
     ///
     /// @param kind equal for the threads that can use the same things, and so share a line
-    <T> Optional<T> awaitOneOfMany(Span span, Object kind, Countdown countdown, Supplier<Try<T>> trying)
+    /// @param finding has a result if it is worth another try
+    <T> Optional<T> awaitOneOfMany(
+            Span span, Object kind, Countdown countdown, Trying<T> trying, Trying<Boolean> finding)
             throws InterruptedException {
         refuseInTransaction();
-        Optional<T> first = repeat(span, countdown, () -> Try.got(trying.get())).flatMap(Try::result);
-        return first.isPresent() || countdown.isOver() ? first : awaitInLine(span, kind, countdown, trying);
+        Optional<T> got;
+        do {
+            got = repeat(span, countdown, () -> Try.got(trying.get())).flatMap(Try::result);
+        } while (got.isEmpty()
+                && !countdown.isOver()
+                && awaitInLine(span, kind, countdown, finding).isPresent());
+        return got;
     }
 
     private void refuseInTransaction() {
@@ -113,8 +126,7 @@ final class Waiters {
                 .head();
     }
 
-    private <T> Optional<T> repeat(Span span, Countdown countdown, Supplier<Try<T>> trying)
-            throws InterruptedException {
+    private <T> Optional<T> repeat(Span span, Countdown countdown, Trying<T> trying) throws InterruptedException {
         while (!Thread.interrupted()) {
             try {
                 Try<T> tried = trying.get();

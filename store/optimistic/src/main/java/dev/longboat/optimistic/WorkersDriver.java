@@ -5,6 +5,7 @@ import static dev.longboat.optimistic.PrefixQueue.LOGGER;
 import dev.longboat.concurrent.JobQueue.JobHandler;
 import dev.longboat.concurrent.JobWorkers;
 import dev.longboat.concurrent.WorkerOptions;
+import dev.longboat.optimistic.GroupCommitDriver.Part;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.HashSet;
@@ -31,6 +32,7 @@ final class WorkersDriver<T> implements JobWorkers {
     private static final Duration RELEASE_WAIT = Duration.ofSeconds(5);
     private static final long REST_MILLIS = 1000;
     private static final int HUNG_HANDLERS_MAX = 100;
+    private static final int LEASES = 2;
 
     private final PrefixQueue<T> queue;
     private final WorkerOptions options;
@@ -75,12 +77,18 @@ final class WorkersDriver<T> implements JobWorkers {
         return this;
     }
 
+    /// A worker has two leases, because it claims a job in the commit that ends the last.
     private void work() {
+        LeaseDriver leases = queue.claims().leases;
+        leases.allowSpares(LEASES);
         try {
             boolean shouldRest = false;
             while (!isStopping) {
                 try {
-                    claim(shouldRest).ifPresent(this::run);
+                    Optional<LeasedJob<T>> job = claim(shouldRest);
+                    while (job.isPresent()) {
+                        job = run(job.get());
+                    }
                     shouldRest = false;
                 } catch (InterruptedException | RuntimeException | Error e) {
                     shouldRest = true;
@@ -88,6 +96,10 @@ final class WorkersDriver<T> implements JobWorkers {
                 }
             }
         } finally {
+            leases.allowSpares(-LEASES);
+            for (int i = 0; i < LEASES; i++) {
+                leases.takeSpare(queue.ttl()).ifPresent(LeaseDriver.Held::abandon);
+            }
             alive.countDown();
             if (alive.getCount() == 0) {
                 handlers.shutdown();
@@ -116,7 +128,7 @@ final class WorkersDriver<T> implements JobWorkers {
         }
         try {
             queue.claims().rest(shouldRest ? REST_MILLIS : 0);
-            if (busyHandlers.size() - running.size() >= HUNG_HANDLERS_MAX) {
+            if (hasTooManyHung()) {
                 throw new IllegalStateException(HUNG_HANDLERS_MAX + " handlers hang beyond their time limit and ignore"
                         + " their interrupts: give the calls that they make a timeout");
             }
@@ -133,31 +145,37 @@ final class WorkersDriver<T> implements JobWorkers {
         }
     }
 
-    private void run(LeasedJob<T> job) {
+    private boolean hasTooManyHung() {
+        return busyHandlers.size() - running.size() >= HUNG_HANDLERS_MAX;
+    }
+
+    /// Returns the next job, if that was claimed with the end of this one.
+    private Optional<LeasedJob<T>> run(LeasedJob<T> job) {
         CompletableFuture<Void> wakeUp = new CompletableFuture<>();
         try {
             running.put(job, wakeUp);
-            if (!isStopping) {
-                supervise(job, wakeUp);
-            }
+            return isStopping ? Optional.empty() : supervise(job, wakeUp);
         } finally {
             running.remove(job);
             job.release();
         }
     }
 
-    private void supervise(LeasedJob<T> job, CompletableFuture<Void> wakeUp) {
+    private Optional<LeasedJob<T>> supervise(LeasedJob<T> job, CompletableFuture<Void> wakeUp) {
         CompletableFuture<Optional<Throwable>> outcome = new CompletableFuture<>();
         CompletableFuture<Void> returned = outcome.thenRun(() -> wakeUp.complete(null));
         Future<?> task = handlers.submit(() -> outcome.complete(handle(job)));
         options.timeLimit().ifPresentOrElse(limit -> Structures.await(List.of(wakeUp), limit), wakeUp::join);
         if (outcome.isDone()) {
             try {
+                if (outcome.join().isEmpty() && job.isUntouched() && !isStopping && !hasTooManyHung()) {
+                    return finishAndClaim(job);
+                }
                 outcome.join().ifPresentOrElse(job::conclude, job::conclude);
             } catch (RuntimeException e) {
                 job.conclude(e);
             }
-            return;
+            return Optional.empty();
         }
         boolean isLate = !isAborted;
         String reason = isLate
@@ -173,6 +191,24 @@ final class WorkersDriver<T> implements JobWorkers {
         } else {
             hasCutShort = true;
         }
+        return Optional.empty();
+    }
+
+    private Optional<LeasedJob<T>> finishAndClaim(LeasedJob<T> job) {
+        Part end = job.beginFinish();
+        Optional<LeasedJob<T>> next = Optional.empty();
+        try (JobSearch<T> search = new JobSearch<>(queue, policy, new Countdown(Duration.ZERO))) {
+            next = search.runWith(end);
+        } catch (InterruptedException | RuntimeException | Error e) {
+            // The end has an outcome of its own, and the next claim meets the failure if it lasts.
+        }
+        try {
+            job.finishBy(end);
+        } catch (RuntimeException | Error e) {
+            next.ifPresent(LeasedJob::release);
+            throw e;
+        }
+        return next;
     }
 
     private Optional<Throwable> handle(LeasedJob<T> job) {

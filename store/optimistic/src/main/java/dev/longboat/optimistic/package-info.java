@@ -12,15 +12,17 @@
 /// a [MapLayout], and changes many keys through [SharedCommits]. [MapHistory] reads its past,
 /// and a [CacheDriver] follows it in an [EntryTree].
 /// [Locks] takes locks, and [Waiters] wait for those and for the heads of queues.
-/// A [PrefixQueue] stores jobs by a [QueueLayout], and a [JobSearch] makes one a [LeasedJob]. A
-/// [RetryPolicy] judges its [JobState], and sets its [JobPause] after a failure. The
-/// [LeaseDriver] has the leases of locks and jobs. [Overlaps] keeps their names apart.
+/// A [PrefixQueue] stores jobs by a [QueueLayout], a [JobFeed] reads them as [ReadyJobs], and a
+/// [JobSearch] makes one a [LeasedJob]. A [RetryPolicy] judges its [JobState], and sets its
+/// [JobPause] after a failure. The [LeaseDriver] has the leases of locks and jobs, and a
+/// [GroupCommitDriver] lets them share commits. [Overlaps] keeps their names apart.
 ///
 /// **Files.** None.
 ///
 /// **Threads.** A transaction runs on the caller's thread. It holds no lock, but may wait in the
-/// [ClaimQueue] for transactions whose [Footprint] overlaps its own. `lock-guard` watches the key
-/// of a held lock, `lock-lost` tells of its loss, and `lock-release` frees it at the store's close.
+/// [ClaimQueue] for transactions whose [Footprint] overlaps its own. `lock-rounds` gives a lock
+/// that is held for long a `lock-guard`, which watches its key. `lock-lost` tells of its loss, and
+/// `lock-release` frees it at the store's close. `group-commit` sends shared commits.
 /// `lock-lease` renews a lease in a store of this process ([LeaseRenewalDriver]).
 /// [WorkersDriver], [ClaimDriver] and [RunningJobsDriver] have the threads named `job-…`.
 /// `map-cache` keeps a cache up to date, and `map-cache-probe` serves a wait for its revision.
@@ -41,6 +43,7 @@
 /// - OC11. Of the changes that share a commit, only those with a conflict run again.
 /// - OC12. A thread sees its changes while they wait for a shared commit, and keeps their order.
 /// - OC13. A cache shows a whole revision of one store, or throws why it cannot go on.
+/// - OC14. A lock or a job that shares its commit has the outcome that it would have had alone.
 @NullMarked
 package dev.longboat.optimistic;
 

@@ -18,6 +18,7 @@ import dev.longboat.api.LogQuery;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Note;
 import dev.longboat.api.Operation;
+import dev.longboat.api.OperationResult;
 import dev.longboat.api.Outcome;
 import dev.longboat.api.PointInTime;
 import dev.longboat.api.RangeCursor;
@@ -145,7 +146,7 @@ final class MemoryPort implements StorePort {
     private boolean holds(Condition condition) {
         Condition.Numeric wanted = (Condition.Numeric) condition;
         long revision = pairs(wanted.keys(), 0).stream()
-                .mapToLong(pair -> pair.version().revision())
+                .mapToLong(pair -> wanted.field().of(pair.version()))
                 .max()
                 .orElse(0);
         return wanted.is().holds(Long.compare(revision, wanted.operand()));
@@ -156,13 +157,24 @@ final class MemoryPort implements StorePort {
             throw new Failure(StoreException.Kind.INVALID, Outcome.NOT_APPLIED, "too many writes");
         }
         boolean holds = transaction.conditions().stream().allMatch(this::holds);
-        if (holds) {
-            apply(transaction.then());
+        List<Operation> writes = new ArrayList<>();
+        List<OperationResult> results = new ArrayList<>();
+        for (Operation step : holds ? transaction.then() : List.<Operation>of()) {
+            if (step instanceof Operation.Nested(Transaction part)) {
+                boolean succeeded = part.conditions().stream().allMatch(this::holds);
+                writes.addAll(succeeded ? part.then() : List.of());
+                results.add(new OperationResult.Nested(succeeded, List.of()));
+            } else {
+                writes.add(step);
+            }
+        }
+        if (!writes.isEmpty()) {
+            apply(writes);
         }
         if (losesNextResponse.getAndSet(false)) {
             throw new Failure(StoreException.Kind.UNAVAILABLE, Outcome.UNKNOWN, "no response");
         }
-        return new Commit(newest(), holds, holds, List.of());
+        return new Commit(newest(), !writes.isEmpty(), holds, results);
     }
 
     @Override

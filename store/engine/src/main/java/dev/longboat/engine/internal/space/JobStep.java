@@ -18,7 +18,7 @@ public enum JobStep {
     /// It claims a job, changes only the state of one, or grants a lease, which a claim needs.
     CLAIM,
 
-    /// It ends a claim. Whatever else it writes counts as the job's results.
+    /// It ends claims, and makes none. Whatever else it writes counts as the job's results.
     FINISH;
 
     /// Judges a transaction that has been evaluated.
@@ -34,7 +34,7 @@ public enum JobStep {
         if (claims.isEmpty()) {
             return onKeys.stream().allMatch(it -> WorkerKeys.isState(it.storedKey())) ? CLAIM : NONE;
         }
-        return claims.stream().anyMatch(it -> it.change() instanceof Change.Delete) ? FINISH : CLAIM;
+        return claims.stream().allMatch(it -> it.change() instanceof Change.Delete) ? FINISH : CLAIM;
     }
 
     /// Judges a transaction whose large values go ahead of its evaluation.
