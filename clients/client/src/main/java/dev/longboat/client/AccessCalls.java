@@ -45,24 +45,22 @@ public final class AccessCalls {
     ///
     /// @param ttl how long the token is good for; [Duration#ZERO] means 30 days
     public Login login(String user, String password, Duration ttl) {
-        return calls.run(new UnaryCall<>(
+        return calls.read(
                 AccessGrpc.getLoginMethod(),
-                Effect.READ,
                 LoginRequest.newBuilder()
                         .setUser(user)
                         .setPassword(password)
                         .setTtlMs(ttl.isZero() ? 0 : Lifetime.of(ttl).ttlMs())
                         .build(),
-                wire -> new Login(wire.getToken(), wire.getId(), wire.getExpiresMs())));
+                wire -> new Login(wire.getToken(), wire.getId(), wire.getExpiresMs()));
     }
 
     /// Returns who the server takes this client for, and what it may do.
     public WhoAmI whoAmI() {
-        return calls.run(new UnaryCall<>(
+        return calls.read(
                 AccessGrpc.getWhoAmIMethod(),
-                Effect.READ,
                 WhoAmIRequest.getDefaultInstance(),
-                wire -> new WhoAmI(wire.getUser(), wire.getRolesList(), AccessWire.grants(wire.getGrantsList()))));
+                wire -> new WhoAmI(wire.getUser(), wire.getRolesList(), AccessWire.grants(wire.getGrantsList())));
     }
 
     /// Makes a user, or changes one. The first user of a server must have the role `root` and a
@@ -101,8 +99,7 @@ public final class AccessCalls {
     }
 
     private boolean put(PutUserRequest.Builder request) {
-        return calls.run(new UnaryCall<>(
-                AccessGrpc.getPutUserMethod(), Effect.WRITE, request.build(), wire -> wire.getCreated()));
+        return calls.write(AccessGrpc.getPutUserMethod(), request.build(), wire -> wire.getCreated());
     }
 
     /// Returns a text as it is sent. The server takes an empty one for none.
@@ -116,29 +113,26 @@ public final class AccessCalls {
     /// Deletes a user with their tokens. What they have written still names them. Returns false if
     /// there was no such user.
     public boolean deleteUser(String name) {
-        return calls.run(new UnaryCall<>(
+        return calls.write(
                 AccessGrpc.getDeleteUserMethod(),
-                Effect.WRITE,
                 DeleteUserRequest.newBuilder().setName(name).build(),
-                wire -> wire.getDeleted()));
+                wire -> wire.getDeleted());
     }
 
     /// Returns all users in the order of their names.
     public List<User> users() {
-        return calls.run(new UnaryCall<>(
+        return calls.read(
                 AccessGrpc.getListUsersMethod(),
-                Effect.READ,
                 ListUsersRequest.getDefaultInstance(),
-                wire -> wire.getUsersList().stream().map(AccessWire::user).toList()));
+                wire -> wire.getUsersList().stream().map(AccessWire::user).toList());
     }
 
     /// Makes a role, or replaces its grants. Returns whether the role is new.
     public boolean putRole(Role role) {
-        return calls.run(new UnaryCall<>(
+        return calls.write(
                 AccessGrpc.getPutRoleMethod(),
-                Effect.WRITE,
                 PutRoleRequest.newBuilder().setRole(AccessWire.role(role)).build(),
-                wire -> wire.getCreated()));
+                wire -> wire.getCreated());
     }
 
     /// Like [#putRole], but only makes a new role.
@@ -149,7 +143,7 @@ public final class AccessCalls {
                 .setRole(AccessWire.role(role))
                 .setOnlyNew(true)
                 .build();
-        calls.run(new UnaryCall<>(AccessGrpc.getPutRoleMethod(), Effect.WRITE, request, wire -> wire.getCreated()));
+        calls.write(AccessGrpc.getPutRoleMethod(), request, wire -> wire.getCreated());
     }
 
     /// Gives other grants to a role that [#roles] has shown.
@@ -160,40 +154,37 @@ public final class AccessCalls {
                 .setRole(AccessWire.role(new Role(seen.name(), grants)))
                 .setSeen(AccessWire.role(seen))
                 .build();
-        calls.run(new UnaryCall<>(AccessGrpc.getPutRoleMethod(), Effect.WRITE, request, wire -> wire.getCreated()));
+        calls.write(AccessGrpc.getPutRoleMethod(), request, wire -> wire.getCreated());
     }
 
     /// Deletes a role. Users who had it lose its grants. Returns false if there was no such role.
     public boolean deleteRole(String name) {
-        return calls.run(new UnaryCall<>(
+        return calls.write(
                 AccessGrpc.getDeleteRoleMethod(),
-                Effect.WRITE,
                 DeleteRoleRequest.newBuilder().setName(name).build(),
-                wire -> wire.getDeleted()));
+                wire -> wire.getDeleted());
     }
 
     /// Returns all roles in the order of their names.
     public List<Role> roles() {
-        return calls.run(new UnaryCall<>(
+        return calls.read(
                 AccessGrpc.getListRolesMethod(),
-                Effect.READ,
                 ListRolesRequest.getDefaultInstance(),
-                wire -> wire.getRolesList().stream().map(AccessWire::role).toList()));
+                wire -> wire.getRolesList().stream().map(AccessWire::role).toList());
     }
 
     /// Returns the keys that each role may write without reading, by its name. Only the etcd API
     /// gives and honours this permission.
     public Map<String, List<KeyRange>> writeOnly() {
-        return calls.run(new UnaryCall<>(
+        return calls.read(
                 AccessGrpc.getListRolesMethod(),
-                Effect.READ,
                 ListRolesRequest.getDefaultInstance(),
                 wire -> wire.getRolesList().stream()
                         .collect(Collectors.toUnmodifiableMap(
                                 role -> role.getName(),
                                 role -> AccessWire.grants(role.getWriteOnlyList()).stream()
                                         .map(Grant::keys)
-                                        .toList()))));
+                                        .toList())));
     }
 
     /// Makes a token for a program.
@@ -203,56 +194,51 @@ public final class AccessCalls {
     /// @param ttl  how long the token is good for; [Duration#ZERO] means for ever
     /// @throws IllegalArgumentException if the user is an empty text
     public CreatedToken createToken(Optional<String> user, String note, Duration ttl) {
-        return calls.run(new UnaryCall<>(
+        return calls.write(
                 AccessGrpc.getCreateTokenMethod(),
-                Effect.WRITE,
                 CreateTokenRequest.newBuilder()
                         .setUser(wire("user", user))
                         .setNote(note)
                         .setTtlMs(ttl.isZero() ? 0 : Lifetime.of(ttl).ttlMs())
                         .build(),
-                wire -> new CreatedToken(wire.getToken(), AccessWire.token(wire.getAbout()))));
+                wire -> new CreatedToken(wire.getToken(), AccessWire.token(wire.getAbout())));
     }
 
     /// Revokes a token. Returns false if there was no such token.
     ///
     /// @param id the id of the token, see [Token#id]
     public boolean revokeToken(String id) {
-        return calls.run(new UnaryCall<>(
+        return calls.write(
                 AccessGrpc.getRevokeTokenMethod(),
-                Effect.WRITE,
                 RevokeTokenRequest.newBuilder().setId(id).build(),
-                wire -> wire.getRevoked()));
+                wire -> wire.getRevoked());
     }
 
     /// Lets the users of a store in again that was recovered from damage. Check them and their
     /// roles first. Returns false if they were not waiting for this.
     public boolean confirmUsers() {
-        return calls.run(new UnaryCall<>(
+        return calls.write(
                 AccessGrpc.getConfirmUsersMethod(),
-                Effect.WRITE,
                 ConfirmUsersRequest.getDefaultInstance(),
-                wire -> wire.getConfirmed()));
+                wire -> wire.getConfirmed());
     }
 
     /// Turns authentication off, so that everybody may do everything, or on again. The users stay.
     /// A server that requires users refuses to turn it off.
     public void setAuthEnabled(boolean enabled) {
-        calls.run(new UnaryCall<>(
+        calls.write(
                 AccessGrpc.getSetAuthMethod(),
-                Effect.WRITE,
                 SetAuthRequest.newBuilder().setDisabled(!enabled).build(),
-                wire -> wire));
+                wire -> wire);
     }
 
     /// Ends all certificates of a user that were made until now. Later ones are valid. Returns
     /// false if there is no such user.
     public boolean revokeCertificates(String user) {
-        return calls.run(new UnaryCall<>(
+        return calls.write(
                 AccessGrpc.getRevokeCertificatesMethod(),
-                Effect.WRITE,
                 RevokeCertificatesRequest.newBuilder().setUser(user).build(),
-                wire -> wire.getRevoked()));
+                wire -> wire.getRevoked());
     }
 
     /// Returns the tokens of a user, oldest first.
@@ -260,11 +246,10 @@ public final class AccessCalls {
     /// @param user the user; empty for all whose tokens the caller may see
     /// @throws IllegalArgumentException if the user is an empty text
     public List<Token> tokens(Optional<String> user) {
-        return calls.run(new UnaryCall<>(
+        return calls.read(
                 AccessGrpc.getListTokensMethod(),
-                Effect.READ,
                 ListTokensRequest.newBuilder().setUser(wire("user", user)).build(),
-                wire -> wire.getTokensList().stream().map(AccessWire::token).toList()));
+                wire -> wire.getTokensList().stream().map(AccessWire::token).toList());
     }
 
     /// Returns what has happened apart from changes of keys, newest first.
@@ -272,11 +257,10 @@ public final class AccessCalls {
     /// @param beforeId only events with a lower id are returned; 0 starts at the newest
     /// @param limit    the most events to return, up to 1,000; 0 means 100
     public List<AuditEvent> audit(long beforeId, int limit) {
-        return calls.run(new UnaryCall<>(
+        return calls.read(
                 AccessGrpc.getAuditMethod(),
-                Effect.READ,
                 AuditRequest.newBuilder().setBeforeId(beforeId).setLimit(limit).build(),
-                wire -> wire.getEventsList().stream().map(AccessWire::event).toList()));
+                wire -> wire.getEventsList().stream().map(AccessWire::event).toList());
     }
 
     /// Something that has happened on the server and is not a change of a key, such as a login.

@@ -7,12 +7,10 @@ import dev.longboat.proto.v1.BackupResponse;
 import dev.longboat.proto.v1.HeldFile;
 import io.grpc.Deadline;
 import io.grpc.Status.Code;
-import io.grpc.StatusException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /// Streams a backup from the server to a sink, as fast as the sink takes it. The client never
@@ -105,16 +103,6 @@ final class BackupDownload {
 
     private @Nullable BackupResponse read(StreamDriver<BackupResponse> answers) {
         long standstillMs = Math.max(calls.idleMs(), STANDSTILL_MS_MIN);
-        try {
-            return answers.read(standstillMs);
-        } catch (StatusException e) {
-            throw calls.failure(e, Effect.READ, true);
-        } catch (TimeoutException e) {
-            throw Failures.local(
-                    Code.DEADLINE_EXCEEDED, "the backup stood still for " + standstillMs + " ms", Effect.READ, true);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw Failures.local(Code.CANCELLED, "interrupted while taking a backup", Effect.READ, true);
-        }
+        return answers.read(calls, standstillMs, "the backup", "taking a backup");
     }
 }

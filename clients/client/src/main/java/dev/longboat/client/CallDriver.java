@@ -131,6 +131,16 @@ final class CallDriver {
         return run(deadline, () -> once(call, deadline));
     }
 
+    /// Makes a call that changes nothing, or may be repeated, and decodes its answer.
+    <Q, R, T> T read(MethodDescriptor<Q, R> method, Q request, Function<R, T> decoder) {
+        return run(new UnaryCall<>(method, Effect.READ, request, decoder));
+    }
+
+    /// Makes a call that changes something, and decodes its answer.
+    <Q, R, T> T write(MethodDescriptor<Q, R> method, Q request, Function<R, T> decoder) {
+        return run(new UnaryCall<>(method, Effect.WRITE, request, decoder));
+    }
+
     /// Like [#run(UnaryCall)], for a call that looks at any number of keys. It may take ten times
     /// as long as others.
     <Q, R, T> T runLong(UnaryCall<Q, R, T> call) {

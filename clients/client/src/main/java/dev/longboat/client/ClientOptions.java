@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /// Timeouts, retries and sizes of a client, and who it is. Immutable.
 ///
@@ -79,23 +80,17 @@ public record ClientOptions(
 
     /// Returns these options with another deadline for calls.
     public ClientOptions deadline(Duration deadline) {
-        Copy copy = new Copy();
-        copy.deadline = deadline;
-        return copy.options();
+        return changed(copy -> copy.deadline = deadline);
     }
 
     /// Returns these options with another limit on how long a stream may stand still.
     public ClientOptions idleDeadline(Duration idleDeadline) {
-        Copy copy = new Copy();
-        copy.idleDeadline = idleDeadline;
-        return copy.options();
+        return changed(copy -> copy.idleDeadline = idleDeadline);
     }
 
     /// Returns these options with another limit on how often a call is sent.
     public ClientOptions retryAttemptsMax(int attempts) {
-        Copy copy = new Copy();
-        copy.retryAttemptsMax = attempts;
-        return copy.options();
+        return changed(copy -> copy.retryAttemptsMax = attempts);
     }
 
     /// Returns these options with other waits between attempts.
@@ -108,31 +103,23 @@ public record ClientOptions(
 
     /// Returns these options with another flow-control window.
     public ClientOptions windowBytes(int bytes) {
-        Copy copy = new Copy();
-        copy.windowBytes = bytes;
-        return copy.options();
+        return changed(copy -> copy.windowBytes = bytes);
     }
 
     /// Returns these options with another length above which values are sent in chunks.
     public ClientOptions streamThresholdBytes(int bytes) {
-        Copy copy = new Copy();
-        copy.streamThresholdBytes = bytes;
-        return copy.options();
+        return changed(copy -> copy.streamThresholdBytes = bytes);
     }
 
     /// Returns these options with another freshness for all reads. [LongboatClient#reading] chooses
     /// one for some of them.
     public ClientOptions freshness(Freshness freshness) {
-        Copy copy = new Copy();
-        copy.freshness = freshness;
-        return copy.options();
+        return changed(copy -> copy.freshness = freshness);
     }
 
     /// Returns these options with another rule for when reads are spread.
     public ClientOptions spreading(Spreading spreading) {
-        Copy copy = new Copy();
-        copy.spreading = spreading;
-        return copy.options();
+        return changed(copy -> copy.spreading = spreading);
     }
 
     /// Returns these options with a token, which is sent with every call. It comes from
@@ -140,9 +127,7 @@ public record ClientOptions(
     ///
     /// @param token the token; empty for none
     public ClientOptions withToken(String token) {
-        Copy copy = new Copy();
-        copy.token = token;
-        return copy.options();
+        return changed(copy -> copy.token = token);
     }
 
     /// Returns these options with TLS, for servers whose certificate one of these authorities has
@@ -178,8 +163,12 @@ public record ClientOptions(
     }
 
     private ClientOptions with(TlsSettings tls) {
+        return changed(copy -> copy.tls = tls);
+    }
+
+    private ClientOptions changed(Consumer<Copy> change) {
         Copy copy = new Copy();
-        copy.tls = tls;
+        change.accept(copy);
         return copy.options();
     }
 

@@ -19,11 +19,7 @@ public final class ClockCalls {
 
     /// Compares the last commit with the server's clock.
     public ClockReading read() {
-        return calls.run(new UnaryCall<>(
-                ClocksGrpc.getReadClockMethod(),
-                Effect.READ,
-                ReadClockRequest.getDefaultInstance(),
-                ClockCalls::reading));
+        return calls.read(ClocksGrpc.getReadClockMethod(), ReadClockRequest.getDefaultInstance(), ClockCalls::reading);
     }
 
     /// Gives new commits the time of the server's clock, which must be right. Stored stamps stay.
@@ -31,11 +27,8 @@ public final class ClockCalls {
     ///
     /// @return the reading before the correction
     public ClockReading correct() {
-        return calls.run(new UnaryCall<>(
-                ClocksGrpc.getCorrectClockMethod(),
-                Effect.WRITE,
-                CorrectClockRequest.getDefaultInstance(),
-                ClockCalls::reading));
+        return calls.write(
+                ClocksGrpc.getCorrectClockMethod(), CorrectClockRequest.getDefaultInstance(), ClockCalls::reading);
     }
 
     private static ClockReading reading(ClockState wire) {

@@ -48,21 +48,15 @@ public final class ClusterCalls {
 
     /// Returns how the node is to which the client's calls go. It needs no rights and no leader.
     public NodeState describe() {
-        return calls.run(new UnaryCall<>(
-                ClusterGrpc.getDescribeMethod(),
-                Effect.READ,
-                DescribeNodeRequest.getDefaultInstance(),
-                ClusterCalls::node));
+        return calls.read(
+                ClusterGrpc.getDescribeMethod(), DescribeNodeRequest.getDefaultInstance(), ClusterCalls::node);
     }
 
     /// Returns how all nodes are, which takes up to a second. It needs the right to read all keys,
     /// but no leader.
     public ClusterStatus status() {
-        return calls.run(new UnaryCall<>(
-                ClusterGrpc.getStatusMethod(),
-                Effect.READ,
-                ClusterStatusRequest.getDefaultInstance(),
-                ClusterCalls::status));
+        return calls.read(
+                ClusterGrpc.getStatusMethod(), ClusterStatusRequest.getDefaultInstance(), ClusterCalls::status);
     }
 
     private static ClusterStatus status(dev.longboat.proto.v1.ClusterStatus wire) {
@@ -94,8 +88,7 @@ public final class ClusterCalls {
     }
 
     private List<HealthCondition> ask(MethodDescriptor<ListConditionsRequest, ListConditionsResponse> method) {
-        return calls.run(
-                new UnaryCall<>(method, Effect.READ, ListConditionsRequest.getDefaultInstance(), ClusterCalls::decode));
+        return calls.read(method, ListConditionsRequest.getDefaultInstance(), ClusterCalls::decode);
     }
 
     private static List<HealthCondition> decode(ListConditionsResponse wire) {
@@ -172,11 +165,10 @@ public final class ClusterCalls {
     ///
     /// @param id a new random number for each vacuum, but not 0
     public List<NodeVacuum> vacuum(long id) {
-        return calls.run(new UnaryCall<>(
+        return calls.read(
                 ClusterGrpc.getVacuumMethod(),
-                Effect.READ,
                 VacuumRequest.newBuilder().setId(id).build(),
-                wire -> wire.getNodesList().stream().map(ClusterCalls::progress).toList()));
+                wire -> wire.getNodesList().stream().map(ClusterCalls::progress).toList());
     }
 
     private static NodeVacuum progress(dev.longboat.proto.v1.NodeVacuum wire) {
@@ -197,15 +189,14 @@ public final class ClusterCalls {
     ///
     /// @param id a new random number for each comparison, but not 0
     public ReplicaComparison compare(long id) {
-        return calls.run(new UnaryCall<>(
+        return calls.read(
                 ClusterGrpc.getCompareReplicasMethod(),
-                Effect.READ,
                 CompareReplicasRequest.newBuilder().setId(id).build(),
                 wire -> new ReplicaComparison(
                         wire.getDone(),
                         wire.getRevision(),
                         wire.getVerdict(),
-                        wire.getNodesList().stream().map(ClusterCalls::compared).toList())));
+                        wire.getNodesList().stream().map(ClusterCalls::compared).toList()));
     }
 
     private static ReplicaComparison.ComparedNode compared(NodeHash wire) {
@@ -246,16 +237,14 @@ public final class ClusterCalls {
 
     /// A step may be sent twice, like a read.
     private CaRotation rotation(RotateCaRequest.Builder request) {
-        return calls.run(
-                new UnaryCall<>(ClusterGrpc.getRotateCaMethod(), Effect.READ, request.build(), RotationWire::decode));
+        return calls.read(ClusterGrpc.getRotateCaMethod(), request.build(), RotationWire::decode);
     }
 
     private ClusterChanged change(ClusterChange.Builder change) {
-        return calls.run(new UnaryCall<>(
+        return calls.write(
                 ClusterGrpc.getChangeMethod(),
-                Effect.WRITE,
                 change.build(),
-                wire -> new ClusterChanged(wire.getMessage(), wire.getJoinCommand(), wire.getLeader())));
+                wire -> new ClusterChanged(wire.getMessage(), wire.getJoinCommand(), wire.getLeader()));
     }
 
     static NodeState node(dev.longboat.proto.v1.NodeState wire) {

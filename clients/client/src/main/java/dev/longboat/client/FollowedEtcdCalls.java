@@ -12,14 +12,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /// Makes the calls of the write-back over a client's connection. Safe for concurrent use.
-final class FollowedEtcdCalls implements WriteBackCalls {
+record FollowedEtcdCalls(CallDriver calls) implements WriteBackCalls {
     private static final Duration RECORDING_WAIT_MAX = Duration.ofSeconds(5);
-
-    private final CallDriver calls;
-
-    FollowedEtcdCalls(CallDriver calls) {
-        this.calls = calls;
-    }
 
     @Override
     public boolean isWritable() {

@@ -29,14 +29,13 @@ public final class MonitorCalls {
     /// @param over  only calls that took at least this long; [Duration#ZERO] selects all
     /// @param limit the most calls to return, up to 1,000; 0 means 100
     public List<SlowCall> slowCalls(Duration over, int limit) {
-        return calls.run(new UnaryCall<>(
+        return calls.read(
                 AdminGrpc.getSlowCallsMethod(),
-                Effect.READ,
                 SlowCallsRequest.newBuilder()
                         .setOverMs(over.toNanos() / NANOS_PER_MILLI)
                         .setLimit(limit)
                         .build(),
-                wire -> wire.getCallsList().stream().map(MonitorCalls::slow).toList()));
+                wire -> wire.getCallsList().stream().map(MonitorCalls::slow).toList());
     }
 
     private static SlowCall slow(dev.longboat.proto.v1.SlowCall wire) {
@@ -55,11 +54,10 @@ public final class MonitorCalls {
     ///
     /// @param after only seconds that ended after this time; [Instant#EPOCH] selects all
     public List<PulseSample> pulse(Instant after) {
-        return calls.run(new UnaryCall<>(
+        return calls.read(
                 AdminGrpc.getPulseMethod(),
-                Effect.READ,
                 PulseRequest.newBuilder().setAfterMs(after.toEpochMilli()).build(),
-                wire -> wire.getSamplesList().stream().map(MonitorCalls::sample).toList()));
+                wire -> wire.getSamplesList().stream().map(MonitorCalls::sample).toList());
     }
 
     private static PulseSample sample(dev.longboat.proto.v1.PulseSample wire) {

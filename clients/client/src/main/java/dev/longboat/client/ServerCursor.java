@@ -9,12 +9,10 @@ import dev.longboat.proto.v1.RangeChunk;
 import dev.longboat.proto.v1.RangeEnd;
 import io.grpc.Deadline;
 import io.grpc.Status.Code;
-import io.grpc.StatusException;
 import java.lang.ref.Reference;
 import java.util.NoSuchElementException;
 import java.util.Spliterator;
 import java.util.Spliterators;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
@@ -134,21 +132,11 @@ final class ServerCursor implements RangeCursor, ForgottenCursors.Cursor {
     private RangeChunk read() {
         isWaiting = true;
         try {
-            RangeChunk chunk = answers.read(calls.idleMs());
+            RangeChunk chunk = answers.read(calls, calls.idleMs(), "the range", "reading a range");
             if (chunk == null) {
                 throw Failures.local(Code.UNAVAILABLE, "the range ended before it was whole", Effect.READ, true);
             }
             return chunk;
-        } catch (StatusException e) {
-            throw calls.failure(e, Effect.READ, true);
-        } catch (TimeoutException e) {
-            answers.abandon("silent for too long", e);
-            throw Failures.local(
-                    Code.DEADLINE_EXCEEDED, "the range stood still for " + calls.idleMs() + " ms", Effect.READ, true);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            answers.abandon("interrupted", null);
-            throw Failures.local(Code.CANCELLED, "interrupted while reading a range", Effect.READ, true);
         } finally {
             isWaiting = false;
             Reference.reachabilityFence(this);

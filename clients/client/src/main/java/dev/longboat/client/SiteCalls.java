@@ -45,18 +45,14 @@ public final class SiteCalls {
 
     /// Returns how this site is. It needs the right to read all keys.
     public SiteStatus status() {
-        return calls.run(new UnaryCall<>(
-                SitesGrpc.getStatusMethod(), Effect.READ, SiteStatusRequest.getDefaultInstance(), SiteWire::status));
+        return calls.read(SitesGrpc.getStatusMethod(), SiteStatusRequest.getDefaultInstance(), SiteWire::status);
     }
 
     /// Returns what introduces this site to the others, as `NAME:KEY`. That is no secret. It needs
     /// the right to read all keys.
     public String invite() {
-        return calls.run(new UnaryCall<>(
-                SitesGrpc.getInviteMethod(),
-                Effect.READ,
-                SiteInviteRequest.getDefaultInstance(),
-                SiteInvitation::getIntroduction));
+        return calls.read(
+                SitesGrpc.getInviteMethod(), SiteInviteRequest.getDefaultInstance(), SiteInvitation::getIntroduction);
     }
 
     /// Trusts the site whose [#invite] has returned this, and says in a sentence what has been
@@ -76,15 +72,14 @@ public final class SiteCalls {
 
     /// Returns the terms of the links to the other sites. It needs the right to read all keys.
     public List<SiteLink> links() {
-        return calls.run(new UnaryCall<>(
-                SitesGrpc.getStatusMethod(), Effect.READ, SiteStatusRequest.getDefaultInstance(), SiteWire::links));
+        return calls.read(SitesGrpc.getStatusMethod(), SiteStatusRequest.getDefaultInstance(), SiteWire::links);
     }
 
     /// Tells whether a key is shared, and whether it has a lease at another site.
     public KeySharing describe(Key key) {
         DescribeKeyRequest request =
                 DescribeKeyRequest.newBuilder().setKey(WireEncoder.key(key)).build();
-        return calls.run(new UnaryCall<>(SitesGrpc.getDescribeMethod(), Effect.READ, request, SiteWire::sharing));
+        return calls.read(SitesGrpc.getDescribeMethod(), request, SiteWire::sharing);
     }
 
     /// Returns when leases of other sites end those of up to 1,000 versions that have one.
@@ -93,8 +88,7 @@ public final class SiteCalls {
                 .setKey(WireEncoder.key(versions.getFirst().key()));
         versions.forEach(it ->
                 request.addVersionsBuilder().setKey(WireEncoder.key(it.key())).setRevision(it.revision()));
-        List<Long> ends = calls.run(new UnaryCall<>(
-                SitesGrpc.getDescribeMethod(), Effect.READ, request.build(), KeyDescription::getEndsMsList));
+        List<Long> ends = calls.read(SitesGrpc.getDescribeMethod(), request.build(), KeyDescription::getEndsMsList);
         return IntStream.range(0, ends.size())
                 .filter(i -> ends.get(i) != 0)
                 .boxed()
@@ -126,8 +120,7 @@ public final class SiteCalls {
     }
 
     private String change(SiteChange.Builder change) {
-        return calls.run(
-                new UnaryCall<>(SitesGrpc.getChangeMethod(), Effect.WRITE, change.build(), SiteChanged::getMessage));
+        return calls.write(SitesGrpc.getChangeMethod(), change.build(), SiteChanged::getMessage);
     }
 
     /// Returns up to 1,000 conflicts of the keys that begin with a prefix, which may be empty. Keys
@@ -138,7 +131,7 @@ public final class SiteCalls {
 
     private ConflictPage conflicts(ConflictsRequest.Builder keys) {
         ConflictsRequest request = keys.setLimit(CONFLICTS_MAX).build();
-        return calls.run(new UnaryCall<>(SitesGrpc.getConflictsMethod(), Effect.READ, request, SiteWire::page));
+        return calls.read(SitesGrpc.getConflictsMethod(), request, SiteWire::page);
     }
 
     /// Returns the newest 1,000 conflicts of one key.
@@ -157,11 +150,10 @@ public final class SiteCalls {
                 .setSite(site)
                 .setOrdinal(ordinal)
                 .build();
-        return calls.run(new UnaryCall<>(
+        return calls.write(
                 SitesGrpc.getBringBackMethod(),
-                Effect.WRITE,
                 request,
-                wire -> new BroughtBack(wire.getRevision(), wire.getOrdinal())));
+                wire -> new BroughtBack(wire.getRevision(), wire.getOrdinal()));
     }
 
     /// How a site is in step with the others, as far as it knows without asking them. Immutable.

@@ -46,6 +46,28 @@ final class StreamDriver<A> {
         }
     }
 
+    /// Like [#read(long)], for a caller who gives the stream up when it stands still.
+    ///
+    /// @param what what messages call its content, such as `the range`
+    /// @param doing what they call the wait, such as `reading a range`
+    /// @throws LongboatException for every failure
+    @Nullable
+    A read(CallDriver calls, long millis, String what, String doing) {
+        try {
+            return read(millis);
+        } catch (StatusException e) {
+            throw calls.failure(e, Effect.READ, true);
+        } catch (TimeoutException e) {
+            abandon("silent for too long", e);
+            throw Failures.local(
+                    Status.Code.DEADLINE_EXCEEDED, what + " stood still for " + millis + " ms", Effect.READ, true);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            abandon("interrupted", null);
+            throw Failures.local(Status.Code.CANCELLED, "interrupted while " + doing, Effect.READ, true);
+        }
+    }
+
     private @Nullable A next(long millis) throws StatusException, InterruptedException, TimeoutException {
         try {
             A answer = call.read(millis, TimeUnit.MILLISECONDS);

@@ -51,8 +51,7 @@ public final class SurveyCalls {
                 .setToMs(to.toEpochMilli())
                 .setParts(parts);
         WireEncoder.select(keys, request::setPrefix, request::setRange);
-        return calls.run(
-                new UnaryCall<>(LongboatGrpc.getTimelineMethod(), Effect.READ, request.build(), SurveyWire::activity));
+        return calls.read(LongboatGrpc.getTimelineMethod(), request.build(), SurveyWire::activity);
     }
 
     /// Returns the newest revisions that changed many keys, newest first.
@@ -60,11 +59,10 @@ public final class SurveyCalls {
     /// @param limit the most changes to return, up to 1,000; 0 means 100
     /// @hidden
     public List<LargeChange> largeChanges(int limit) {
-        return calls.run(new UnaryCall<>(
+        return calls.read(
                 LongboatGrpc.getLargeChangesMethod(),
-                Effect.READ,
                 LargeChangesRequest.newBuilder().setLimit(limit).build(),
-                wire -> wire.getChangesList().stream().map(SurveyWire::change).toList()));
+                wire -> wire.getChangesList().stream().map(SurveyWire::change).toList());
     }
 
     /// Returns one page of what is directly in a folder. [FolderQuery] shows how to read all pages.
@@ -80,17 +78,15 @@ public final class SurveyCalls {
                 .setDeleted(query.withDeleted())
                 .addAllSkipPrefixes(WireEncoder.keys(query.leftOut()))
                 .build();
-        return calls.run(new UnaryCall<>(
-                LongboatGrpc.getFoldersMethod(), Effect.READ, request, wire -> SurveyWire.page(calls, wire)));
+        return calls.read(LongboatGrpc.getFoldersMethod(), request, wire -> SurveyWire.page(calls, wire));
     }
 
     /// Returns the prefixes whose history is shorter than that of the store.
     public List<PrefixHorizon> prefixHorizons() {
-        return calls.run(new UnaryCall<>(
+        return calls.read(
                 LongboatGrpc.getListHorizonsMethod(),
-                Effect.READ,
                 ListHorizonsRequest.getDefaultInstance(),
-                wire -> wire.getHorizonsList().stream().map(SurveyWire::horizon).toList()));
+                wire -> wire.getHorizonsList().stream().map(SurveyWire::horizon).toList());
     }
 
     /// A rule for a prefix that waits for a Compact of etcd. Immutable.
@@ -101,8 +97,7 @@ public final class SurveyCalls {
 
     /// Returns the rules for prefixes that wait for a Compact of etcd.
     public List<WaitingRule> waitingRules() {
-        return calls.run(new UnaryCall<>(
-                AdviceGrpc.getWaitingRulesMethod(), Effect.READ, BytesValue.getDefaultInstance(), SurveyCalls::waits));
+        return calls.read(AdviceGrpc.getWaitingRulesMethod(), BytesValue.getDefaultInstance(), SurveyCalls::waits);
     }
 
     private static List<WaitingRule> waits(BytesValue wire) {

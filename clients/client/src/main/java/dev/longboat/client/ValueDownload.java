@@ -10,14 +10,12 @@ import dev.longboat.proto.v1.GetStreamResponse;
 import dev.longboat.proto.v1.LongboatGrpc;
 import io.grpc.Deadline;
 import io.grpc.Status.Code;
-import io.grpc.StatusException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.lang.ref.Reference;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /// Streams one value from the server, chunk by chunk, as fast as it is read. If the connection
@@ -215,15 +213,7 @@ final class ValueDownload extends InputStream implements ForgottenCursors.Cursor
     private @Nullable GetStreamResponse next(StreamDriver<GetStreamResponse> stream) {
         isWaiting = true;
         try {
-            return stream.read(calls.idleMs());
-        } catch (StatusException e) {
-            throw calls.failure(e, Effect.READ, true);
-        } catch (TimeoutException e) {
-            throw Failures.local(
-                    Code.DEADLINE_EXCEEDED, "the value stood still for " + calls.idleMs() + " ms", Effect.READ, true);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw Failures.local(Code.CANCELLED, "interrupted while reading a value", Effect.READ, true);
+            return stream.read(calls, calls.idleMs(), "the value", "reading a value");
         } finally {
             isWaiting = false;
             Reference.reachabilityFence(this);

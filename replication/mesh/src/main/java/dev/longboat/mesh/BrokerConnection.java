@@ -146,11 +146,6 @@ final class BrokerConnection implements AutoCloseable {
         this.client = builder.buildAsync();
     }
 
-    /// Begins to connect with the usual client id.
-    static BrokerConnection open(BrokerOptions options, String site, Consumer<byte[]> receiver) {
-        return open(options, site, Optional.empty(), Listening.USUAL, receiver);
-    }
-
     /// Begins to connect, and returns at once.
     ///
     /// @param clientId empty for `TOPIC/SITE`

@@ -21,11 +21,6 @@ public record SiteOptions(
         checkHeartbeat(heartbeat);
     }
 
-    /// Makes the options of a site with the usual heartbeat.
-    public SiteOptions(String name, Share share, BrokerOptions broker, Surroundings surroundings) {
-        this(name, share, broker, HEARTBEAT_USUAL, surroundings);
-    }
-
     /// Returns a heartbeat if a site may have it.
     ///
     /// @throws IllegalArgumentException when it may not

@@ -51,8 +51,10 @@ final class BrokerConnectionTest {
         BrokerOptions options =
                 new BrokerOptions("127.0.0.1", TestPorts.free(), "longboat", Optional.empty(), Optional.empty());
         Process mosquitto = start(options.port(), "");
-        try (BrokerConnection bergen = BrokerConnection.open(options, "bergen", _ -> {});
-                BrokerConnection oslo = BrokerConnection.open(options, "oslo", _ -> heard.release())) {
+        try (BrokerConnection bergen =
+                        BrokerConnection.open(options, "bergen", Optional.empty(), Listening.USUAL, _ -> {});
+                BrokerConnection oslo = BrokerConnection.open(
+                        options, "oslo", Optional.empty(), Listening.USUAL, _ -> heard.release())) {
             assertThat(isHeard(bergen, oslo)).isTrue();
 
             sendLongMessages(options, 20, 300_000);
@@ -79,6 +81,8 @@ final class BrokerConnectionTest {
                         new BrokerOptions(
                                 "127.0.0.1", port.getLocalPort(), "longboat", Optional.empty(), Optional.empty()),
                         "bergen",
+                        Optional.empty(),
+                        Listening.USUAL,
                         _ -> {})) {
             try (Socket first = port.accept()) {
                 var _ = resets
@@ -98,8 +102,10 @@ final class BrokerConnectionTest {
         BrokerOptions options =
                 new BrokerOptions("127.0.0.1", TestPorts.free(), "longboat", Optional.empty(), Optional.empty());
         Process mosquitto = start(options.port(), "");
-        try (BrokerConnection bergen = BrokerConnection.open(options, "bergen", _ -> {});
-                BrokerConnection oslo = BrokerConnection.open(options, "oslo", _ -> heard.release())) {
+        try (BrokerConnection bergen =
+                        BrokerConnection.open(options, "bergen", Optional.empty(), Listening.USUAL, _ -> {});
+                BrokerConnection oslo = BrokerConnection.open(
+                        options, "oslo", Optional.empty(), Listening.USUAL, _ -> heard.release())) {
             assertThat(isHeard(bergen, oslo)).isTrue();
             sendLongMessages(options, 1, 262_508);
             heard.drainPermits();
@@ -134,8 +140,10 @@ final class BrokerConnectionTest {
         Slow slow = new Slow(new AtomicInteger());
         StorePorts ports = new StorePorts(new SimDisk(), Clock.system(), new SimRandomness(1), true);
         try (Store store = Store.open(ports, StoreOptions.tiny());
-                SiteDriver oslo = SiteDriver.start(store, new SiteOptions("oslo", Share.ALL, options, slow));
-                BrokerConnection stranger = BrokerConnection.open(options, "stranger", _ -> {})) {
+                SiteDriver oslo = SiteDriver.start(
+                        store, new SiteOptions("oslo", Share.ALL, options, SiteOptions.HEARTBEAT_USUAL, slow));
+                BrokerConnection stranger =
+                        BrokerConnection.open(options, "stranger", Optional.empty(), Listening.USUAL, _ -> {})) {
             while (lettersOfStrangers(oslo) < 40) {
                 if (lettersOfStrangers(oslo) == 0) {
                     slow.steps().set(0);
@@ -182,8 +190,10 @@ final class BrokerConnectionTest {
         BrokerOptions options =
                 new BrokerOptions("127.0.0.1", TestPorts.free(), "longboat", Optional.empty(), Optional.empty());
         Process mosquitto = start(options.port(), "max_qos 0\n");
-        try (BrokerConnection bergen = BrokerConnection.open(options, "bergen", _ -> {});
-                BrokerConnection oslo = BrokerConnection.open(options, "oslo", _ -> heard.release())) {
+        try (BrokerConnection bergen =
+                        BrokerConnection.open(options, "bergen", Optional.empty(), Listening.USUAL, _ -> {});
+                BrokerConnection oslo = BrokerConnection.open(
+                        options, "oslo", Optional.empty(), Listening.USUAL, _ -> heard.release())) {
             for (int envelopes = 0; envelopes < 30; envelopes++) {
                 assertThat(isHeard(bergen, oslo)).isTrue();
                 assertThat(oslo.trouble()).isEmpty();
@@ -201,6 +211,8 @@ final class BrokerConnectionTest {
                         new BrokerOptions(
                                 "127.0.0.1", listener.getLocalPort(), "longboat", Optional.empty(), Optional.empty()),
                         "oslo",
+                        Optional.empty(),
+                        Listening.USUAL,
                         _ -> {})) {
             var _ = Thread.ofVirtual().start(() -> {
                 answer(listener, QUOTA_EXCEEDED);
@@ -224,6 +236,8 @@ final class BrokerConnectionTest {
                         new BrokerOptions(
                                 "127.0.0.1", listener.getLocalPort(), "longboat", Optional.empty(), Optional.empty()),
                         "oslo",
+                        Optional.empty(),
+                        Listening.USUAL,
                         _ -> {});
                 Socket line = listener.accept()) {
             InputStream in = line.getInputStream();

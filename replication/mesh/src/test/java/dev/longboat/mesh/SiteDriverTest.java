@@ -52,7 +52,8 @@ final class SiteDriverTest {
         });
 
         try (Store store = Store.open(ports, StoreOptions.tiny());
-                SiteDriver _ = SiteDriver.start(store, new SiteOptions("bergen", Share.ALL, BROKER, holding))) {
+                SiteDriver _ = SiteDriver.start(
+                        store, new SiteOptions("bergen", Share.ALL, BROKER, SiteOptions.HEARTBEAT_USUAL, holding))) {
             waits.await();
         }
 
@@ -66,7 +67,8 @@ final class SiteDriverTest {
             store.put("a", "x".repeat(5000));
         }
         CountDownLatch starts = new CountDownLatch(5);
-        SiteOptions options = new SiteOptions("bergen", Share.ALL, BROKER, new Watching(starts::countDown));
+        SiteOptions options = new SiteOptions(
+                "bergen", Share.ALL, BROKER, SiteOptions.HEARTBEAT_USUAL, new Watching(starts::countDown));
 
         try (Store full =
                 Store.open(ports, StoreOptions.tiny().toBuilder().quotaBytes(1).build())) {

@@ -24,24 +24,12 @@ import java.util.stream.Collectors;
 /// Makes the membership changes and leadership transfers that operators ask for, at the leader. The
 /// methods wait, and throw a [RefusedException] or a [NotLeadingException]. Safe for concurrent
 /// use.
-final class MembershipAdmin {
+record MembershipAdmin(AddressBook book, NodeHealth nodeHealth, ConnectedPeers connectedPeers, PeersDriver driver) {
     private static final Pattern ID = Pattern.compile("\\b[0-9a-f]{16}\\b");
     private static final long LOOK_MILLIS = 50;
 
     /// How often to look for a leader; this takes five seconds.
     private static final int LOOKS = 100;
-
-    private final AddressBook book;
-    private final NodeHealth nodeHealth;
-    private final ConnectedPeers connectedPeers;
-    private final PeersDriver driver;
-
-    MembershipAdmin(AddressBook book, NodeHealth nodeHealth, ConnectedPeers connectedPeers, PeersDriver driver) {
-        this.book = book;
-        this.nodeHealth = nodeHealth;
-        this.connectedPeers = connectedPeers;
-        this.driver = driver;
-    }
 
     static RefusedException refusal(String reason) {
         return new RefusedException(Failure.of(ErrorReason.CLUSTER_REFUSED, reason));

@@ -15,23 +15,11 @@ import java.util.stream.Stream;
 
 /// Issues the tickets of this node, and honours each once. No other node knows them, so no two can
 /// honour the same. Safe for concurrent use.
-final class TicketIssuer {
+record TicketIssuer(AddressBook book, PeerTransport transport, Clock clock, Randomness randomness) {
     static final Duration LIFE = Duration.ofHours(24);
 
     /// How many invited names a node tells. Each hello carries them.
     private static final int TOLD_MAX = 10;
-
-    private final AddressBook book;
-    private final PeerTransport transport;
-    private final Clock clock;
-    private final Randomness randomness;
-
-    TicketIssuer(AddressBook book, PeerTransport transport, Clock clock, Randomness randomness) {
-        this.book = book;
-        this.transport = transport;
-        this.clock = clock;
-        this.randomness = randomness;
-    }
 
     /// Returns the entrance for a new node.
     ///

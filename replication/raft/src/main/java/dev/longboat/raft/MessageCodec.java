@@ -1,5 +1,6 @@
 package dev.longboat.raft;
 
+import dev.longboat.disk.Crc32c;
 import dev.longboat.disk.Packer;
 import dev.longboat.disk.Unpacker;
 import dev.longboat.engine.internal.shared.Slip;
@@ -7,7 +8,6 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.zip.CRC32C;
 
 /// Encodes and decodes messages. They are little-endian. Immutable; holds no state.
 ///
@@ -55,7 +55,7 @@ final class MessageCodec {
         target.put(envelope.from().number()).put(envelope.to().number());
         byte[] bytes = pack(envelope.message(), target).put(0).finish();
         int end = bytes.length - Integer.BYTES;
-        ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).putInt(end, checksum(bytes, end));
+        ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).putInt(end, Crc32c.of(bytes, end));
         return bytes;
     }
 
@@ -63,7 +63,7 @@ final class MessageCodec {
     static Optional<Envelope> decode(byte[] bytes) {
         ByteBuffer whole = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
         int end = bytes.length - Integer.BYTES;
-        if (end < 1 || whole.getInt(end) != checksum(bytes, end) || whole.get() != VERSION) {
+        if (end < 1 || whole.getInt(end) != Crc32c.of(bytes, end) || whole.get() != VERSION) {
             return Optional.empty();
         }
         try {
@@ -75,12 +75,6 @@ final class MessageCodec {
         } catch (IllegalArgumentException _) {
             return Optional.empty();
         }
-    }
-
-    private static int checksum(byte[] bytes, int end) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes, 0, end);
-        return (int) crc.getValue();
     }
 
     private static Packer pack(Message message, Packer target) {

@@ -16,7 +16,9 @@ import java.util.List;
 import java.util.Optional;
 
 /// The live copies of an etcd that a store holds. Safe for concurrent use.
-final class LiveCopies {
+///
+/// @param whole the store, with the right to read everything
+record LiveCopies(GuardedStore whole, WriteFilter filter, Optional<FollowedEtcd> etcd) {
     private static final int SHOWN_MAX = 20;
     private static final int LINE_BYTES_MAX = 1000;
 
@@ -25,17 +27,6 @@ final class LiveCopies {
     /// @param refusesWrites whether the server refuses writes to its keys
     /// @param writesBack whether it has `--follow-write`
     record Shown(String prefix, boolean refusesWrites, boolean writesBack) {}
-
-    private final GuardedStore whole;
-    private final WriteFilter filter;
-    private final Optional<FollowedEtcd> etcd;
-
-    /// @param whole the store, with the right to read everything
-    LiveCopies(GuardedStore whole, WriteFilter filter, Optional<FollowedEtcd> etcd) {
-        this.whole = whole;
-        this.filter = filter;
-        this.etcd = etcd;
-    }
 
     /// Returns the first keys of a folder of the copies' state. A value that is too long to be a
     /// line of a copy is left out. May block on disk.

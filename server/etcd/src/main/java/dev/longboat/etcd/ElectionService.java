@@ -31,17 +31,11 @@ import java.util.Optional;
 
 /// The service `v3electionpb.Election`. The first of the [Candidates] leads, and the value of its
 /// key is what it has proclaimed. Safe for concurrent use.
-final class ElectionService implements BindableService {
+record ElectionService(EtcdContext context) implements BindableService {
     private static final Failure NO_LEADER = EtcdFailures.verbatim(Status.Code.UNKNOWN, "election: no leader");
     private static final Failure NOT_LEADER = EtcdFailures.verbatim(Status.Code.UNKNOWN, "election: not leader");
     private static final Failure LEADER_MISSING =
             EtcdFailures.verbatim(Status.Code.UNKNOWN, "\"leader\" field must be provided");
-
-    private final EtcdContext context;
-
-    ElectionService(EtcdContext context) {
-        this.context = context;
-    }
 
     @Override
     public ServerServiceDefinition bindService() {

@@ -19,13 +19,7 @@ import java.util.Optional;
 
 /// The service `v3lockpb.Lock`. A lock is held by the first of its [Candidates]. Safe for
 /// concurrent use.
-final class LockService implements BindableService {
-    private final EtcdContext context;
-
-    LockService(EtcdContext context) {
-        this.context = context;
-    }
-
+record LockService(EtcdContext context) implements BindableService {
     @Override
     public ServerServiceDefinition bindService() {
         return new ServiceAssembly(LockGrpc.getServiceDescriptor())

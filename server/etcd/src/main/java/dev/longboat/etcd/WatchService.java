@@ -8,15 +8,7 @@ import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 
 /// The service `etcdserverpb.Watch`. Each call is a [WatchStream]. Safe for concurrent use.
-final class WatchService implements BindableService {
-    private final EtcdContext context;
-    private final LeaderPresence leader;
-
-    WatchService(EtcdContext context, LeaderPresence leader) {
-        this.context = context;
-        this.leader = leader;
-    }
-
+record WatchService(EtcdContext context, LeaderPresence leader) implements BindableService {
     @Override
     public ServerServiceDefinition bindService() {
         return new ServiceAssembly(WatchGrpc.getServiceDescriptor())

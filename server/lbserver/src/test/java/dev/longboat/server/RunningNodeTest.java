@@ -442,7 +442,13 @@ final class RunningNodeTest {
         Address issuer = Address.parse("127.0.0.1:7001");
         Ticket third = new Ticket("n3", Optional.of(Address.parse("127.0.0.1:7003")), Optional.empty(), "secret");
 
-        assertThat(new NodeConfig(new Entrance.Invited(issuer, third), Optional.empty()).placeOnMachine())
+        assertThat(new NodeConfig(
+                                new Entrance.Invited(issuer, third),
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty())
+                        .placeOnMachine())
                 .isEqualTo(2);
     }
 

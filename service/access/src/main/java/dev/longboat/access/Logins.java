@@ -3,29 +3,13 @@ package dev.longboat.access;
 import java.util.Optional;
 
 /// Exchanges passwords for tokens. Safe for concurrent use.
-final class Logins {
-    private final Access access;
-    private final Register register;
-    private final PasswordChecks passwords;
-    private final Tokens tokens;
-    private final AuditTrail trail;
-    private final SharedLogins shared;
-
-    Logins(
-            Access access,
-            Register register,
-            PasswordChecks passwords,
-            Tokens tokens,
-            AuditTrail trail,
-            SharedLogins shared) {
-        this.access = access;
-        this.register = register;
-        this.passwords = passwords;
-        this.tokens = tokens;
-        this.trail = trail;
-        this.shared = shared;
-    }
-
+record Logins(
+        Access access,
+        Register register,
+        PasswordChecks passwords,
+        Tokens tokens,
+        AuditTrail trail,
+        SharedLogins shared) {
     /// Does what [Access#login] says.
     CreatedToken login(String user, String password, long ttlMillis, Origin from, Optional<Authorization> before) {
         long expires = tokens.loginExpires(ttlMillis);

@@ -8,15 +8,9 @@ import java.util.Base64;
 
 /// Makes tokens and other random bytes. A token is so long that nobody can guess it, so a plain
 /// hash of it is enough, and quick. Safe for concurrent use.
-final class Secrets {
+record Secrets(Randomness randomness) {
     static final String PREFIX = "lbt_";
     private static final int TOKEN_BYTES = 32;
-
-    private final Randomness randomness;
-
-    Secrets(Randomness randomness) {
-        this.randomness = randomness;
-    }
 
     /// Returns a new token: `lbt_` and 32 random bytes in Base64 for URLs.
     String token() {

@@ -3,7 +3,6 @@ package dev.longboat.formats;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.io.StringReader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -73,9 +72,7 @@ final class YamlPairs {
 
     private YamlPairs(Input input) {
         this.input = input;
-        this.events = new Parse(SETTINGS)
-                .parseReader(input.isShort() ? new StringReader(YamlTabs.asSpaces(input.head(), SETTINGS)) : input)
-                .iterator();
+        this.events = new Parse(SETTINGS).parseReader(input).iterator();
     }
 
     static void read(Input input) throws IOException {

@@ -423,6 +423,7 @@ final class PairReaderTest {
                                 "a:\t1\t# c\n\t\n😀:\t\n  -\t'x:\ty'\t\n\t# d\n  - p\tq\nc: |\t\n  \tk:\tv\t\n  z\nd:\t[\n\t\t2]\n"))
                 .containsExactly("a=1", "😀/0=x:\ty", "😀/1=p\tq", "c=\tk:\tv\t\nz\n", "d/0=2");
         refuses("a.yml", "a:\t1\nb:\n\tc: 2\n", 3, Problem.SYNTAX);
+        refuses("a.yml", "a:\n  -\tb: 2\n", 2, Problem.SYNTAX);
     }
 
     @Test

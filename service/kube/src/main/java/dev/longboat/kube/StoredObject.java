@@ -4,12 +4,10 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.UnknownFieldSet;
+import dev.longboat.api.internal.Sha256;
 import dev.longboat.kube.Notice.Reason;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -84,14 +82,9 @@ final class StoredObject {
 
     /// Returns a digest that only an edit, another UID or the start of a deletion changes.
     static String digest(byte[] value) {
-        try {
-            byte[] essence = decode(value)
-                    .map(object -> object.essence().bytes().toByteArray())
-                    .orElse(value);
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(essence));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        return Sha256.hexOf(decode(value)
+                .map(object -> object.essence().bytes().toByteArray())
+                .orElse(value));
     }
 
     /// Returns the content, with the UID and the mark of a deletion.

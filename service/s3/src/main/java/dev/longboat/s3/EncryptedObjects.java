@@ -5,6 +5,7 @@ import dev.longboat.backup.internal.BackupIndex;
 import dev.longboat.backup.internal.IndexCodec;
 import dev.longboat.backup.internal.ObjectStore;
 import dev.longboat.backup.internal.Piece;
+import dev.longboat.disk.Crc32c;
 import dev.longboat.disk.DamagedFileException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -16,7 +17,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.zip.CRC32C;
 
 /// Encrypts the objects of another store, each with its name as associated data, so that none can
 /// stand in for another. Confined to one thread at a time. Lifetime: owns that store.
@@ -139,9 +139,8 @@ record EncryptedObjects(ObjectStore stored, BackupKey key) implements ObjectStor
 
     /// Returns the line with which an object must end.
     private static byte[] seal(byte[] object) {
-        CRC32C sum = new CRC32C();
-        sum.update(object, 0, object.length - SEAL_BYTES);
-        return ascii("crc32c " + HexFormat.of().toHexDigits((int) sum.getValue()) + "\n");
+        int sum = Crc32c.of(object, object.length - SEAL_BYTES);
+        return ascii("crc32c " + HexFormat.of().toHexDigits(sum) + "\n");
     }
 
     private static boolean begins(byte[] object, String title) {

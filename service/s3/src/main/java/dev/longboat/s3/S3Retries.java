@@ -11,7 +11,10 @@ import software.amazon.awssdk.core.exception.SdkException;
 /// Repeats the requests of one bucket through an outage, with growing pauses, and logs it. The
 /// SDK's own retries are off, because they count attempts and not time. Confined to one thread at a
 /// time.
-final class S3Retries {
+///
+/// @param place names the bucket and its service in messages
+record S3Retries(
+        String place, KnownBucket known, S3Timeouts timeouts, Clock clock, Sleeper sleeper, System.Logger log) {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
     private static final Duration PAUSE_MAX = Duration.ofSeconds(5);
 
@@ -21,23 +24,6 @@ final class S3Retries {
     /// Waits between two attempts.
     interface Sleeper {
         void sleep(Duration time) throws InterruptedException;
-    }
-
-    private final String place;
-    private final System.Logger log;
-    private final S3Timeouts timeouts;
-    private final Clock clock;
-    private final Sleeper sleeper;
-    private final KnownBucket known;
-
-    /// @param place names the bucket and its service in messages
-    S3Retries(String place, KnownBucket known, S3Timeouts timeouts, Clock clock, Sleeper sleeper, System.Logger log) {
-        this.log = log;
-        this.place = place;
-        this.known = known;
-        this.timeouts = timeouts;
-        this.clock = clock;
-        this.sleeper = sleeper;
     }
 
     /// Returns the result of the first attempt that succeeds.

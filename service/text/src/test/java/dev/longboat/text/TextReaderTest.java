@@ -50,6 +50,16 @@ final class TextReaderTest {
     }
 
     @Test
+    void halfACharacterOfUtf16_costsOnlyItsLine() throws IOException {
+        byte[] bytes = "\ufeffa?\nb\n".getBytes(UTF_16BE);
+        bytes[4] = (byte) 0xd8;
+        TextReader reader = reader(bytes);
+
+        assertThatThrownBy(reader::readLine).hasMessageStartingWith("f:1 is not UTF-8");
+        assertThat(reader.readLine()).contains("b");
+    }
+
+    @Test
     void textThatEndsInsideACharacter_isMalformed() {
         for (byte[] bytes : List.of(new byte[] {'a', (byte) 0xc3}, new byte[] {(byte) 0xff, (byte) 0xfe, 'a'})) {
             assertThatThrownBy(reader(bytes)::readLine).isInstanceOf(MalformedTextException.class);
@@ -64,7 +74,7 @@ final class TextReaderTest {
                 "\ufeffa\nb\n".getBytes(Charset.forName("UTF-32LE")),
                 "\ufeffa\nb\n".getBytes(Charset.forName("UTF-32BE")))) {
             TextReader reader = reader(bytes);
-            assertThatThrownBy(reader::readLine).hasMessageStartingWith("f:1 is not UTF-8");
+            assertThatThrownBy(reader::read).hasMessageStartingWith("f:1 is not UTF-8");
             assertThat(reader.readLine()).isEmpty();
         }
     }

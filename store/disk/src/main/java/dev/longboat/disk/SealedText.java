@@ -5,7 +5,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Optional;
-import java.util.zip.CRC32C;
 
 /// A short file that people can read, and that is only ever replaced as a whole. It has lines of
 /// ASCII, called its *body*, and then a line with the CRC32C of the body. Immutable; holds no
@@ -25,9 +24,8 @@ public final class SealedText {
 
     /// Returns the line that must follow a body.
     public static String seal(String body) {
-        CRC32C crc = new CRC32C();
-        crc.update(body.getBytes(StandardCharsets.ISO_8859_1));
-        return "crc32c " + HexFormat.of().toHexDigits((int) crc.getValue()) + "\n";
+        int crc = Crc32c.of(ByteBuffer.wrap(body.getBytes(StandardCharsets.ISO_8859_1)));
+        return "crc32c " + HexFormat.of().toHexDigits(crc) + "\n";
     }
 
     /// Returns the body in the bytes of a file; empty when its checksum is wrong.

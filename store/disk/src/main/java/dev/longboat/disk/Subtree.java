@@ -10,16 +10,9 @@ import java.util.function.Consumer;
 /// Error messages use the names of the disk beneath. Safe for concurrent use.
 ///
 /// Lifetime: borrows the disk beneath; holds nothing.
-public final class Subtree implements Disk {
-    private final Disk disk;
-    private final String directory;
-
-    /// @param directory need not exist yet
-    public Subtree(Disk disk, String directory) {
-        this.disk = disk;
-        this.directory = directory;
-    }
-
+///
+/// @param directory need not exist yet
+public record Subtree(Disk disk, String directory) implements Disk {
     private String below(String name) {
         return name.isEmpty() ? directory : directory + "/" + name;
     }

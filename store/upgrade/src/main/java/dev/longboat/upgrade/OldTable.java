@@ -21,29 +21,14 @@ import java.util.UUID;
 ///
 /// The manifest vouches for the footer, the footer for the root, the root for the index of each
 /// partition, and that index for its blocks. Filters are not needed. Immutable.
-final class OldTable implements SortedRows {
+record OldTable(Disk disk, UUID store, ManifestState.TableEntry entry) implements SortedRows {
     private static final int FOOTER_BYTES = 4096;
     private static final int ROOT_OFFSET = 72;
     private static final int FACTS_OFFSET = 88;
     private static final int SPAN_BYTES = 16;
 
-    private final Disk disk;
-    private final UUID store;
-    private final ManifestState.TableEntry entry;
-
     /// A row of a block. In the root and in an index, its payload holds spans.
     private record Row(byte[] key, long revision, long ordinal, long stamp, ByteBuffer payload) {}
-
-    OldTable(Disk disk, UUID store, ManifestState.TableEntry entry) {
-        this.disk = disk;
-        this.store = store;
-        this.entry = entry;
-    }
-
-    /// What the manifest says about the table.
-    ManifestState.TableEntry entry() {
-        return entry;
-    }
 
     String name() {
         return Table.nameOf(entry.id());

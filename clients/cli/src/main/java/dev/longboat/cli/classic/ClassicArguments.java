@@ -95,4 +95,11 @@ record ClassicArguments(List<String> words, Map<String, List<String>> options, M
         faults.add("a porta " + text + " não é um número de 1 a 65535");
         return 0;
     }
+
+    /// Adds a message to `faults` unless something is good.
+    static void expect(boolean good, String otherwise, List<String> faults) {
+        if (!good) {
+            faults.add(otherwise);
+        }
+    }
 }

@@ -1,5 +1,7 @@
 package dev.longboat.cli.classic;
 
+import static dev.longboat.cli.classic.ClassicArguments.expect;
+
 import dev.longboat.cli.output.StandardOutput;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.ProcessEnvironment;
@@ -14,10 +16,11 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /// The client of the counter interface. It prints each reply as Rust, the language of the original
 /// client, shows a structure. Confined to the main thread.
-final class CounterClient {
+record CounterClient(ProcessEnvironment here, StandardOutput stdout) {
     static final List<String> OPERATIONS =
             List.of("insere", "consulta", "remove", "insere-v", "consulta-v", "remove-v", "snapshot");
 
@@ -35,14 +38,6 @@ final class CounterClient {
             Map.entry("-e", "ver"),
             Map.entry("--ver", "ver"));
 
-    private final ProcessEnvironment here;
-    private final StandardOutput stdout;
-
-    CounterClient(ProcessEnvironment here, StandardOutput stdout) {
-        this.here = here;
-        this.stdout = stdout;
-    }
-
     /// The parsed command line. Immutable.
     private record Request(String op, List<String> keys, List<String> values, List<Long> versions) {
         ChaveValor pair(int at) {
@@ -53,11 +48,7 @@ final class CounterClient {
         }
 
         List<ChaveValor> pairs() {
-            List<ChaveValor> all = new ArrayList<>();
-            for (int i = 0; i < keys.size(); i++) {
-                all.add(pair(i));
-            }
-            return all;
+            return IntStream.range(0, keys.size()).mapToObj(this::pair).toList();
         }
 
         /// Returns the first key. Its version stays unset if none was given.
@@ -139,12 +130,6 @@ final class CounterClient {
         request.versions().stream()
                 .filter(version -> version != version.intValue())
                 .forEach(version -> faults.add("a versão " + version + " não cabe em 32 bits"));
-    }
-
-    private static void expect(boolean good, String otherwise, List<String> faults) {
-        if (!good) {
-            faults.add(otherwise);
-        }
     }
 
     private ExitCode call(ManagedChannel channel, Request request) throws IOException {

@@ -15,17 +15,9 @@ import java.util.List;
 /// The interactive client of the text interface. It sends each line that it reads as a command and
 /// prints the answer. It ends at `exit`, `quit` or the end of the input. Confined to the main
 /// thread.
-final class TextClient {
+record TextClient(ProcessEnvironment here, StandardOutput stdout) {
     private static final int PORT_DEFAULT = 65_432;
     private static final String PROMPT = "> ";
-
-    private final ProcessEnvironment here;
-    private final StandardOutput stdout;
-
-    TextClient(ProcessEnvironment here, StandardOutput stdout) {
-        this.here = here;
-        this.stdout = stdout;
-    }
 
     ExitCode run(List<String> arguments) throws IOException {
         List<String> faults = new ArrayList<>();

@@ -1,5 +1,7 @@
 package dev.longboat.cli.classic;
 
+import static dev.longboat.cli.classic.ClassicArguments.expect;
+
 import com.google.protobuf.MessageOrBuilder;
 import com.google.protobuf.TextFormat;
 import dev.longboat.cli.output.StandardOutput;
@@ -18,10 +20,11 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /// The client of the timestamp interface, which has two grammars. It prints a reply in the text
 /// form of protobuf, and a stream of replies as a list. Confined to the main thread.
-final class TimestampClient {
+record TimestampClient(ProcessEnvironment here, StandardOutput stdout) {
     static final List<String> VERBS =
             List.of("get", "getrange", "getall", "put", "putall", "del", "delrange", "delall", "trim");
 
@@ -38,14 +41,6 @@ final class TimestampClient {
     private static final Map<String, String> SECOND =
             Map.of("--port", PORT, "--key", KEY, "--val", VALUE, "--ver", VERSION, "--op", OP);
 
-    private final ProcessEnvironment here;
-    private final StandardOutput stdout;
-
-    TimestampClient(ProcessEnvironment here, StandardOutput stdout) {
-        this.here = here;
-        this.stdout = stdout;
-    }
-
     /// The parsed command line. Immutable.
     private record Request(String verb, List<String> keys, List<String> values, List<Long> versions) {
         KeyRequest key(int at) {
@@ -57,11 +52,7 @@ final class TimestampClient {
         }
 
         List<KeyRequest> allKeys() {
-            List<KeyRequest> all = new ArrayList<>();
-            for (int i = 0; i < keys.size(); i++) {
-                all.add(key(i));
-            }
-            return all;
+            return IntStream.range(0, keys.size()).mapToObj(this::key).toList();
         }
 
         KeyRange range() {
@@ -76,11 +67,7 @@ final class TimestampClient {
         }
 
         List<KeyValueRequest> allPairs() {
-            List<KeyValueRequest> all = new ArrayList<>();
-            for (int i = 0; i < keys.size(); i++) {
-                all.add(pair(i));
-            }
-            return all;
+            return IntStream.range(0, keys.size()).mapToObj(this::pair).toList();
         }
     }
 
@@ -133,12 +120,6 @@ final class TimestampClient {
                         "getall aceita no máximo uma versão por chave: " + keys + ", não " + versions,
                         faults);
             default -> expect(versions == 0, verb + " não aceita versões", faults);
-        }
-    }
-
-    private static void expect(boolean good, String otherwise, List<String> faults) {
-        if (!good) {
-            faults.add(otherwise);
         }
     }
 

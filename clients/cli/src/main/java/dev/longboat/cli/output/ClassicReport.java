@@ -14,17 +14,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /// Writes answers as the original client of the basic interface did. Confined to the main thread.
-public final class ClassicReport implements Report {
-    private final StandardOutput stdout;
-    private final ClassicWords words;
-    private final ZoneId zone;
-
-    public ClassicReport(StandardOutput stdout, ClassicWords words, ZoneId zone) {
-        this.stdout = stdout;
-        this.words = words;
-        this.zone = zone;
-    }
-
+public record ClassicReport(StandardOutput stdout, ClassicWords words, ZoneId zone) implements Report {
     @Override
     public void written(KeyVersion version) throws IOException {
         stdout.line(words.written);

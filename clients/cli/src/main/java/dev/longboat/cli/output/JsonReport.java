@@ -251,7 +251,7 @@ public final class JsonReport implements Report {
             @Override
             public void ended(KeyEvent.Deleted ended, Note note) throws IOException {
                 element(json -> {
-                    key(json, ended.key());
+                    key(json, "key", ended.key());
                     json.writeNumberProperty("revision", ended.revision());
                     json.writeNumberProperty("ordinal", ended.ordinal());
                     json.writeNumberProperty("stamp_ms", ended.stampMs());
@@ -285,7 +285,7 @@ public final class JsonReport implements Report {
                 case WatchEvent.Deleted deleted -> {
                     json.writeStringProperty("event", "deleted");
                     json.writeNumberProperty("at_revision", deleted.revision());
-                    key(json, deleted.key());
+                    key(json, "key", deleted.key());
                     json.writeNumberProperty("ordinal", deleted.ordinal());
                     json.writeNumberProperty("stamp_ms", deleted.stampMs());
                     author(json, deleted.author());
@@ -303,12 +303,8 @@ public final class JsonReport implements Report {
     private static void pair(JsonGenerator json, KeyValue pair, boolean keysOnly) {
         version(json, pair.version());
         if (!keysOnly) {
-            value(json, pair.value());
+            value(json, "value", pair.value());
         }
-    }
-
-    private static void value(JsonGenerator json, Value value) {
-        value(json, "value", value);
     }
 
     private static void value(JsonGenerator json, String name, Value value) {
@@ -318,10 +314,6 @@ public final class JsonReport implements Report {
             json.writeName(name + BASE64);
             json.writeBinary(value.bytes());
         }
-    }
-
-    private static void key(JsonGenerator json, Key key) {
-        key(json, "key", key);
     }
 
     private static void key(JsonGenerator json, String name, Key key) {
@@ -334,7 +326,7 @@ public final class JsonReport implements Report {
     }
 
     private static void version(JsonGenerator json, KeyVersion version) {
-        key(json, version.key());
+        key(json, "key", version.key());
         json.writeNumberProperty("revision", version.revision());
         json.writeNumberProperty("create_revision", version.createRevision());
         json.writeNumberProperty("version", version.version());

@@ -21,18 +21,9 @@ import java.util.List;
 ///
 /// A row has tabs between its cells. Output ends with an error before a row that a reader would
 /// take for several, or split in the wrong place.
-public final class RawReport implements Report {
-    private final StandardOutput stdout;
-    private final ZoneId zone;
-    private final boolean endsWithNul;
-
-    /// @param endsWithNul whether a zero byte ends each row, in place of a line feed
-    public RawReport(StandardOutput stdout, ZoneId zone, boolean endsWithNul) {
-        this.endsWithNul = endsWithNul;
-        this.stdout = stdout;
-        this.zone = zone;
-    }
-
+///
+/// @param endsWithNul whether a zero byte ends each row, in place of a line feed
+public record RawReport(StandardOutput stdout, ZoneId zone, boolean endsWithNul) implements Report {
     @Override
     public void written(KeyVersion version) throws IOException {
         stdout.line(Long.toString(version.revision()));

@@ -7,7 +7,7 @@ import java.lang.ProcessBuilder.Redirect;
 
 /// Stops a command if this process is killed, which leaves it no time to do so itself. Confined to
 /// the main thread.
-public final class Watchdog implements AutoCloseable {
+public record Watchdog(Closeable release) implements AutoCloseable {
     private static final String SCRIPT = """
             trap '' HUP INT QUIT TERM
             read -r _ && exit
@@ -29,12 +29,6 @@ public final class Watchdog implements AutoCloseable {
             sleep "$2"
             kill -KILL $(tree $all)
             """;
-
-    private final Closeable release;
-
-    Watchdog(Closeable release) {
-        this.release = release;
-    }
 
     /// Starts a shell that reads from a pipe. If the pipe ends before a line has come, this process
     /// has died, and the shell does what [ChildProcess#end] does.

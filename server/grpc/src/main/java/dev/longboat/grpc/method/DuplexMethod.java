@@ -24,22 +24,15 @@ import org.jspecify.annotations.Nullable;
 /// use.
 ///
 /// @param <Q> the request
-public final class DuplexMethod<Q> implements ServerCallHandler<Received<Q>, Reply> {
+/// @param opener makes the source of a call from its headers, on the event loop. The source is
+///     signalled when the server stops, and must end then
+public record DuplexMethod<Q>(CallResources resources, BiFunction<Requests<Q>, Metadata, DuplexSource> opener)
+        implements ServerCallHandler<Received<Q>, Reply> {
     /// The bytes of waiting requests from which no further one is read.
     private static final int WAITING_BYTES_MAX = 64 << 10;
 
     /// The heap that a waiting request takes, besides its bytes.
     private static final int REQUEST_BYTES = 256;
-
-    private final CallResources resources;
-    private final BiFunction<Requests<Q>, Metadata, DuplexSource> opener;
-
-    /// @param opener makes the source of a call from its headers, on the event loop. The source is
-    ///     signalled when the server stops, and must end then
-    public DuplexMethod(CallResources resources, BiFunction<Requests<Q>, Metadata, DuplexSource> opener) {
-        this.resources = resources;
-        this.opener = opener;
-    }
 
     @Override
     public ServerCall.Listener<Received<Q>> startCall(ServerCall<Received<Q>, Reply> call, Metadata headers) {

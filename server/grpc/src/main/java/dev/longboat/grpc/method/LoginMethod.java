@@ -22,17 +22,10 @@ import java.util.concurrent.TimeUnit;
 /// do so on the timer and take no thread, so nobody else notices. Safe for concurrent use.
 ///
 /// @param <Q> the request
-public final class LoginMethod<Q> implements ServerCallHandler<Received<Q>, Reply> {
+public record LoginMethod<Q>(CallResources resources, Handler<Q> handler)
+        implements ServerCallHandler<Received<Q>, Reply> {
     /// How long a caller waits at most before they are told to come back later.
     private static final long WAIT_MILLIS_MAX = 20_000;
-
-    private final CallResources resources;
-    private final Handler<Q> handler;
-
-    public LoginMethod(CallResources resources, Handler<Q> handler) {
-        this.resources = resources;
-        this.handler = handler;
-    }
 
     /// Checks the password of a request. Runs on the reader pool, and may block.
     ///

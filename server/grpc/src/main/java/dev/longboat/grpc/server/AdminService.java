@@ -34,13 +34,7 @@ import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 
 /// Implements the service `longboat.v1.Admin`. Its handlers never block. Safe for concurrent use.
-public final class AdminService implements BindableService {
-    private final CallResources resources;
-
-    public AdminService(CallResources resources) {
-        this.resources = resources;
-    }
-
+public record AdminService(CallResources resources) implements BindableService {
     @Override
     public ServerServiceDefinition bindService() {
         MonitorOperations monitor = new MonitorOperations(resources);

@@ -34,13 +34,7 @@ import java.util.concurrent.Executor;
 
 /// Implements the service `longboat.v1.Cluster`: it checks rights, and asks the [Membership]. Its
 /// handlers never block. Safe for concurrent use.
-public final class ClusterService implements BindableService {
-    private final CallResources resources;
-
-    public ClusterService(CallResources resources) {
-        this.resources = resources;
-    }
-
+public record ClusterService(CallResources resources) implements BindableService {
     @Override
     public ServerServiceDefinition bindService() {
         return new ServiceAssembly(ClusterGrpc.getServiceDescriptor())

@@ -41,17 +41,11 @@ import java.util.function.Supplier;
 
 /// Carries out History, FindRevision, ListHorizons, Erase and TrimTo. Work that may wait for the
 /// disk runs on the reader pool. Safe for concurrent use.
-final class HistoryOperations {
+record HistoryOperations(CallResources resources) {
     private static final int EVENTS_MAX = 1000;
 
     /// The length of the field `more`.
     private static final int MORE_BYTES = 2;
-
-    private final CallResources resources;
-
-    HistoryOperations(CallResources resources) {
-        this.resources = resources;
-    }
 
     void history(HistoryRequest request, Responder responder) {
         Key key = Keys.of(request.getKey());

@@ -15,13 +15,7 @@ import java.time.Duration;
 import java.util.UUID;
 
 /// Carries out Stat, for calls and for sessions. Safe for concurrent use.
-final class StatOperation {
-    private final CallResources resources;
-
-    StatOperation(CallResources resources) {
-        this.resources = resources;
-    }
-
+record StatOperation(CallResources resources) {
     /// Answers with the statistics. Counting the directory's bytes may wait for the disk, so this
     /// runs on the reader pool.
     void stat(Responder responder) {

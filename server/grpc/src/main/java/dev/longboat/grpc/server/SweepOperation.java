@@ -16,13 +16,7 @@ import dev.longboat.proto.v1.SweepResponse;
 /// Carries out Sweep, with one batch of keys for each call. Finding the keys may wait for the disk,
 /// so it runs on the reader pool. The keys then need room while they wait for the store. Safe for
 /// concurrent use.
-final class SweepOperation {
-    private final CallResources resources;
-
-    SweepOperation(CallResources resources) {
-        this.resources = resources;
-    }
-
+record SweepOperation(CallResources resources) {
     void sweep(SweepRequest request, Responder responder) {
         resources.readers().write(responder, () -> run(request, responder));
     }

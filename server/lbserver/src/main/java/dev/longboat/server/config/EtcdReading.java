@@ -12,20 +12,13 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /// Reads the settings of the etcd API, but for its port. Confined to one thread.
-final class EtcdReading {
+///
+/// @param fault is told what is wrong with a setting
+record EtcdReading(Map<Setting, Given> given, BiConsumer<Setting, String> fault) {
     private static final long REQUEST_BYTES_MIN = 1 << 10;
     private static final long REQUEST_BYTES_MAX = 10 << 20;
     private static final Duration PROGRESS_MIN = Duration.ofMillis(100);
     private static final Duration PROGRESS_MAX = Duration.ofDays(1);
-
-    private final Map<Setting, Given> given;
-    private final BiConsumer<Setting, String> fault;
-
-    /// @param fault is told what is wrong with a setting
-    EtcdReading(Map<Setting, Given> given, BiConsumer<Setting, String> fault) {
-        this.given = given;
-        this.fault = fault;
-    }
 
     /// Returns the announced URL; empty for `auto`.
     Optional<String> url() {

@@ -18,11 +18,6 @@ public record NodeConfig(
         Optional<Address> listenAddress,
         Optional<Address> clientAddress,
         Optional<Path> secretFile) {
-    /// A node that is given nothing but its entrance and its address.
-    public NodeConfig(Entrance entrance, Optional<Address> address) {
-        this(entrance, address, Optional.empty(), Optional.empty(), Optional.empty());
-    }
-
     /// Whether it is the first of its list, which founds the cluster.
     public boolean isFounder() {
         return entrance instanceof Entrance.Listed listed

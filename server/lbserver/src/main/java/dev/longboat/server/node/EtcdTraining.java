@@ -14,16 +14,11 @@ import java.time.Duration;
 
 /// Calls the etcd API as Kubernetes does, for a [WarmUp] and for the training of the AOT cache.
 /// Confined to one thread.
-public final class EtcdTraining implements AutoCloseable {
+///
+/// @param channel is closed with this
+public record EtcdTraining(ManagedChannel channel) implements AutoCloseable {
     private static final Duration DEADLINE = Duration.ofSeconds(30);
     private static final int PAGE_KEYS = 10_000;
-
-    private final ManagedChannel channel;
-
-    /// @param channel is closed with this
-    public EtcdTraining(ManagedChannel channel) {
-        this.channel = channel;
-    }
 
     /// Reads an object, writes it unless it has changed, and lists its folder. Now and then it
     /// also takes a lock.

@@ -23,15 +23,9 @@ import java.util.Optional;
 /// Gives a store the [KeptSettings] that a start asks for. Only a new store takes an option by
 /// which it forgets more, and one that serves or follows etcd gets defaults with which it does not
 /// grow for ever. Another store keeps what it has until `lbclient retention` changes it. Immutable.
-public final class TrimSetup {
+public record TrimSetup(ServerConfig config) {
     private static final System.Logger LOGGER = System.getLogger("dev.longboat.server.TrimSetup");
     private static final Duration NEW_HISTORY = Duration.ofHours(24);
-
-    private final ServerConfig config;
-
-    public TrimSetup(ServerConfig config) {
-        this.config = config;
-    }
 
     /// Does what must be done before a single store is served. A node has a [ClusterSetup].
     ///

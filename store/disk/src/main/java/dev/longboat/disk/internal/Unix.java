@@ -19,16 +19,10 @@ import java.util.Optional;
 /// On macOS, `fsync` and `O_DSYNC` leave the bytes in the drive's cache. Of Java's calls, only
 /// `force` of a channel ends in `F_FULLFSYNC` there; `FileDescriptor.sync` is a plain `fsync`.
 /// Immutable.
-final class Unix implements Platform {
+record Unix(String name) implements Platform {
     private static final String LINUX = "Linux";
     private static final String MACOS = "Mac OS X";
     private static final String NO_SPACE = "No space left on device";
-
-    private final String name;
-
-    Unix(String name) {
-        this.name = name;
-    }
 
     @Override
     public void requireSupported() throws IOException {

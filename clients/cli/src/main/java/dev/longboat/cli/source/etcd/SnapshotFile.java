@@ -9,13 +9,14 @@ import com.google.protobuf.UnsafeByteOperations;
 import dev.longboat.api.BackupException;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Value;
+import dev.longboat.api.internal.Sha256;
+import dev.longboat.disk.Crc32c;
 import dev.longboat.etcdproto.KeyValue;
 import dev.longboat.etcdproto.internal.copy.WireKeys;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -24,7 +25,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
-import java.util.zip.CRC32C;
 
 /// What etcd keeps in a [BoltFile]. Safe for concurrent use.
 ///
@@ -103,7 +103,7 @@ final class SnapshotFile {
             throw bolt.damaged(bytes, "its end is cut off, or something was appended");
         }
         long end = bytes - HASH_BYTES;
-        MessageDigest digest = sha256();
+        MessageDigest digest = Sha256.begin();
         for (long at = 0; at < end; at += BoltFile.CHUNK_BYTES) {
             int count = (int) Math.min(BoltFile.CHUNK_BYTES, end - at);
             digest.update(bolt.read(at, count));
@@ -111,14 +111,6 @@ final class SnapshotFile {
         }
         if (!Arrays.equals(digest.digest(), bolt.read(end, HASH_BYTES).array())) {
             throw bolt.damaged(end, "the file does not match this checksum");
-        }
-    }
-
-    static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
         }
     }
 
@@ -196,9 +188,7 @@ final class SnapshotFile {
     }
 
     private static int crc32c(byte[] record) {
-        CRC32C sum = new CRC32C();
-        sum.update(record);
-        return (int) sum.getValue();
+        return Crc32c.of(record, record.length);
     }
 
     /// Reads the value of a put.

@@ -16,13 +16,7 @@ import java.time.Duration;
 import java.util.List;
 
 /// Writes to a running etcd, for an export. Safe for concurrent use.
-final class EtcdTarget implements CopiedLeases.Destination {
-    private final EtcdConnection connection;
-
-    EtcdTarget(EtcdConnection connection) {
-        this.connection = connection;
-    }
-
+record EtcdTarget(EtcdConnection connection) implements CopiedLeases.Destination {
     /// Puts keys at one revision, or at several if etcd's limits refuse that.
     void put(List<PutRequest> puts) {
         try {

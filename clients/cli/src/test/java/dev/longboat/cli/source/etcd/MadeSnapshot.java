@@ -3,6 +3,7 @@ package dev.longboat.cli.source.etcd;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
+import dev.longboat.api.internal.Sha256;
 import dev.longboat.etcdproto.KeyValue;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
@@ -87,7 +88,7 @@ public final class MadeSnapshot {
         byte[] database = database();
         return buffer(database.length + 32)
                 .put(database)
-                .put(SnapshotFile.sha256().digest(database))
+                .put(Sha256.begin().digest(database))
                 .array();
     }
 

@@ -14,21 +14,14 @@ import java.util.function.BooleanSupplier;
 ///
 /// Keys are copied without their leases. So nothing expires at the server, whether or not the
 /// import runs, and a key goes when etcd deletes it. [LeaseRecords] say which leases they had.
-public final class Follower {
+///
+/// @param goesOn is asked twice a second while all is well
+public record Follower(Sides sides, BooleanSupplier goesOn) {
     private static final Duration TICK = Duration.ofMillis(500);
 
     /// A copy that lags by more puts no heartbeat.
     static final Duration LAG_MAX = Duration.ofSeconds(5);
     private static final Duration COMPACTION_INTERVAL = Duration.ofMinutes(1);
-
-    private final Sides sides;
-    private final BooleanSupplier goesOn;
-
-    /// @param goesOn is asked twice a second while all is well
-    public Follower(Sides sides, BooleanSupplier goesOn) {
-        this.sides = sides;
-        this.goesOn = goesOn;
-    }
 
     /// Fails if the server cannot hold a live copy.
     public void checkServer() {

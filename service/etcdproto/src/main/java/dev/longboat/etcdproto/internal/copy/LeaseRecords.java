@@ -1,9 +1,8 @@
 package dev.longboat.etcdproto.internal.copy;
 
 import com.google.protobuf.ByteString;
+import dev.longboat.api.internal.Sha256;
 import dev.longboat.etcdproto.internal.copy.CopyStore.Write;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -53,12 +52,7 @@ final class LeaseRecords {
         if (key.size() <= KEY_BYTES_MAX) {
             return FOLDER.concat(key);
         }
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(key.toByteArray());
-            return FOLDER.concat(key.substring(0, KEY_BYTES_MAX)).concat(ByteString.copyFrom(digest));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+        return FOLDER.concat(key.substring(0, KEY_BYTES_MAX)).concat(ByteString.copyFrom(Sha256.of(key.toByteArray())));
     }
 
     /// Returns the lease in a record. One that cannot be read still stands for some lease.

@@ -27,14 +27,8 @@ import java.util.function.Consumer;
 
 /// Describes the entries and extents of the journal as text, with one line for each effect.
 /// Confined to the thread that calls it.
-public final class EntryDump implements FrameVisitor {
+public record EntryDump(Consumer<String> out) implements FrameVisitor {
     private static final String INDENT = " ".repeat(12);
-
-    private final Consumer<String> out;
-
-    public EntryDump(Consumer<String> out) {
-        this.out = out;
-    }
 
     @Override
     public void frame(FrameHead head, Position payloadAt, int generation, ByteBuffer payload) {

@@ -2,6 +2,7 @@ package dev.longboat.engine.internal.core;
 
 import dev.longboat.backup.internal.BackupMark;
 import dev.longboat.backup.internal.RunsFile;
+import dev.longboat.disk.Crc32c;
 import dev.longboat.engine.internal.base.Failures;
 import dev.longboat.engine.internal.base.UnreadableException;
 import dev.longboat.engine.internal.check.RevisionScan;
@@ -10,7 +11,6 @@ import dev.longboat.engine.internal.lsm.TimeIndex;
 import dev.longboat.manifest.Restoration;
 import java.io.IOException;
 import java.util.List;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /// Tells whether an open store descends from a backup, and so may replace it. Guarded by its
@@ -113,8 +113,6 @@ final class Ancestry {
     }
 
     private int identity() {
-        CRC32C sum = new CRC32C();
-        sum.update(store.parts().directory().identity().encode());
-        return (int) sum.getValue();
+        return Crc32c.of(store.parts().directory().identity().encode());
     }
 }

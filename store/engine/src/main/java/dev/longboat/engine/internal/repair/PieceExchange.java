@@ -28,20 +28,8 @@ import java.util.Set;
 
 /// Reads good copies of pieces for other nodes, and writes those that they have sent. Confined to
 /// the store-journal thread.
-public final class PieceExchange {
+public record PieceExchange(StoreFiles store, ValueReader values, EntryLog log, WantedPieces wanted) {
     private static final System.Logger LOGGER = System.getLogger("dev.longboat.engine");
-
-    private final StoreFiles store;
-    private final ValueReader values;
-    private final EntryLog log;
-    private final WantedPieces wanted;
-
-    PieceExchange(StoreFiles store, ValueReader values, EntryLog log, WantedPieces wanted) {
-        this.store = store;
-        this.values = values;
-        this.log = log;
-        this.wanted = wanted;
-    }
 
     /// Returns this node's copy of a piece; empty if it has no good one.
     public Optional<PieceCopy> find(PieceQuery query) {

@@ -27,19 +27,9 @@ import java.util.function.ObjLongConsumer;
 
 /// Takes changes back: finds the keys that they wrote, and has [Reverts] bring these back. Safe for
 /// concurrent use.
-public final class Undoer {
+public record Undoer(RevertAttempt.Parts parts, Reverts reverts, long bytesMax) {
     /// How much memory the keys may take that are looked at together, if nothing is changed.
     private static final long PAGE_BYTES = 1 << 20;
-
-    private final RevertAttempt.Parts parts;
-    private final Reverts reverts;
-    private final long bytesMax;
-
-    Undoer(RevertAttempt.Parts parts, Reverts reverts, long bytesMax) {
-        this.parts = parts;
-        this.reverts = reverts;
-        this.bytesMax = bytesMax;
-    }
 
     /// Returns an undo with all revisions of its changes, after making sure that they can be read.
     /// The note of a single change narrows its range.
