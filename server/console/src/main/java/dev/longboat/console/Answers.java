@@ -17,11 +17,11 @@ final class Answers {
 
     private Answers() {}
 
-    static Answer document(Object document) {
+    static Answer.Bytes document(Object document) {
         return document(document, Map.of());
     }
 
-    static Answer document(Object document, Map<String, String> headers) {
+    static Answer.Bytes document(Object document, Map<String, String> headers) {
         return new Answer.Bytes(OK, JSON, Json.bytes(document), headers);
     }
 

@@ -4,6 +4,7 @@ import dev.longboat.access.GuardedStore;
 import dev.longboat.web.Answer;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /// Answers one call of the API. May block. Safe for concurrent use.
 @FunctionalInterface
@@ -30,16 +31,18 @@ interface Call {
     /// @param startMillis when the server started
     /// @param document returns what is told
     static Call stored(long startMillis, Function<Question, Object> document) {
-        return question -> {
-            GuardedStore store = question.store();
-            // What is written from now on may be in the answer, and makes this tag an old one.
-            String tag = "\"" + startMillis + "-" + store.revision() + "-" + store.oldestRevision() + "-"
-                    + store.prefixHorizons().hashCode() + "-"
-                    + store.principal().name() + "\"";
-            Map<String, String> headers = Map.of("ETag", tag, "Cache-Control", "private, no-cache", "Vary", VARYING);
-            return Answers.isHeld(question.request(), tag)
-                    ? new Answer.Bytes(Answers.NOT_MODIFIED, Answers.JSON, new byte[0], headers)
-                    : Answers.document(document.apply(question), headers);
-        };
+        // What is written from now on may be in the answer, and makes the tag an old one.
+        return question -> tagged(startMillis, question, question.store().revision(), () -> document.apply(question));
+    }
+
+    /// Answers like a call that is [#stored], with a document that has at least this revision.
+    static Answer.Bytes tagged(long startMillis, Question question, long revision, Supplier<Object> document) {
+        GuardedStore store = question.store();
+        String tag = "\"" + startMillis + "-" + revision + "-" + store.oldestRevision() + "-"
+                + store.prefixHorizons().hashCode() + "-" + store.principal().name() + "\"";
+        Map<String, String> headers = Map.of("ETag", tag, "Cache-Control", "private, no-cache", "Vary", VARYING);
+        return Answers.isHeld(question.request(), tag)
+                ? new Answer.Bytes(Answers.NOT_MODIFIED, Answers.JSON, new byte[0], headers)
+                : Answers.document(document.get(), headers);
     }
 }

@@ -10,9 +10,12 @@ import io.grpc.Status;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /// Counts the calls of the API that write, read a key or export, like those of gRPC. What a page
 /// asks again and again to stay current is left out, so that looking at the figures does not move
@@ -57,30 +60,67 @@ record CallCounts(CallStatistics statistics) {
         if (!OPERATIONS.containsKey(route) && !OTHERS.contains(route)) {
             return answering.answer();
         }
-        boolean isRead = route.startsWith("GET ");
-        String user = question.store().principal().name();
-        CountedCall call = statistics.begin(route);
-        call.about(question.parameters().getOrDefault("key", ""));
+        CountedCall call = begin(route, question);
         try {
-            Answer answer = answering.answer();
-            if (OPERATIONS.containsKey(route)) {
-                OPERATIONS.get(route).apply(statistics).increment();
-            }
-            // As in gRPC, a key that does not exist is no error.
-            if (isRead || (answer instanceof Answer.Bytes bytes && bytes.status() == NOT_FOUND)) {
-                call.read(user);
-            } else {
-                call.written(user);
-            }
-            return answer;
-        } catch (InterruptedException | CancellationException | RejectedExecutionException e) {
-            call.failed(Status.Code.CANCELLED, user);
+            return answered(call, route, question, answering.answer());
+        } catch (InterruptedException e) {
+            call.failed(Status.Code.CANCELLED, question.store().principal().name());
             throw e;
         } catch (RuntimeException e) {
-            Failure failure = isRead ? Failures.ofRead(e) : Failures.ofWrite(e);
-            call.failed(failure.code(), user);
-            // An error of the server has been logged now, and must not be logged again.
-            throw failure.code() == Status.Code.INTERNAL ? new RefusedException(failure) : e;
+            throw failed(call, route, question, e);
         }
+    }
+
+    /// Like [#counted], for a call that counts and waits on no thread.
+    CompletableFuture<Answer.Bytes> countedAsync(
+            String route, Question question, Supplier<CompletableFuture<Answer.Bytes>> answering) {
+        CountedCall call = begin(route, question);
+        try {
+            return answering.get().handle((answer, thrown) -> {
+                if (thrown != null) {
+                    throw failed(
+                            call,
+                            route,
+                            question,
+                            thrown instanceof RuntimeException e ? e : new CompletionException(thrown));
+                }
+                return answered(call, route, question, answer);
+            });
+        } catch (RuntimeException e) {
+            throw failed(call, route, question, e);
+        }
+    }
+
+    private CountedCall begin(String route, Question question) {
+        CountedCall call = statistics.begin(route);
+        call.about(question.parameters().getOrDefault("key", ""));
+        return call;
+    }
+
+    private <A extends Answer> A answered(CountedCall call, String route, Question question, A answer) {
+        String user = question.request().visitor().store().principal().name();
+        if (OPERATIONS.containsKey(route)) {
+            OPERATIONS.get(route).apply(statistics).increment();
+        }
+        // As in gRPC, a key that does not exist is no error.
+        if (route.startsWith("GET ") || (answer instanceof Answer.Bytes bytes && bytes.status() == NOT_FOUND)) {
+            call.read(user);
+        } else {
+            call.written(user);
+        }
+        return answer;
+    }
+
+    /// Counts a failure, and returns what is to be thrown.
+    private static RuntimeException failed(CountedCall call, String route, Question question, RuntimeException e) {
+        String user = question.request().visitor().store().principal().name();
+        if (e instanceof CancellationException || e instanceof RejectedExecutionException) {
+            call.failed(Status.Code.CANCELLED, user);
+            return e;
+        }
+        Failure failure = route.startsWith("GET ") ? Failures.ofRead(e) : Failures.ofWrite(e);
+        call.failed(failure.code(), user);
+        // An error of the server has been logged now, and must not be logged again.
+        return failure.code() == Status.Code.INTERNAL ? new RefusedException(failure) : e;
     }
 }

@@ -12,9 +12,14 @@ import dev.longboat.web.Turns;
 import dev.longboat.web.Visitor;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// The JSON API of the console, which `openapi.yaml` describes. What a call throws becomes an
@@ -59,7 +64,22 @@ final class ConsoleSite implements Site {
     private static final Set<String> ABOUT_NODES =
             Set.of("GET /session", "GET /cluster", "GET /health", "GET /openapi.yaml");
 
+    /// The calls that write one key. They only begin a commit, and never block.
+    private static final Map<String, Function<Question, CompletableFuture<?>>> WRITES_OF_A_KEY = Map.of(
+            "PUT /value", ValueCalls::put,
+            "PUT /value/raw", ValueCalls::putRaw,
+            "DELETE /value", ValueCalls::delete,
+            "DELETE /value/raw", ValueCalls::deleteRaw);
+
+    private static final Set<String> READS_OF_A_KEY = Set.of("GET /value", "GET /value/raw");
+
+    /// The calls that have succeeded before. The first one loads classes, for which no event loop
+    /// should wait.
+    private final Set<String> warm = ConcurrentHashMap.newKeySet();
+
     private final Map<String, Call> calls;
+    private final SessionCalls sessions;
+    private final long start;
     private final CallCounts counts;
     private final GuardedStore whole;
 
@@ -78,7 +98,7 @@ final class ConsoleSite implements Site {
         RevertCalls reverts = new RevertCalls(times);
         EtcdRevertCalls inEtcd = new EtcdRevertCalls(etcd);
         KubeCalls kube = new KubeCalls(times, etcd);
-        SessionCalls sessions = new SessionCalls(resources.access());
+        this.sessions = new SessionCalls(resources.access());
         ServerCalls server = new ServerCalls(resources, whole, settings, measurement, times);
         ClusterCalls cluster = new ClusterCalls(resources, whole);
         StorageCalls storage = new StorageCalls(measurement, whole);
@@ -87,7 +107,7 @@ final class ConsoleSite implements Site {
         PulseCalls pulse = new PulseCalls(resources);
         WatchCall watch = new WatchCall(resources);
         PageFile description = PageFile.read("openapi.yaml", "application/yaml").orElseThrow();
-        long start = resources.statistics().startMillis();
+        this.start = resources.statistics().startMillis();
         this.whole = whole;
         this.counts = new CallCounts(resources.statistics());
         this.calls = Map.ofEntries(
@@ -99,10 +119,10 @@ final class ConsoleSite implements Site {
                 route("GET /entries", Call.stored(start, FolderCalls::entries)),
                 route("GET /value", Call.stored(start, ValueCalls::value)),
                 route("GET /value/raw", ValueCalls::raw),
-                route("PUT /value/raw", sessions.changing(ValueCalls::putRaw)),
-                route("DELETE /value/raw", sessions.changing(ValueCalls::deleteRaw)),
-                route("PUT /value", sessions.changing(ValueCalls::put)),
-                route("DELETE /value", sessions.changing(ValueCalls::delete)),
+                route("PUT /value/raw", this::awaitWrite),
+                route("DELETE /value/raw", this::awaitWrite),
+                route("PUT /value", this::awaitWrite),
+                route("DELETE /value", this::awaitWrite),
                 route("DELETE /folder", sessions.changing(FolderCalls::delete)),
                 route("POST /transaction", sessions.changing(TransactionCall::commit)),
                 route("POST /lease", sessions.changing(LeaseCalls::grant)),
@@ -188,7 +208,48 @@ final class ConsoleSite implements Site {
                     : Refusal.wrongMethod(methods);
         }
         Question question = Question.of(request);
-        return counts.counted(route, question, () -> answer(route, call, question));
+        Answer answer = counts.counted(route, question, () -> answer(route, call, question));
+        if (answer instanceof Answer.Bytes bytes && bytes.status() == Answers.OK) {
+            warm.add(route);
+        }
+        return answer;
+    }
+
+    @Override
+    public Optional<CompletableFuture<Answer.Bytes>> tryAnswer(Request request) {
+        String route = request.method() + " " + request.path();
+        boolean isWrite = WRITES_OF_A_KEY.containsKey(route);
+        if (!(isWrite || READS_OF_A_KEY.contains(route)) || !warm.contains(route)) {
+            return Optional.empty();
+        }
+        Question question = Question.of(request);
+        return isWrite
+                ? Optional.of(counts.countedAsync(route, question, () -> write(route, question)))
+                : ValueCalls.fromMemory(question, start)
+                        .map(found -> counts.countedAsync(
+                                route, question, () -> CompletableFuture.completedFuture(found.get())));
+    }
+
+    private CompletableFuture<Answer.Bytes> write(String route, Question question) {
+        sessions.requireValidLogin(question);
+        return Objects.requireNonNull(WRITES_OF_A_KEY.get(route))
+                .apply(question)
+                .thenApply(Answers::document)
+                .exceptionally(ConsoleSite::refusal);
+    }
+
+    private Answer awaitWrite(Question question) {
+        return write(question.request().method() + " " + question.request().path(), question)
+                .join();
+    }
+
+    /// Returns the refusal for an exception of this module, and passes any other one on.
+    private static Answer.Bytes refusal(Throwable thrown) {
+        return switch (thrown instanceof CompletionException ? thrown.getCause() : thrown) {
+            case NotFoundException e -> Refusal.notFound(String.valueOf(e.getMessage()));
+            case Preconditions.FailedException e -> Refusal.preconditionFailed(String.valueOf(e.getMessage()));
+            case null, default -> throw thrown instanceof RuntimeException e ? e : new CompletionException(thrown);
+        };
     }
 
     private List<String> methodsOf(String path) {
@@ -228,10 +289,8 @@ final class ConsoleSite implements Site {
     private static Answer answer(Call call, Question question) {
         try {
             return call.answer(question);
-        } catch (NotFoundException e) {
-            return Refusal.notFound(String.valueOf(e.getMessage()));
-        } catch (Preconditions.FailedException e) {
-            return Refusal.preconditionFailed(String.valueOf(e.getMessage()));
+        } catch (NotFoundException | Preconditions.FailedException e) {
+            return refusal(e);
         }
     }
 }

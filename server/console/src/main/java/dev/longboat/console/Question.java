@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /// What a caller asks the API for. Immutable.
@@ -281,9 +282,13 @@ record Question(Request request, Map<String, String> parameters) {
     /// Commits a transaction, and waits until it is durable. The visitor's connection is the caller
     /// of the store, so however much it writes, others have their turns.
     Commit commit(Transaction transaction) {
+        return commitAsync(transaction).join();
+    }
+
+    /// Like [#commit], without the wait.
+    CompletableFuture<Commit> commitAsync(Transaction transaction) {
         return store().commitAsync(
-                        transaction, request.visitor().connectionBudget().caller())
-                .join();
+                        transaction, request.visitor().connectionBudget().caller());
     }
 
     /// Whether very many rows may have to be read for the answer: for exact counts, for the way to

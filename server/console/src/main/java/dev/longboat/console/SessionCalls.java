@@ -71,11 +71,16 @@ record SessionCalls(Access access) {
     /// would not notice.
     Call changing(Function<Question, Object> change) {
         return question -> {
-            if (question.request().header("authorization").isEmpty()) {
-                shown(question).ifPresent(access::by);
-            }
+            requireValidLogin(question);
             return Answers.document(change.apply(question));
         };
+    }
+
+    /// Refuses a change as [#changing] does. Never blocks.
+    void requireValidLogin(Question question) {
+        if (question.request().header("authorization").isEmpty()) {
+            shown(question).ifPresent(access::by);
+        }
     }
 
     /// Returns the login that the browser remembers, which may have ended.

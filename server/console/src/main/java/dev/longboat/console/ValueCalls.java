@@ -16,6 +16,7 @@ import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
+import dev.longboat.api.internal.Lookup;
 import dev.longboat.calls.ConnectionBudget;
 import dev.longboat.calls.Failure;
 import dev.longboat.calls.LeaseIds;
@@ -24,6 +25,7 @@ import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.survey.Child;
 import dev.longboat.survey.Survey;
 import dev.longboat.web.Answer;
+import dev.longboat.web.Refusal;
 import dev.longboat.web.Turns;
 import java.net.URLEncoder;
 import java.time.Duration;
@@ -31,12 +33,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /// Reads and changes one key. Immutable; holds no state.
 final class ValueCalls {
     /// The longest value that is sent in one piece. No request can have a longer one either.
     private static final int RAW_BYTES_MAX = 16 << 20;
 
+    /// The longest value that an event loop turns into an answer.
+    private static final int QUICK_BYTES_MAX = 64 << 10;
+
+    private static final String ABSENT = "the key does not exist at this moment";
     private static final int EVENTS = 200;
     private static final int EVENTS_MAX = 1000;
     private static final int FILE_NAME_MAX = 100;
@@ -63,6 +71,43 @@ final class ValueCalls {
         }
     }
 
+    /// Returns what makes the answer to `GET /value` or `GET /value/raw`, if a short value of the
+    /// present is asked for and this server has it in memory. Never blocks.
+    ///
+    /// @param startMillis when the server started
+    static Optional<Supplier<Answer.Bytes>> fromMemory(Question question, long startMillis) {
+        boolean isRaw = question.request().path().endsWith("/raw");
+        long bytesMax = Math.min(
+                QUICK_BYTES_MAX, question.request().visitor().connectionBudget().room());
+        return switch (lookUp(question)) {
+            case Lookup.Found(KeyValue pair, long revision)
+            when pair.value().size() <= bytesMax ->
+                Optional.of(() ->
+                        isRaw ? raw(pair) : Call.tagged(startMillis, question, revision, () -> found(pair, revision)));
+            case Lookup.Absent _ when isRaw -> Optional.of(() -> Refusal.notFound(ABSENT));
+            case Lookup.Found _, Lookup.Absent _, Lookup.OnDisk _, Lookup.Unconfirmed _ -> Optional.empty();
+        };
+    }
+
+    private static Lookup lookUp(Question question) {
+        try {
+            GuardedStore store = question.store();
+            return question.has("at") || store.isReplica()
+                    ? new Lookup.OnDisk()
+                    : store.tryGet(question.key(), View.NEWEST);
+        } catch (RuntimeException _) {
+            return new Lookup.OnDisk(); // The ordinary read meets the same refusal, and counts it.
+        }
+    }
+
+    private static Found found(KeyValue newest, long revision) {
+        return new Found(
+                ShownEvent.of(newest, ValueReading::single),
+                Optional.empty(),
+                revision,
+                Optional.of(ShownEvent.of(newest, _ -> ShownValue.NONE)));
+    }
+
     private static NotFoundException unknownThen(GuardedStore store, Key key) {
         long oldest = Math.max(store.oldestRevision(), store.prefixHorizons().oldestRevision(KeyRange.only(key)));
         return new NotFoundException("there was no such key at this moment, and "
@@ -80,9 +125,8 @@ final class ValueCalls {
     /// Returns a value as it is, for a program or for a browser to save.
     static Answer raw(Question question) {
         Key key = question.key();
-        KeyValue found = question.store()
-                .get(key, View.at(question.at()))
-                .orElseThrow(() -> new NotFoundException("the key does not exist at this moment"));
+        KeyValue found =
+                question.store().get(key, View.at(question.at())).orElseThrow(() -> new NotFoundException(ABSENT));
         long bytes = found.value().size();
         if (bytes > RAW_BYTES_MAX) {
             throw new RefusedException(Failure.of(
@@ -98,13 +142,17 @@ final class ValueCalls {
         if (bytes > roomForAnswer(budget)) {
             throw new RefusedException(budget.refusal(ErrorReason.VALUE_TOO_LARGE, "the value", bytes, 1));
         }
+        return raw(found);
+    }
+
+    private static Answer.Bytes raw(KeyValue found) {
         return new Answer.Bytes(
                 Answers.OK,
                 "application/octet-stream",
                 found.value().bytes(),
                 Map.of(
                         "Content-Disposition",
-                        "attachment; filename*=UTF-8''" + fileName(key),
+                        "attachment; filename*=UTF-8''" + fileName(found.key()),
                         Answers.REVISION,
                         String.valueOf(found.version().revision())));
     }
@@ -132,22 +180,22 @@ final class ValueCalls {
     /// @param lease the one that was granted for a time to live
     private record Written(long revision, Optional<Long> lease) {}
 
-    static Object put(Question question) {
+    static CompletableFuture<?> put(Question question) {
         return put(question, question.value());
     }
 
     /// Writes the body of the request as it is.
-    static Object putRaw(Question question) {
+    static CompletableFuture<?> putRaw(Question question) {
         if (question.has("lease") && question.text("lease").isEmpty()) {
             throw Json.malformed("lease is empty; give its id, or leave it out for a permanent key");
         }
         return put(question, question.request().body());
     }
 
-    private static Written put(Question question, byte[] value) {
+    private static CompletableFuture<?> put(Question question, byte[] value) {
         Operation.Put put = putOf(question, value);
-        Commit commit = commit(question, put.key(), List.of(), put);
-        return written(commit, put.ttlMillis() == 0 ? Optional.empty() : Optional.of(put.lease()));
+        Optional<Long> lease = put.ttlMillis() == 0 ? Optional.empty() : Optional.of(put.lease());
+        return commit(question, put.key(), List.of(), put).thenApply(commit -> written(commit, lease));
     }
 
     /// Returns the put that is asked for. A time to live gets a lease of its own.
@@ -168,34 +216,40 @@ final class ValueCalls {
                 ttl.get().toMillis());
     }
 
-    static Object deleteRaw(Question question) {
+    static CompletableFuture<?> deleteRaw(Question question) {
         if (question.request().body().length > 0) {
             throw Json.malformed("the parameters of DELETE /value/raw belong in the address, not in a body");
         }
         return delete(question);
     }
 
-    static Object delete(Question question) {
+    static CompletableFuture<?> delete(Question question) {
         Key key = question.key();
         Condition exists = Condition.on(key).exists();
-        Commit commit = commit(question, key, List.of(exists), new Operation.Delete(KeyRange.only(key)));
-        if (!commit.succeeded() && revisionNow(commit) == 0) {
-            throw new NotFoundException("there is no such key");
-        }
-        return written(commit, Optional.empty());
+        return commit(question, key, List.of(exists), new Operation.Delete(KeyRange.only(key)))
+                .thenApply(commit -> {
+                    if (!commit.succeeded() && revisionNow(commit) == 0) {
+                        throw new NotFoundException("there is no such key");
+                    }
+                    return written(commit, Optional.empty());
+                });
     }
 
     /// Changes a key, if it still has the revision that the caller has seen. Otherwise reads it.
-    private static Commit commit(Question question, Key key, List<Condition> others, Operation operation) {
+    private static CompletableFuture<Commit> commit(
+            Question question, Key key, List<Condition> others, Operation operation) {
         List<Condition> conditions = new ArrayList<>(others);
         question.condition("if_revision")
                 .ifPresent(seen -> conditions.add(Condition.on(key).revision(Condition.Is.EQUAL, seen)));
         conditions.addAll(Preconditions.on(key, question.request()));
-        Commit commit = question.commit(new Transaction(conditions, List.of(operation), List.of(Operation.get(key))));
-        if (!commit.succeeded()) {
-            Preconditions.check(question.request(), revisionNow(commit) != 0);
-        }
-        return commit;
+        List<Operation> otherwise = conditions.isEmpty() ? List.of() : List.of(Operation.get(key));
+        return question.commitAsync(new Transaction(conditions, List.of(operation), otherwise))
+                .thenApply(commit -> {
+                    if (!commit.succeeded()) {
+                        Preconditions.check(question.request(), revisionNow(commit) != 0);
+                    }
+                    return commit;
+                });
     }
 
     private static Written written(Commit commit, Optional<Long> lease) {

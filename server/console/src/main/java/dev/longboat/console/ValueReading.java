@@ -86,7 +86,9 @@ final class ValueReading {
             return ShownValue.OMITTED;
         }
         ShownValue shown = shown(pair.value().bytes(), VALUE_BYTES_MAX);
-        return Json.bytes(shown).length > JSON_BYTES_MAX ? ShownValue.OMITTED : shown;
+        return pair.value().size() > JSON_BYTES_MAX / 8 && Json.bytes(shown).length > JSON_BYTES_MAX
+                ? ShownValue.OMITTED
+                : shown;
     }
 
     private static ShownValue shown(byte[] value, int bytesMax) {

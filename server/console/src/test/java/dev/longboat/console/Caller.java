@@ -17,6 +17,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -79,7 +81,7 @@ record Caller(OpenConsole console, ConnectionBudget connectionBudget, Map<String
         return request(method, path, Map.of(), new byte[0]);
     }
 
-    private Request request(String method, String path, Map<String, String> query, byte[] body) {
+    Request request(String method, String path, Map<String, String> query, byte[] body) {
         Visitor visitor = new Visitor(
                 store(),
                 this::store,
@@ -94,7 +96,11 @@ record Caller(OpenConsole console, ConnectionBudget connectionBudget, Map<String
 
     Answer ask(String method, String path, Map<String, String> query, byte[] body) {
         try {
-            return console.site.answer(request(method, path, query, body));
+            Request request = request(method, path, query, body);
+            Optional<CompletableFuture<Answer.Bytes>> begun = console.site.tryAnswer(request);
+            return begun.isPresent() ? begun.get().join() : console.site.answer(request);
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e; // As the module web reads it.
         } catch (InterruptedException e) {
             throw new AssertionError("nobody interrupts a test", e);
         }

@@ -67,6 +67,11 @@ final class Body {
         }
     }
 
+    /// Whether an event loop may read it.
+    boolean isShort() {
+        return receivedBytes <= Site.BODY_BYTES_MAX;
+    }
+
     /// Forgets what has arrived, and passes over the rest.
     void drop() {
         isDropped = true;

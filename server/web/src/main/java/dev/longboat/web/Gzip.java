@@ -19,10 +19,7 @@ final class Gzip {
 
     private Gzip() {}
 
-    /// Whether a client can read what is compressed.
-    ///
-    /// @param encodings what it says in the header `Accept-Encoding`
-    static boolean isReadBy(String encodings) {
+    private static boolean isReadBy(String encodings) {
         return Arrays.stream(encodings.toLowerCase(Locale.ROOT).split(",", -1))
                 .map(encoding -> encoding.replace(" ", ""))
                 .anyMatch(encoding -> encoding.equals("gzip")
@@ -30,10 +27,12 @@ final class Gzip {
     }
 
     /// Returns the answer in its compressed form, or as it is when that gains nothing.
-    static Answer.Bytes compressed(Answer.Bytes answer) {
-        boolean hasEncoding = answer.headers().keySet().stream().anyMatch("Content-Encoding"::equalsIgnoreCase);
-        if (hasEncoding
-                || answer.body().length < BYTES_MIN
+    ///
+    /// @param encodings what the client says in the header `Accept-Encoding`
+    static Answer.Bytes compressed(Answer.Bytes answer, String encodings) {
+        if (answer.body().length < BYTES_MIN
+                || !isReadBy(encodings)
+                || answer.headers().keySet().stream().anyMatch("Content-Encoding"::equalsIgnoreCase)
                 || !TEXT.matcher(answer.type()).matches()) {
             return answer;
         }

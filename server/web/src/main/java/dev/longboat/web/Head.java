@@ -31,7 +31,7 @@ record Head(String method, String path, Map<String, String> query, Map<String, S
                     Failure.of(ErrorReason.MESSAGE_MALFORMED, "the request has more than " + HEADERS_MAX + " headers"));
         }
         Map<String, String> headers = new HashMap<>();
-        for (Map.Entry<String, String> header : request.requestHeaders().entries()) {
+        for (Map.Entry<String, String> header : request.requestHeaders()) {
             headers.merge(
                     header.getKey().toLowerCase(Locale.ROOT), header.getValue(), (one, more) -> one + ", " + more);
         }
@@ -67,8 +67,12 @@ record Head(String method, String path, Map<String, String> query, Map<String, S
 
     /// Whether the body is what the client means, and neither a packed form nor a part of that.
     boolean hasPlainBody() {
-        return header("content-encoding").matches("(?i)(identity)?")
-                && header("transfer-encoding").matches("(?i)(chunked)?")
+        return isAtMost("content-encoding", "identity")
+                && isAtMost("transfer-encoding", "chunked")
                 && header("content-range").isEmpty();
+    }
+
+    private boolean isAtMost(String name, String value) {
+        return header(name).isEmpty() || header(name).equalsIgnoreCase(value);
     }
 }

@@ -4,7 +4,6 @@ import dev.longboat.access.Authorization;
 import io.netty.handler.codec.http.cookie.ServerCookieDecoder;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// The cookie that has the token of a login. No script can read it, and no other site can send it.
@@ -22,7 +21,7 @@ import java.util.regex.Pattern;
 /// @param isSecure whether browsers must not send it without TLS
 /// @param isScoped whether it is for one sub-path, and not for the whole host
 public record LoginCookie(String name, boolean isSecure, boolean isScoped) {
-    private static final Pattern PORT = Pattern.compile(".*:(\\d{1,5})");
+    private static final Pattern PORT = Pattern.compile("\\d{1,5}");
 
     /// The longest time for which browsers keep a cookie. The token ends earlier, but still shows
     /// that its owner has logged in before, so strangers who try passwords do not hold them up.
@@ -32,8 +31,8 @@ public record LoginCookie(String name, boolean isSecure, boolean isScoped) {
     ///
     /// @param host the header `Host`, which may have a port
     public static LoginCookie of(String host, boolean isEncrypted) {
-        Matcher port = PORT.matcher(host);
-        String name = port.matches() ? "longboat-" + port.group(1) : "longboat";
+        String port = host.substring(host.lastIndexOf(':') + 1);
+        String name = port.length() < host.length() && PORT.matcher(port).matches() ? "longboat-" + port : "longboat";
         return new LoginCookie(isEncrypted ? "__Host-" + name : name, isEncrypted, false);
     }
 
@@ -56,6 +55,9 @@ public record LoginCookie(String name, boolean isSecure, boolean isScoped) {
     ///
     /// @param cookies the header `Cookie`; empty if there is none
     public Optional<Authorization> login(String cookies) {
+        if (cookies.isEmpty()) {
+            return Optional.empty();
+        }
         return ServerCookieDecoder.STRICT.decode(cookies).stream()
                 .filter(cookie -> cookie.name().equals(name) && !cookie.value().isEmpty())
                 .map(cookie -> Authorization.of("Bearer " + cookie.value()))

@@ -72,7 +72,8 @@ record OriginCheck(Set<String> names, Set<String> publicNames, boolean isEncrypt
     }
 
     private boolean isPublic(String name) {
-        return publicNames.contains(name) || publicNames.contains(name.replaceFirst("^[^.]+\\.", "*."));
+        int dot = name.indexOf('.');
+        return publicNames.contains(name) || (dot > 0 && publicNames.contains("*" + name.substring(dot)));
     }
 
     /// Looks at a request to a [Site], which may change something or take long.

@@ -1,16 +1,22 @@
 package dev.longboat.web;
 
+import static io.netty.util.AsciiString.of;
+
 import dev.longboat.calls.ConnectionBudget;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.proto.v1.ErrorReason;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import reactor.netty.http.server.HttpServerRequest;
 import reactor.netty.http.server.HttpServerResponse;
@@ -28,6 +34,9 @@ final class Reply implements Answer.Output {
     /// An answer up to this length is never refused for lack of room.
     private static final int SHORT_BYTES = 4 << 10;
 
+    /// The longest answer that an event loop may have to compress.
+    private static final int LOOP_BYTES_MAX = 16 << 10;
+
     /// So many longer answers of one part may be under way without room, on all connections
     /// together, so that somebody can look at a server that has too much to do.
     static final int WITHOUT_ROOM_MAX = 64;
@@ -38,14 +47,14 @@ final class Reply implements Answer.Output {
     private static final int NOT_MODIFIED = 304;
 
     /// The headers of every answer that does not say otherwise.
-    private static final Map<String, String> USUAL = Map.of(
-            "Cache-Control", "no-store",
-            "Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'",
-            "Cross-Origin-Resource-Policy", "same-origin",
-            "Referrer-Policy", "no-referrer",
-            "Vary", "Accept-Encoding",
-            "X-Content-Type-Options", "nosniff",
-            "X-Frame-Options", "DENY");
+    private static final HttpHeaders USUAL = new DefaultHttpHeaders()
+            .set(of("Cache-Control"), of("no-store"))
+            .set(of("Content-Security-Policy"), of("default-src 'none'; frame-ancestors 'none'"))
+            .set(of("Cross-Origin-Resource-Policy"), of("same-origin"))
+            .set(of("Referrer-Policy"), of("no-referrer"))
+            .set(of("Vary"), of("Accept-Encoding"))
+            .set(of("X-Content-Type-Options"), of("nosniff"))
+            .set(of("X-Frame-Options"), of("DENY"));
 
     private final HttpServerResponse response;
     private final Channel channel;
@@ -54,7 +63,7 @@ final class Reply implements Answer.Output {
     private final Duration unreadMax;
     private final boolean isHead;
     private final boolean isRead;
-    private final boolean readsGzip;
+    private final String encodings;
     private boolean hasBegun;
 
     /// @param channel the connection, or the stream of HTTP/2
@@ -74,7 +83,7 @@ final class Reply implements Answer.Output {
         this.unreadMax = unreadMax;
         this.isHead = request.method().equals(HttpMethod.HEAD);
         this.isRead = isHead || request.method().equals(HttpMethod.GET);
-        this.readsGzip = Gzip.isReadBy(request.requestHeaders().get(HttpHeaderNames.ACCEPT_ENCODING, ""));
+        this.encodings = request.requestHeaders().get(HttpHeaderNames.ACCEPT_ENCODING, "");
     }
 
     Channel channel() {
@@ -98,7 +107,7 @@ final class Reply implements Answer.Output {
         }
         budget.take(length); // It stays in memory, even if only its compressed form is sent.
         try {
-            Answer.Bytes sent = readsGzip ? Gzip.compressed(answer) : answer;
+            Answer.Bytes sent = Gzip.compressed(answer, encodings);
             begin(sent);
             var _ = transmit(sent.body(), () -> false);
         } finally {
@@ -107,6 +116,29 @@ final class Reply implements Answer.Output {
                 withoutRoom.release();
             }
         }
+    }
+
+    /// Whether [#sendShort] may send an answer.
+    boolean isShort(Answer.Bytes answer) {
+        int length = answer.body().length;
+        return !isHead && (length <= SHORT_BYTES || length <= Math.min(LOOP_BYTES_MAX, budget.room()));
+    }
+
+    /// Like [#send], but on the event loop, and with one write for the head and the body.
+    ///
+    /// @param end runs when the answer has left, or the client has
+    void sendShort(Answer.Bytes answer, Runnable end) {
+        Answer.Bytes sent = Gzip.compressed(answer, encodings);
+        describe(sent);
+        int length = sent.body().length;
+        Future<?> cutOff = channel.eventLoop().schedule(this::close, unreadMax.toMillis(), TimeUnit.MILLISECONDS);
+        budget.take(length);
+        Runnable over = () -> {
+            cutOff.cancel(false);
+            budget.give(length);
+            end.run();
+        };
+        var _ = response.sendObject(Unpooled.wrappedBuffer(sent.body())).then().subscribe(null, _ -> over.run(), over);
     }
 
     /// Sends a short answer and does not wait until the client has taken it, so that an event loop
@@ -119,29 +151,38 @@ final class Reply implements Answer.Output {
     }
 
     private void begin(Answer.Bytes answer) {
+        describe(answer);
+        sendHead();
+    }
+
+    private void describe(Answer.Bytes answer) {
         if (answer.status() != NO_CONTENT && answer.status() != NOT_MODIFIED) {
             response.header(HttpHeaderNames.CONTENT_LENGTH, String.valueOf(answer.body().length));
         }
-        begin(answer.status(), answer.type(), answer.headers());
+        describe(answer.status(), answer.type(), answer.headers());
     }
 
     /// Sends the head of a streamed answer. It asks nginx to pass each part on at once.
     @Override
     public void begin(String type, Map<String, String> headers) {
         response.header("X-Accel-Buffering", "no");
-        begin(OK, type, headers);
+        describe(OK, type, headers);
+        sendHead();
     }
 
-    /// Sends the head of the answer.
-    private void begin(int status, String type, Map<String, String> headers) {
+    /// Makes the head of the answer.
+    private void describe(int status, String type, Map<String, String> headers) {
         response.status(status);
-        USUAL.forEach(response::header);
+        response.responseHeaders().add(USUAL);
         response.header(HttpHeaderNames.CONTENT_TYPE, type);
         if (status == UNKNOWN_CALLER) {
             response.header(HttpHeaderNames.WWW_AUTHENTICATE, "Bearer");
         }
         headers.forEach(response::header);
         hasBegun = true;
+    }
+
+    private void sendHead() {
         var _ = response.sendHeaders().then().onErrorComplete().subscribe();
     }
 

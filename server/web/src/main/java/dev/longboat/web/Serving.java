@@ -17,15 +17,18 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.MonoSink;
 import reactor.netty.Connection;
 import reactor.netty.ConnectionObserver;
 import reactor.netty.http.HttpProtocol;
@@ -35,9 +38,8 @@ import reactor.netty.http.server.HttpServerRequest;
 import reactor.netty.http.server.HttpServerResponse;
 import reactor.util.context.Context;
 
-/// Speaks HTTP with visitors. The event loop of a connection gathers a request, and then a thread
-/// of its own answers it, which may block. What is known at once needs no thread. Safe for
-/// concurrent use.
+/// Speaks HTTP with visitors. The event loop of a connection gathers a request, and answers it
+/// if that needs no blocking. Any other request gets a thread of its own. Safe for concurrent use.
 final class Serving {
     /// The longest first line of a request, and the longest rest of its head.
     static final int HEAD_BYTES_MAX = 256 << 10;
@@ -76,6 +78,11 @@ final class Serving {
     private final Set<EventStream> streams = ConcurrentHashMap.newKeySet();
     private final Semaphore answersWithoutRoom = new Semaphore(Reply.WITHOUT_ROOM_MAX);
     private volatile boolean isStopping;
+
+    /// Lends a permit to each request that is answered without a thread.
+    private final Semaphore withoutThread = new Semaphore(Integer.MAX_VALUE);
+
+    private volatile boolean isDraining;
 
     Serving(WebNetwork network, WebContent content, WebThreads threads, Clock clock, WebTimes times) {
         this.network = network;
@@ -137,7 +144,7 @@ final class Serving {
     /// Answers one request.
     @FunctionalInterface
     private interface Work {
-        void answer(Reply reply) throws Exception;
+        void answer() throws Exception;
     }
 
     private Publisher<Void> serve(HttpServerRequest request, HttpServerResponse response) {
@@ -204,7 +211,7 @@ final class Serving {
             if (!hasRoom) {
                 throw new RefusedException(connection.connectionBudget().refusal());
             }
-            return onThread(work(head, connection, body), reply, body);
+            return route(head, connection, reply, body);
         } catch (RuntimeException e) {
             return atOnce(reply.refusal(e), reply, body);
         }
@@ -220,43 +227,92 @@ final class Serving {
         });
     }
 
-    /// Answers on a thread of its own.
-    private Mono<Void> onThread(Work work, Reply reply, Body body) {
-        return Mono.create(end -> threads.requests().execute(() -> carryOut(work, reply, body, end::success)));
+    /// Answers on a thread of its own, without the body.
+    private Mono<Void> withoutBody(Supplier<Answer.Bytes> answer, Reply reply, Body body) {
+        body.drop();
+        return Mono.create(end -> onThread(() -> reply.send(answer.get()), reply, body, end));
     }
 
-    private Work work(Head head, WebConnection connection, Body body) {
+    private void onThread(Work work, Reply reply, Body body, MonoSink<Void> end) {
+        try {
+            threads.requests().execute(() -> carryOut(work, reply, body, end::success));
+        } catch (RejectedExecutionException e) {
+            body.release();
+            end.error(e);
+        }
+    }
+
+    private Mono<Void> route(Head head, WebConnection connection, Reply reply, Body body) {
         Access access = visitors.access();
         if (monitoring.isAboutMetrics(head)) {
             if (head.isRead()) {
                 originCheck.checkUse(head, false); // From the first question on, every call is measured.
             }
-            body.drop();
-            return reply -> reply.send(
-                    monitoring.metrics(head, visitors.store(access.lastKnown(), head, connection.encryption())));
+            return withoutBody(
+                    () -> monitoring.metrics(head, visitors.store(access.lastKnown(), head, connection.encryption())),
+                    reply,
+                    body);
         }
         if (!METHODS.contains(head.method())) {
-            body.drop();
-            return reply -> reply.send(Refusal.wrongMethod(METHODS));
+            return withoutBody(() -> Refusal.wrongMethod(METHODS), reply, body);
         }
         if (!head.isRead() && !head.hasPlainBody()) {
-            body.drop();
-            return reply -> reply.send(Refusal.encodedBody());
+            return withoutBody(Refusal::encodedBody, reply, body);
         }
         for (Mount mount : mounts) {
             Optional<String> path = mount.below(head.path());
             if (path.isPresent()) {
                 originCheck.checkUse(head, mount.isPage());
-                Authenticator authenticator =
-                        mount.site().needsStore(head.method(), path.get()) ? access : access.lastKnown();
+                Site site = mount.site();
+                Authenticator authenticator = site.needsStore(head.method(), path.get()) ? access : access.lastKnown();
                 Supplier<GuardedStore> store = () -> visitors.store(authenticator, head, connection.encryption());
                 GuardedStore found = store.get(); // Whoever shows wrong credentials is refused at once.
-                body.allow(mount.site().bodyBytesMax(head.method(), path.get(), found));
-                return reply -> answerBy(mount.site(), request(head, path.get(), connection, store, body), reply);
+                body.allow(site.bodyBytesMax(head.method(), path.get(), found));
+                Supplier<Request> whole = () -> request(head, path.get(), connection, store, body);
+                return Mono.create(end -> dispatch(site, whole, reply, body, end));
             }
         }
-        body.drop();
-        return reply -> reply.send(Refusal.notFound("there is nothing here"));
+        return withoutBody(() -> Refusal.notFound("there is nothing here"), reply, body);
+    }
+
+    /// Hands a request whose body is complete to its site: here if that can be, or on a thread.
+    private void dispatch(Site site, Supplier<Request> whole, Reply reply, Body body, MonoSink<Void> end) {
+        if (!body.isShort() || isDraining || !withoutThread.tryAcquire()) {
+            onThread(() -> answerBy(site, whole.get(), reply), reply, body, end);
+            return;
+        }
+        CompletableFuture<Answer.Bytes> answer;
+        try {
+            Request request = whole.get();
+            Optional<CompletableFuture<Answer.Bytes>> begun = site.tryAnswer(request);
+            if (begun.isEmpty()) {
+                withoutThread.release();
+                onThread(() -> answerBy(site, request.renewed(), reply), reply, body, end);
+                return;
+            }
+            answer = begun.get();
+        } catch (RuntimeException e) {
+            answer = CompletableFuture.failedFuture(e);
+        }
+        BiConsumer<Answer.Bytes, Throwable> sending =
+                (made, thrown) -> send(thrown == null ? made : reply.refusal(thrown), reply, body, end);
+        var _ = answer.isDone()
+                ? answer.whenComplete(sending)
+                : answer.whenCompleteAsync(sending, reply.channel().eventLoop());
+    }
+
+    /// Sends an answer from the event loop, unless it takes a thread to wait for a slow client.
+    private void send(Answer.Bytes answer, Reply reply, Body body, MonoSink<Void> end) {
+        if (reply.isShort(answer)) {
+            reply.sendShort(answer, () -> {
+                body.release();
+                end.success();
+                withoutThread.release();
+            });
+        } else {
+            withoutThread.release();
+            onThread(() -> reply.send(answer), reply, body, end);
+        }
     }
 
     /// Returns a request whose body is complete. The store is found anew, because the visitor's
@@ -298,7 +354,7 @@ final class Serving {
         ChannelFutureListener leaving = _ -> thread.interrupt();
         var _ = reply.channel().closeFuture().addListener(leaving);
         try {
-            work.answer(reply);
+            work.answer();
         } catch (Throwable e) {
             if (reply.channel().isActive()) {
                 reply.fail(e);
@@ -316,6 +372,14 @@ final class Serving {
         } catch (RejectedExecutionException _) {
             // The server has stopped while the work waited for the store.
         }
+    }
+
+    /// Does what [WebServer#drain] says.
+    boolean drain(Duration most) throws InterruptedException {
+        isDraining = true;
+        boolean isOver = withoutThread.tryAcquire(Integer.MAX_VALUE, most.toMillis(), TimeUnit.MILLISECONDS);
+        withoutThread.release(isOver ? Integer.MAX_VALUE : 0);
+        return isOver;
     }
 
     /// Ends all streams of events, and every one that begins later.

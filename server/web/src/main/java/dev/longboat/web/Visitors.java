@@ -40,8 +40,8 @@ public record Visitors(
         if (!header.isEmpty()) {
             return authenticator.by(Authorization.of(header));
         }
-        return LoginCookie.of(head, encryption.isPresent())
-                .login(head.header("cookie"))
+        return Optional.ofNullable(head.headers().get("cookie"))
+                .flatMap(cookies -> LoginCookie.of(head, encryption.isPresent()).login(cookies))
                 .flatMap(shown -> storeOfLogin(authenticator, shown))
                 .or(() -> encryption.flatMap(users).map(authenticator::by))
                 .orElseGet(authenticator::withoutCredentials);

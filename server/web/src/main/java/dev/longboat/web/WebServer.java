@@ -5,6 +5,7 @@ import dev.longboat.disk.Clock;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -129,6 +130,14 @@ public final class WebServer implements AutoCloseable {
         if (known != null) {
             var _ = known.thenAccept(Serving::endEvents);
         }
+    }
+
+    /// Waits for the requests that are being answered without a thread. All later ones need one.
+    ///
+    /// @return whether they have ended in time
+    public boolean drain(Duration most) throws InterruptedException {
+        Optional<Serving> speaker = loaded();
+        return speaker.isEmpty() || speaker.get().drain(most);
     }
 
     /// Takes no more connections, and ends those that it has.

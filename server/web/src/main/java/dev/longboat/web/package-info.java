@@ -14,10 +14,10 @@
 /// may do.
 ///
 /// **Threads.** None of its own; the composer provides [WebThreads]. Connections live on event
-/// loops, which never block and also answer health checks. Each other request has a virtual thread,
-/// which waits and sends. What reads the store runs on a few threads for all, where connections
-/// take turns, and what may take seconds on others. When a client leaves, the threads that work for
-/// it are interrupted.
+/// loops, which never block. They answer health checks, and what a site can answer without a
+/// thread. Each other request has a virtual thread, which waits and sends. What reads the store
+/// runs on a few threads for all, where connections take turns, and what may take seconds on
+/// others. When a client leaves, the threads that work for it are interrupted.
 ///
 /// **Invariants.**
 /// - W1. What `/metrics` and `/health` answer reveals nothing that the store holds, and asking for

@@ -350,6 +350,7 @@ public final class StoreRestore {
     /// @return the revision that the store had at the time; that of the backup if there is none
     private long settle(Optional<Instant> time) throws IOException {
         try (Store store = openStore()) {
+            store.parts.background().postponeMerges();
             long revision = store.revision();
             if (revision != catalogue.revision()) {
                 throw new DamagedFileException(

@@ -3,6 +3,8 @@ package dev.longboat.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longboat.api.Operation;
+import dev.longboat.api.Transaction;
 import dev.longboat.backup.Restored;
 import dev.longboat.backup.internal.BackupDirectory;
 import dev.longboat.backup.internal.BackupSource;
@@ -58,6 +60,29 @@ final class StoreRestoreTest {
         try (Store store = Store.open(new StorePorts(data, new SimClock(), new SimRandomness(3), false), OPTIONS)) {
             assertThat(store.parts.state().index()).isEqualTo(flushed);
         }
+    }
+
+    @Test
+    void restore_leavesMergesToTheServer() throws IOException {
+        try (Store store = Store.open(new StorePorts(new SimDisk(), clock, new SimRandomness(1), false), OPTIONS)) {
+            store.parts.background().postponeMerges();
+            for (int i = 0; i < 300; i++) {
+                store.commit(Transaction.of(Operation.put("key" + i % 30, "value")));
+            }
+            try (BackupDirectory directory = BackupDirectory.open(backup, clock);
+                    BackupSource source = new BackupSource(store.core().image(), directory.held())) {
+                directory.acceptAll(source);
+            }
+        }
+        FinishedBackup finished = FinishedBackup.on(backup);
+
+        StoreRestore.restore(finished, new StorePorts(target, clock, new SimRandomness(2), false), "data", 1, OPTIONS);
+
+        assertThat(finished.catalogue().files())
+                .filteredOn(file -> file.name().startsWith("tables/"))
+                .hasSizeGreaterThan(8)
+                .allSatisfy(
+                        file -> assertThat(target.exists("data/" + file.name())).isTrue());
     }
 
     @Test

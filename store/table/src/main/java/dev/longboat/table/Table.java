@@ -355,9 +355,19 @@ public final class Table implements Closeable {
     ///
     /// @throws DamagedFileException at the first thing that is wrong
     public void verify() throws IOException {
+        verify(true);
+    }
+
+    /// Like [#verify()], but it only finds bytes that are not as they were written. It checks every
+    /// checksum, and decodes no row.
+    public void verifyChecksums() throws IOException {
+        verify(false);
+    }
+
+    private void verify(boolean checksRows) throws IOException {
         pin();
         try {
-            file.onDevice(sections -> new TableVerifier(sections, summary).verify());
+            file.onDevice(sections -> new TableVerifier(sections, summary, checksRows).verify());
         } finally {
             release();
         }

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 final class TableVerifier {
     private final TableFile file;
     private final TableSummary summary;
+    private final boolean checksRows;
+    private final ReadAhead ahead;
+    private final BlockCursor block = new BlockCursor();
 
     private long end = HeaderLayout.BYTES;
     private long rows;
@@ -25,7 +28,10 @@ final class TableVerifier {
     /// The key of the index row for the block before this one.
     private byte @Nullable [] separator;
 
-    TableVerifier(TableFile file, TableSummary summary) {
+    /// @param checksRows false to check each section only against its checksum and its place
+    TableVerifier(TableFile file, TableSummary summary, boolean checksRows) {
+        this.checksRows = checksRows;
+        this.ahead = file.readAhead();
         this.file = file;
         this.summary = summary;
     }
@@ -38,7 +44,9 @@ final class TableVerifier {
         TableFacts.decode(facts, file.name(), file.footer().facts().offset());
         cover(root);
         verifyPadding();
-        verifySummary(root, contents);
+        if (checksRows) {
+            verifySummary(root, contents);
+        }
     }
 
     /// Checks everything below a block of the index. In the file, the block follows after all of
@@ -64,8 +72,10 @@ final class TableVerifier {
                 found = verifyIndex(below, level + 1, null);
                 cover(below);
             }
-            checkSeparator(index, span);
-            checkContents(stated, found, span);
+            if (checksRows) {
+                checkSeparator(index, span);
+                checkContents(stated, found, span);
+            }
             all = all.with(stated);
         }
         return all;
@@ -80,10 +90,13 @@ final class TableVerifier {
     }
 
     private Contents verifyBlock(Span span, byte @Nullable [] filter) throws IOException {
-        BlockCursor block = open(span);
+        file.openBlock(span, block, ahead);
+        if (!checksRows) {
+            return Contents.NONE;
+        }
         ContentsTally tally = new ContentsTally();
         for (block.seekFirst(); block.valid(); block.next()) {
-            verifyRow(block, span);
+            verifyRow(span);
             if (filter != null
                     && !Filter.mayContain(
                             MemorySegment.ofArray(filter), 0, filter.length, XxHash64.hash(block.key()))) {
@@ -94,7 +107,7 @@ final class TableVerifier {
         return tally.take();
     }
 
-    private void verifyRow(BlockCursor block, Span span) throws DamagedFileException {
+    private void verifyRow(Span span) throws DamagedFileException {
         byte[] key = block.key();
         boolean sameKey = rows > 0 && Arrays.equals(lastKey, key);
         if (rows == 0) {
@@ -170,8 +183,8 @@ final class TableVerifier {
 
     private BlockCursor open(Span span) throws IOException {
         byte[] bytes = file.read(span);
-        BlockCursor block = new BlockCursor();
-        block.open(file.name(), span.offset(), bytes, bytes.length);
-        return block;
+        BlockCursor index = new BlockCursor();
+        index.open(file.name(), span.offset(), bytes, bytes.length);
+        return index;
     }
 }

@@ -68,6 +68,9 @@ final class TableDamageTest {
             try (Table table = open()) {
                 opened++;
                 assertThatThrownBy(table::verify).as("byte " + offset).isInstanceOf(DamagedFileException.class);
+                assertThatThrownBy(table::verifyChecksums)
+                        .as("byte " + offset)
+                        .isInstanceOf(DamagedFileException.class);
                 if (sound[offset] != 0) {
                     readAllOrFail(table, offset);
                 }
@@ -127,6 +130,22 @@ final class TableDamageTest {
         }
         replace(Arrays.copyOf(sound, sound.length + Disk.BLOCK_BYTES));
         assertThatThrownBy(this::open).isInstanceOf(DamagedFileException.class);
+    }
+
+    @Test
+    void verifying_readsManyBlocksAtOnce() throws IOException {
+        try (TableWriter writer = TableWriter.create(disk, "long.tbl", Rows.STORE, ID, TableOptions.defaults())) {
+            for (int i = 0; i < 1000; i++) {
+                writer.add(Rows.key("key" + (1000 + i)), 1, 1, 1, ByteBuffer.allocate(1000));
+            }
+            writer.finish();
+        }
+        try (Table table = Table.open(disk, "long.tbl", Rows.STORE, ID, cache)) {
+            long before = disk.calls();
+            table.verify();
+            table.verifyChecksums();
+            assertThat(disk.calls() - before).isLessThan(50);
+        }
     }
 
     @Test

@@ -117,7 +117,9 @@ public final class StoreBackup implements Backup {
     }
 
     static Store openCopy(Disk copy, Clock stopped) {
-        return Store.open(new StorePorts(copy, stopped, Randomness.system(), false), OPTIONS);
+        Store store = Store.open(new StorePorts(copy, stopped, Randomness.system(), false), OPTIONS);
+        store.core().parts().background().postponeMerges();
+        return store;
     }
 
     static void requireDirectory(Path directory) {

@@ -210,7 +210,9 @@ public final class WebSide implements Listener {
     @Override
     public boolean drain(Duration most) throws InterruptedException {
         threads.requests().shutdown();
-        return threads.requests().awaitTermination(Math.max(0, most.toMillis()), TimeUnit.MILLISECONDS);
+        long endNanos = System.nanoTime() + most.toNanos();
+        return service.drain(most)
+                && threads.requests().awaitTermination(endNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
     }
 
     /// Ends every connection. Requests that are still under way are interrupted, and get a moment

@@ -155,30 +155,39 @@ public final class FinishedBackup {
     ///
     /// @throws DamagedFileException when a file is missing or damaged
     public void copyTo(StagedDirectory staged) throws IOException {
+        long longest =
+                catalogue.files().stream().mapToLong(HeldFile::bytes).max().orElse(0);
+        // The JDK would copy a buffer on the heap twice, but a short one is cheaper to get there.
+        ByteBuffer buffer =
+                longest < READ_BYTES ? ByteBuffer.allocate((int) longest) : ByteBuffer.allocateDirect(READ_BYTES);
         for (HeldFile file : catalogue.files()) {
             if (BackupMark.in(file).isPresent()) {
                 read(file, (_, _) -> {}); // It is checked like the others, but is no part of a store.
                 continue;
             }
             try (DiskFile target = staged.create(file.name())) {
-                read(file, target::writeFully);
+                read(file, buffer, true, target::writeFully);
                 target.sync(SyncKind.FULL);
             }
         }
     }
 
     private void read(HeldFile file, Taker taker) throws IOException {
+        read(file, ByteBuffer.allocate((int) Math.min(READ_BYTES, file.bytes())), false, taker);
+    }
+
+    /// @param mayUseCache whether any right bytes will do, even if the device has others
+    private void read(HeldFile file, ByteBuffer buffer, boolean mayUseCache, Taker taker) throws IOException {
         String place = archive.orElseGet(() -> BackupDirectory.storedName(file));
         long start = archive.isPresent() ? Archive.offset(catalogue, file) : 0;
         if (!disk.exists(place)) {
             throw new DamagedFileException(place, 0, "the file is missing");
         }
         CRC32C crc = new CRC32C();
-        try (DiskFile source = disk.openToRead(place)) {
+        try (DiskFile source = mayUseCache ? disk.openToReadCached(place) : disk.openToRead(place)) {
             if (archive.isEmpty() && source.size() != file.bytes()) {
                 throw new DamagedFileException(place, source.size(), "it should have " + file.bytes() + " bytes");
             }
-            ByteBuffer buffer = ByteBuffer.allocate((int) Math.min(READ_BYTES, file.bytes()));
             for (long at = 0; at < file.bytes(); at += buffer.limit()) {
                 buffer.clear().limit((int) Math.min(buffer.capacity(), file.bytes() - at));
                 source.readFully(buffer, start + at);

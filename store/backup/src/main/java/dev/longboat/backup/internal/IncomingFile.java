@@ -31,6 +31,7 @@ final class IncomingFile implements Closeable {
     private final @Nullable DiskFile file;
     private final CRC32C crc;
     private long bytes;
+    private boolean isDurable;
 
     private IncomingFile(
             Disk disk,
@@ -97,6 +98,9 @@ final class IncomingFile implements Closeable {
         crc.update(data.duplicate());
         file.writeFully(data.duplicate(), bytes);
         bytes += length;
+        if (bytes == expected.bytes()) {
+            settle(file); // The sender checks its file meanwhile.
+        }
     }
 
     /// Appends bytes that another file of the directory has at the same place.
@@ -141,9 +145,13 @@ final class IncomingFile implements Closeable {
     /// Makes the part durable. If the sync fails, the part is deleted and never continued: its
     /// bytes may be readable without being on the medium, and a second sync would prove nothing.
     private void settle(DiskFile written) throws IOException {
+        if (isDurable) {
+            return;
+        }
         try (DiskFile _ = written) {
             written.truncate(bytes);
             written.sync(SyncKind.FULL);
+            isDurable = true;
         } catch (IOException e) {
             disk.delete(part);
             throw e;

@@ -17,6 +17,11 @@ public interface Background extends AutoCloseable {
     /// writer closes, because compactions need it.
     void stopCompacting();
 
+    /// Leaves all merges to the next start, because the store is open only for a moment.
+    default void postponeMerges() {
+        stopCompacting();
+    }
+
     /// Flushes the sealed memtables, and ends.
     @Override
     void close();

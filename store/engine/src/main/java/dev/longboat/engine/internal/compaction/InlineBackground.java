@@ -20,6 +20,8 @@ public final class InlineBackground implements Background {
     /// [#wake()] again.
     private boolean working;
 
+    private boolean merges = true;
+
     public InlineBackground(Flush flush, Compactor compactor, StoreHealth health) {
         this.flush = flush;
         this.compactor = compactor;
@@ -33,7 +35,7 @@ public final class InlineBackground implements Background {
         }
         working = true;
         try {
-            while (!health.hasFailed() && (flush.step(Pace.FREE) || compactor.step(Pace.FREE))) {
+            while (!health.hasFailed() && (flush.step(Pace.FREE) || (merges && compactor.step(Pace.FREE)))) {
                 // Each step does one piece of work.
             }
         } catch (ExhaustedException | UnreadableException _) {
@@ -57,6 +59,11 @@ public final class InlineBackground implements Background {
 
     @Override
     public void stopCompacting() {}
+
+    @Override
+    public void postponeMerges() {
+        merges = false;
+    }
 
     @Override
     public void close() {

@@ -483,7 +483,7 @@ public final class StoreImage implements MarkedImage.Source {
             case MADE -> {}
             case TABLE -> {
                 if (from == 0 && to == file.bytes()) { // No image ends within a table.
-                    tableOf(file).table().verify();
+                    tableOf(file).table().verifyChecksums();
                 }
             }
             case SEGMENT, TAIL -> {
