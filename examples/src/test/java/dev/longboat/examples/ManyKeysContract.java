@@ -285,7 +285,7 @@ abstract class ManyKeysContract extends MapContract {
     }
 
     @Test
-    void replacement_runsAgainOnlyForTheKeyThatARivalHasChanged() {
+    void replacement_runsAgainOnlyForTheKeysThatARivalHasChanged() {
         StoreMap<Long, Long> map = numbers(prefix(), KEYS);
         List<Long> seen = new ArrayList<>();
 
@@ -305,8 +305,8 @@ abstract class ManyKeysContract extends MapContract {
         expected.replaceAll((key, value) -> value + (key == 20 || key == 70 ? 1001 : 1));
         expected.remove(30L);
         assertThat(Map.copyOf(map)).isEqualTo(expected);
-        seen.removeIf(key -> key == 20);
-        assertThat(seen).hasSize(KEYS - 1).doesNotHaveDuplicates();
+        seen.removeIf(key -> key == 20 || key == 70);
+        assertThat(seen).hasSize(KEYS - 2).doesNotHaveDuplicates();
     }
 
     @Test

@@ -207,4 +207,33 @@ abstract class MapContract extends WatchContract {
                     assertThat(e.bytes()).containsExactly('x');
                 });
     }
+
+    @Test
+    void writeOverAnUndecodableValue_throws_andLeavesItWithItsTimeToLive() {
+        String prefix = prefix();
+        texts(prefix).set("lasting", "x");
+        texts(prefix).set("ending", "y", Duration.ofDays(1));
+        StoreMap<String, Long> numbers = store().map(prefix, Codec.TEXT, Codec.DECIMAL);
+
+        for (String key : List.of("lasting", "ending")) {
+            assertThatThrownBy(() -> numbers.put(key, 1L)).isInstanceOf(UndecodableEntryException.class);
+            assertThatThrownBy(() -> numbers.replace(key, 1L)).isInstanceOf(UndecodableEntryException.class);
+            assertThatThrownBy(() -> numbers.remove(key)).isInstanceOf(UndecodableEntryException.class);
+        }
+
+        assertThat(contents(prefix)).isEqualTo("ending=y lasting=x");
+        assertThat(numbers.ttl("ending")).isPresent();
+    }
+
+    @Test
+    void replace_keepsTheTimeToLive_andPutEndsIt() {
+        StoreMap<String, String> map = texts(prefix());
+        map.set("k", "a", Duration.ofDays(1));
+
+        assertThat(map.replace("k", "b")).isEqualTo("a");
+        assertThat(map.replace("k", "b", "c")).isTrue();
+        assertThat(map.ttl("k")).isPresent();
+        assertThat(map.put("k", "d")).isEqualTo("c");
+        assertThat(map.ttl("k")).isEmpty();
+    }
 }

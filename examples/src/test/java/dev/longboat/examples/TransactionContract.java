@@ -15,18 +15,22 @@ import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
 import dev.longboat.api.Order;
 import dev.longboat.api.RangeQuery;
+import dev.longboat.api.StoreException;
 import dev.longboat.api.StoreException.Kind;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.Value;
 import dev.longboat.api.View;
 import dev.longboat.concurrent.Transacted;
+import dev.longboat.concurrent.TransactionFunction;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -234,6 +238,40 @@ abstract class TransactionContract extends ReadWriteContract {
                 .isInstanceOf(ArithmeticException.class);
 
         assertThat(contents(prefix)).isEqualTo("n=2 word=one");
+    }
+
+    @Test
+    void incrementsOfACommit_happenTogetherOrNotAtAll_alsoInsideATransaction() {
+        String prefix = prefix();
+        store().put(prefix + "word", "one");
+        Transaction moving =
+                Transaction.of(Operation.increment(prefix + "a", -3), Operation.increment(prefix + "b", 3));
+        Transaction failing = moving.then(Operation.increment(prefix + "word", 1));
+
+        assertThat(store().commit(moving).results())
+                .extracting(result -> ((OperationResult.Increment) result).sum())
+                .containsExactly(-3L, 3L);
+        assertThat(store().atomically(() -> store().commit(moving).changed())).isTrue();
+        assertFails(StoreException.Kind.INVALID, () -> store().commit(failing));
+        assertFails(StoreException.Kind.INVALID, () -> store().atomically(() -> store().commit(failing)));
+        assertThatThrownBy(() -> store().increment(prefix + "word")).isInstanceOf(NumberFormatException.class);
+
+        assertThat(contents(prefix)).isEqualTo("a=-6 b=6 word=one");
+    }
+
+    @Test
+    void busyCounter_givesEachSumOnce_alsoBesideTransactions() {
+        String key = prefix() + "n";
+        List<CompletableFuture<Long>> sums = LongStream.range(0, 40)
+                .mapToObj(i -> CompletableFuture.supplyAsync(
+                        () -> i % 4 == 0
+                                ? store().transact((TransactionFunction<Long>) tx -> tx.increment(key))
+                                : store().increment(key),
+                        Thread::startVirtualThread))
+                .toList();
+
+        assertThat(sums.stream().map(CompletableFuture::join).sorted())
+                .containsExactlyElementsOf(LongStream.rangeClosed(1, 40).boxed().toList());
     }
 
     @Test

@@ -31,6 +31,9 @@ final class Multiplexer implements ClientInterceptor {
     private final Duration lifetime;
     private volatile @Nullable SharedSession session;
 
+    /// Whether the last session was spent. Calls then wait for the next, as it is about to be granted.
+    private volatile boolean isBusy;
+
     @GuardedBy("this")
     private Deadline countingUntil = Deadline.after(0, TimeUnit.SECONDS);
 
@@ -63,7 +66,7 @@ final class Multiplexer implements ClientInterceptor {
     @Override
     public <Q, R> ClientCall<Q, R> interceptCall(MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
         SharedSession shared = isCarried(method) && options.getExecutor() == null ? session(next) : null;
-        return shared != null && (eager || shared.isGranted())
+        return shared != null && (eager || isBusy || shared.isGranted())
                 ? new MultiplexedCall<>(shared, next, method, options)
                 : next.newCall(method, options);
     }
@@ -90,7 +93,7 @@ final class Multiplexer implements ClientInterceptor {
             if (current != null && !current.isRetired()) {
                 return current;
             }
-            boolean isBusy = current != null && current.isSpent();
+            isBusy = current != null && current.isSpent();
             if (!refusedUntil.isExpired() || !(eager || isBusy || countCall())) {
                 return null;
             }

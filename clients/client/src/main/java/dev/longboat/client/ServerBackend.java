@@ -7,14 +7,22 @@ import dev.longboat.api.RangeQuery;
 import dev.longboat.api.View;
 import dev.longboat.optimistic.Backend;
 import dev.longboat.optimistic.Span;
+import dev.longboat.proto.v1.GetRequest;
 import dev.longboat.proto.v1.GetResponse;
 import dev.longboat.proto.v1.LongboatGrpc;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /// Reads a server at one revision. The server keeps no state for that: each read after the first
 /// names the revision. Confined to one thread.
 final class ServerBackend implements Backend {
+    private static final int GETS_IN_FLIGHT_MAX = 64;
+
     private final CallDriver calls;
 
     /// 0 before the first read.
@@ -33,6 +41,29 @@ final class ServerBackend implements Backend {
                 calls.run(new UnaryCall<>(LongboatGrpc.getGetMethod(), Effect.READ, request, wire -> wire));
         pin(response.getRevision());
         return WireDecoder.get(calls, response);
+    }
+
+    /// The gets are in flight together. A long value is fetched when it is read.
+    @Override
+    public List<Optional<KeyValue>> getAll(List<byte[]> keys) {
+        Delivery.refuseToWait();
+        List<Optional<KeyValue>> found = new ArrayList<>(keys.size());
+        Deque<CompletableFuture<GetResponse>> inFlight = new ArrayDeque<>();
+        for (int sent = 0; found.size() < keys.size(); ) {
+            // Only the first answer tells the revision.
+            while (sent < keys.size() && inFlight.size() < (revision == 0 ? 1 : GETS_IN_FLIGHT_MAX)) {
+                GetRequest request =
+                        WireEncoder.get(Key.ofStored(keys.get(sent++)), View.at(revision), false).toBuilder()
+                                .setInlineBytesMax(SessionWire.SHORT_BYTES)
+                                .build();
+                inFlight.add(
+                        calls.start(new UnaryCall<>(LongboatGrpc.getGetMethod(), Effect.READ, request, wire -> wire)));
+            }
+            GetResponse response = CallDriver.await(inFlight.remove(), Effect.READ);
+            pin(response.getRevision());
+            found.add(WireDecoder.get(calls, response));
+        }
+        return found;
     }
 
     @Override

@@ -11,44 +11,55 @@ import dev.longboat.proto.v1.SetRequest;
 import dev.longboat.proto.v1.SetResponse;
 import dev.longboat.proto.v1.TransactResponse;
 import dev.longboat.proto.v1.Transaction;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Wraps the messages of unary calls for a [SharedSession], and unwraps them. Holds no state.
 final class SessionWire {
-    private static final int REQUEST_BYTES_MAX = 16 << 10;
+    /// A longer message would hold up the others.
+    static final int SHORT_BYTES = 16 << 10;
 
     private SessionWire() {}
 
-    /// Returns null if the request is long, or is a write whose response may be. Unlike a get, the
-    /// server could not decline that once it knows the length.
+    /// Returns null if the request is long, or is a write whose response may have several values.
+    /// Unlike a get, the server could not decline that once it knows the length.
     static SessionRequest.@Nullable Builder wrap(Object request) {
         return switch (request) {
-            case MessageLite any when any.getSerializedSize() > REQUEST_BYTES_MAX -> null;
+            case MessageLite any when any.getSerializedSize() > SHORT_BYTES -> null;
             case GetRequest get -> SessionRequest.newBuilder().setGet(get);
             case SetRequest set
             when !set.getReturnPrevious() -> SessionRequest.newBuilder().setSet(set);
             case DeleteRequest delete
             when !delete.getReturnPrevious() -> SessionRequest.newBuilder().setDelete(delete);
             case Transaction transaction
-            when !returnsValues(transaction) -> SessionRequest.newBuilder().setTransact(transaction);
+            when valueCount(transaction) <= 1 -> SessionRequest.newBuilder().setTransact(transaction);
             default -> null;
         };
     }
 
-    private static boolean returnsValues(Transaction transaction) {
-        return transaction.getThenList().stream().anyMatch(SessionWire::returnsValues)
-                || transaction.getOtherwiseList().stream().anyMatch(SessionWire::returnsValues);
+    /// Whether the response to a request may have a value.
+    static boolean returnsValue(SessionRequest.Builder request) {
+        return request.hasGet() || (request.hasTransact() && valueCount(request.getTransact()) > 0);
     }
 
-    private static boolean returnsValues(Operation operation) {
-        return switch (operation.getKindCase()) {
-            case SET -> operation.getSet().getReturnPrevious();
-            case DELETE -> operation.getDelete().getReturnPrevious();
-            case GET -> !operation.getGet().getKeysOnly();
-            case RANGE -> !operation.getRange().getCountOnly();
-            case TRANSACTION -> returnsValues(operation.getTransaction());
-            case DELETE_RANGE, KIND_NOT_SET -> false;
-        };
+    /// Returns how many values the response may have. A range counts as two.
+    private static int valueCount(Transaction transaction) {
+        return Math.max(valueCount(transaction.getThenList()), valueCount(transaction.getOtherwiseList()));
+    }
+
+    private static int valueCount(List<Operation> branch) {
+        int count = 0;
+        for (Operation operation : branch) {
+            count += switch (operation.getKindCase()) {
+                case SET -> operation.getSet().getReturnPrevious() ? 1 : 0;
+                case DELETE -> operation.getDelete().getReturnPrevious() ? 1 : 0;
+                case GET -> operation.getGet().getKeysOnly() ? 0 : 1;
+                case RANGE -> operation.getRange().getCountOnly() ? 0 : 2;
+                case TRANSACTION -> valueCount(operation.getTransaction());
+                case INCREMENT, DELETE_RANGE, KIND_NOT_SET -> 0;
+            };
+        }
+        return count;
     }
 
     /// Returns the answer of a put, a delete or a transaction as a session would have got it.

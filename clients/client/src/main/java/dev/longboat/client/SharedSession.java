@@ -12,6 +12,7 @@ import io.grpc.Deadline;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.SynchronizationContext;
+import io.netty.util.internal.ThreadExecutorMap;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -20,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -27,12 +30,19 @@ import org.jspecify.annotations.Nullable;
 /// is sent before the server has *granted* it by a header. Once *retired*, it takes no more calls,
 /// and ends after its last response. Safe for concurrent use.
 ///
-/// No caller waits for another: the thread that finds nobody writing writes for all, and gRPC
-/// flushes together what has gathered when its event loop wakes. One alarm serves all deadlines.
+/// No caller waits for another. The requests that have gathered when the event loop wakes leave as
+/// one message, a *bundle*, if the server has granted those too. One alarm serves all deadlines.
 /// Neither gRPC nor a call is entered while the monitor is held.
 final class SharedSession extends ClientCall.Listener<SessionResponse> {
     static final Metadata.Key<String> HEADER = Metadata.Key.of("longboat-session", Metadata.ASCII_STRING_MARSHALLER);
     static final String MULTIPLEXED = "multiplexed";
+    static final Metadata.Key<String> BUNDLES = Metadata.Key.of("longboat-bundles", Metadata.ASCII_STRING_MARSHALLER);
+    static final String YES = "yes";
+
+    /// The most requests of a bundle, and the bytes from which it takes no further one.
+    private static final int BUNDLE_REQUESTS_MAX = 64;
+
+    private static final int BUNDLE_BYTES_ENOUGH = 16 << 10;
 
     /// Further calls are unary. It is below the number at which the server stops reading.
     static final int IN_FLIGHT_MAX = 512;
@@ -47,7 +57,7 @@ final class SharedSession extends ClientCall.Listener<SessionResponse> {
     /// The most that a request adds to its message: its frame, and a cancel.
     private static final int OVERHEAD_BYTES = 24;
 
-    /// This many gets are unary after one was declined, because long values seldom come alone.
+    /// This many calls for a value are unary after a long one, because those seldom come alone.
     private static final int UNARY_GETS = 16;
 
     private final ClientCall<SessionRequest, SessionResponse> stream;
@@ -67,6 +77,13 @@ final class SharedSession extends ClientCall.Listener<SessionResponse> {
     /// The requests that wait for the grant.
     @GuardedBy("this")
     private final Map<Long, SessionRequest> unsent = new LinkedHashMap<>();
+
+    /// The requests that the writer has been asked to send.
+    @GuardedBy("this")
+    private List<Outgoing> gathered = new ArrayList<>();
+
+    /// The event loop of the connection; null unless the server takes bundles.
+    private volatile @Nullable Executor loop;
 
     @GuardedBy("this")
     private long lastId;
@@ -88,6 +105,8 @@ final class SharedSession extends ClientCall.Listener<SessionResponse> {
 
     private volatile boolean retired;
 
+    private record Outgoing(MultiplexedCall<?, ?> call, SessionRequest request) {}
+
     /// @param whenRefused runs if the server is reached, but does not grant the session, or a
     ///     proxy resets it
     SharedSession(Channel channel, Duration lifetime, Runnable whenRefused) {
@@ -108,6 +127,7 @@ final class SharedSession extends ClientCall.Listener<SessionResponse> {
     private void start() {
         Metadata headers = new Metadata();
         headers.put(HEADER, MULTIPLEXED);
+        headers.put(BUNDLES, YES);
         stream.start(this, headers);
         stream.request(Integer.MAX_VALUE);
     }
@@ -139,11 +159,12 @@ final class SharedSession extends ClientCall.Listener<SessionResponse> {
             return 0;
         }
         long id;
+        boolean isFirst;
         synchronized (this) {
             if (retired || calls.size() + givenUp.size() >= IN_FLIGHT_MAX) {
                 return 0;
             }
-            if (unaryGets > 0 && request.hasGet()) {
+            if (unaryGets > 0 && SessionWire.returnsValue(request)) {
                 unaryGets--;
                 return 0;
             }
@@ -154,24 +175,59 @@ final class SharedSession extends ClientCall.Listener<SessionResponse> {
             sentBytes += message.getSerializedSize() + OVERHEAD_BYTES;
             retired = isSpent();
 
+            isFirst = gathered.isEmpty();
             if (granted) {
                 queue(call, message);
             } else {
                 unsent.put(id, message);
             }
         }
-        writer.drain();
+        if (isFirst) {
+            drainSoon();
+        }
         return id;
     }
 
+    @GuardedBy("this")
     private void queue(MultiplexedCall<?, ?> call, SessionRequest request) {
-        writer.executeLater(() -> {
-            if (call.markSent()) {
-                stream.sendMessage(request);
-            } else {
-                var unused = remove(request.getId());
+        if (gathered.isEmpty()) {
+            writer.executeLater(this::sendGathered);
+        }
+        gathered.add(new Outgoing(call, request));
+    }
+
+    private void drainSoon() {
+        try {
+            Objects.<Executor>requireNonNullElse(loop, Runnable::run).execute(writer::drain);
+        } catch (RejectedExecutionException e) { // The client is closed.
+            writer.drain();
+        }
+    }
+
+    private void sendGathered() {
+        List<Outgoing> due;
+        synchronized (this) {
+            due = gathered;
+            gathered = new ArrayList<>();
+        }
+        SessionRequest.Builder bundle = null;
+        int bytes = 0;
+        for (Outgoing next : due) {
+            if (!next.call().markSent()) {
+                var unused = remove(next.request().getId());
+                continue;
             }
-        });
+            bundle = bundle == null ? next.request().toBuilder() : bundle.addMore(next.request());
+            bytes += next.request().getSerializedSize();
+            if (loop == null || bundle.getMoreCount() + 1 == BUNDLE_REQUESTS_MAX || bytes >= BUNDLE_BYTES_ENOUGH) {
+                stream.sendMessage(bundle.build());
+                bundle = null;
+                bytes = 0;
+            }
+        }
+        if (bundle != null) {
+            stream.sendMessage(bundle.build());
+        }
     }
 
     /// Tells the server that nobody waits for a request any more.
@@ -259,13 +315,18 @@ final class SharedSession extends ClientCall.Listener<SessionResponse> {
         if (!grants) {
             whenRefused.run();
         }
+        if (YES.equals(headers.get(BUNDLES))) {
+            loop = Objects.<Executor>requireNonNullElse(ThreadExecutorMap.currentExecutor(), Runnable::run);
+        }
         synchronized (this) {
             if (ended) {
                 return;
             }
             if (grants) {
                 granted = true;
-                calls.forEach((id, call) -> queue(call, Objects.requireNonNull(unsent.remove(id))));
+                for (Map.Entry<Long, MultiplexedCall<?, ?>> waiting : calls.entrySet()) {
+                    queue(waiting.getValue(), Objects.requireNonNull(unsent.remove(waiting.getKey())));
+                }
             } else {
                 retired = true;
                 ended = true;
@@ -277,14 +338,21 @@ final class SharedSession extends ClientCall.Listener<SessionResponse> {
 
     @Override
     public void onMessage(SessionResponse response) {
+        deliver(response);
+        response.getMoreList().forEach(this::deliver);
+    }
+
+    private void deliver(SessionResponse response) {
         MultiplexedCall<?, ?> call = remove(response.getId());
         if (call == null) {
             return;
         }
-        if (response.getDeclined()) {
+        if (response.getDeclined() || response.getTransact().getSerializedSize() > SessionWire.SHORT_BYTES) {
             synchronized (this) {
                 unaryGets = UNARY_GETS;
             }
+        }
+        if (response.getDeclined()) {
             call.sendUnary();
         } else {
             call.respond(response);

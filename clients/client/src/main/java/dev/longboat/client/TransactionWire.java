@@ -15,6 +15,7 @@ import dev.longboat.api.internal.LeaseRights;
 import dev.longboat.proto.v1.Condition.Comparison;
 import dev.longboat.proto.v1.DeleteRangeRequest;
 import dev.longboat.proto.v1.ErrorReason;
+import dev.longboat.proto.v1.IncrementRequest;
 import dev.longboat.proto.v1.RangeResult;
 import dev.longboat.proto.v1.TransactResponse;
 import java.util.ArrayList;
@@ -118,6 +119,11 @@ final class TransactionWire {
                         steps.get().getDeleteRangeBuilder().setAll(keys.first().length == 0);
                 WireEncoder.select(keys, delete::setPrefix, delete::setRange);
             }
+            case Operation.Increment(Key key, long delta) ->
+                steps.get()
+                        .setIncrement(IncrementRequest.newBuilder()
+                                .setKey(WireEncoder.key(key))
+                                .setDelta(delta));
             case Operation.Get(Key key) -> steps.get().setGet(WireEncoder.get(key, View.NEWEST, false));
             case Operation.Range(KeyRange keys, Order order, int limit) ->
                 steps.get()
@@ -142,11 +148,16 @@ final class TransactionWire {
     }
 
     private static boolean hasChanged(TransactResponse wire) {
-        return wire.getResultsList().stream()
-                .anyMatch(result -> result.hasSet()
-                        || result.getDelete().getDeleted()
-                        || result.getDeleteRange().getDeleted() > 0
-                        || (result.hasTransaction() && hasChanged(result.getTransaction())));
+        for (var result : wire.getResultsList()) {
+            if (result.hasSet()
+                    || result.hasIncrement()
+                    || result.getDelete().getDeleted()
+                    || result.getDeleteRange().getDeleted() > 0
+                    || (result.hasTransaction() && hasChanged(result.getTransaction()))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static List<OperationResult> results(
@@ -211,6 +222,10 @@ final class TransactionWire {
             }
             case Operation.Delete unused ->
                 new OperationResult.Delete(wire.getDeleteRange().getDeleted());
+            case Operation.Increment unused ->
+                new OperationResult.Increment(
+                        WireDecoder.version(wire.getIncrement().getWritten()),
+                        wire.getIncrement().getSum());
             case Operation.Get unused -> new OperationResult.Get(WireDecoder.get(calls, wire.getGet()));
             case Operation.Range unused ->
                 new OperationResult.Range(

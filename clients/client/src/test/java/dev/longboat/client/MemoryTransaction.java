@@ -109,7 +109,8 @@ final class MemoryTransaction {
             case RANGE -> result.setRange(range(operation.getRange())).build();
             case TRANSACTION ->
                 result.setTransaction(perform(operation.getTransaction())).build();
-            case KIND_NOT_SET -> throw MemoryDoor.refuse(ErrorReason.OPERATION_MISSING, "an operation of no kind");
+            case INCREMENT, KIND_NOT_SET ->
+                throw MemoryDoor.refuse(ErrorReason.OPERATION_MISSING, "an operation of no kind");
         };
     }
 

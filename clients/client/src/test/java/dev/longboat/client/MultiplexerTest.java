@@ -84,13 +84,24 @@ final class MultiplexerTest {
     void longRequestsAndResponses_areUnary() {
         String value = "v".repeat(20_000);
         client.put("k", value);
-        client.commit(Transaction.of(Operation.put("other", "v")).keepingPrevious());
-        client.commit(Transaction.of(Operation.get(Key.of("k"))));
+        client.commit(Transaction.of(Operation.put("other", "v"), Operation.get(Key.of("k")))
+                .keepingPrevious());
         assertThat(sessions.carried).hasValue(0);
         for (int i = 0; i < 3; i++) {
             assertThat(client.get("k").orElseThrow().value().text()).isEqualTo(value);
         }
         assertThat(sessions.carried).as("the first get of each session").hasValueBetween(1, sessions.asked.get());
+    }
+
+    @Test
+    void commitThatReturnsOneValue_sharesTheSession_unlessTheLastOneWasLong() {
+        Transaction swap = Transaction.of(Operation.put("k", "v")).keepingPrevious();
+        client.put("k", "v".repeat(20_000));
+
+        client.commit(swap);
+        client.commit(swap);
+
+        assertThat(sessions.carried).as("the first of each session").hasValueBetween(1, sessions.asked.get());
     }
 
     @Test

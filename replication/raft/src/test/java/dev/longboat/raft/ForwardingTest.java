@@ -1,12 +1,14 @@
 package dev.longboat.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.api.Commit;
 import dev.longboat.api.Condition;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.LeaseStatus;
+import dev.longboat.api.Lifetime;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Order;
@@ -23,6 +25,7 @@ import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.engine.StoreRestore;
 import dev.longboat.engine.internal.shared.Caller;
+import dev.longboat.engine.internal.shared.Features;
 import dev.longboat.testkit.SimRandomness;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -85,7 +88,18 @@ final class ForwardingTest {
 
     @Test
     @Tag("ci")
+    void increment_beforeEveryNodeHasAnnouncedIt_isRefusedInACommit_andWorksAsACall() {
+        assertThatThrownBy(() -> follower.commit(Transaction.of(Operation.increment("n", 1))))
+                .hasMessageContaining("once every node runs release 2.0.0");
+
+        assertThat(List.of(follower.increment("n", 2), follower.increment("n", 3)))
+                .containsExactly(2L, 5L);
+    }
+
+    @Test
+    @Tag("ci")
     void everyRequest_isAnsweredAsByAStoreAlone() {
+        nodes.values().forEach(node -> nodes.keySet().forEach(other -> node.noteFeatures(other, Features.SUPPORTED)));
         try (Store alone = Store.open(root.resolve("alone"), OPTIONS)) {
             for (Function<Store, Object> request : requests()) {
                 assertThat(told(request, follower)).isEqualTo(told(request, alone));
@@ -125,6 +139,14 @@ final class ForwardingTest {
                 commit(Transaction.of(new Operation.Grant(7, 600_000), leased("key/a"), leased("key/z"))
                         .by("ada")),
                 commit(Transaction.of(leased("key/b")).by("bob", LeaseRights.NONE)),
+                commit(Transaction.of(
+                                new Operation.Grant(8, 600_000),
+                                Operation.put("n", "5").living(Lifetime.ofLease(8)))
+                        .by("ada")),
+                commit(Transaction.of(Operation.increment("n", -9)).by("ada", ofAda)),
+                commit(Transaction.of(Operation.increment("n", 1)).by("bob", LeaseRights.NONE)),
+                commit(Transaction.of(Operation.increment("n", Long.MIN_VALUE))),
+                commit(Transaction.of(Operation.increment("key/a", 1))),
                 store -> store.core().renewAsync(7, ofAda).join(),
                 store -> store.core().renewAsync(7, LeaseRights.NONE).join(),
                 store -> store.core().leasesAsync(0, 5).join().stream()

@@ -82,6 +82,7 @@ final class TransactionCall {
                 case OperationResult.Get get ->
                     get.found().ifPresentOrElse(pair -> add(pair, values, rows), () -> rows.end(new Missing(false)));
                 case OperationResult.Removed _,
+                        OperationResult.Increment _,
                         OperationResult.Grant _,
                         OperationResult.Revoke _,
                         OperationResult.Range _,

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.IntConsumer;
 import java.util.function.LongConsumer;
 
@@ -310,6 +311,15 @@ final class Http2Streams implements StreamControl {
     @Override
     public void inTurn(Runnable work) {
         turns.run(work);
+    }
+
+    @Override
+    public void soon(Runnable work) {
+        try {
+            context.executor().execute(work);
+        } catch (RejectedExecutionException _) {
+            work.run(); // The server has stopped.
+        }
     }
 
     /// Ends a stream. That is no error if its whole answer has gone ahead.

@@ -39,6 +39,10 @@ final class Needs {
         for (Operation operation : operations) {
             switch (operation) {
                 case Operation.Put put -> sink.right(Right.WRITE, KeyRange.only(put.key()));
+                case Operation.Increment increment -> {
+                    sink.right(Right.READ, KeyRange.only(increment.key()));
+                    sink.right(Right.WRITE, KeyRange.only(increment.key()));
+                }
                 case Operation.Merge _ -> sink.right(Right.ADMIN, KeyRange.all());
                 case Operation.Delete delete -> sink.right(Right.WRITE, delete.keys());
                 case Operation.Purge purge -> sink.right(Right.ADMIN, purge.keys());

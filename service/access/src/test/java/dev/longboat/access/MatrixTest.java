@@ -175,6 +175,25 @@ final class MatrixTest {
     }
 
     @Test
+    void increment_needsTheRightToWriteItsKey() {
+        Transaction adding = Transaction.of(Operation.increment("b", 1));
+
+        for (GrantedSpans role :
+                List.of(GrantedSpans.of(Right.READ, Span.key("b")), GrantedSpans.of(Right.WRITE, Span.key("c")))) {
+            assertThatThrownBy(() -> new GuardedStore(store, new Principal(USER, role.rights())).commit(adding))
+                    .isInstanceOf(DeniedException.class);
+        }
+        new GuardedStore(
+                        store,
+                        new Principal(
+                                USER,
+                                GrantedSpans.of(Right.WRITE, Span.key("b")).rights()))
+                .commit(adding);
+
+        assertThat(store.get("b").orElseThrow().value().text()).isEqualTo("1");
+    }
+
+    @Test
     void everyPublicMethod_isInTheMatrix() {
         Set<String> known =
                 Matrix.uses().stream().map(Matrix.Use::method).collect(Collectors.toCollection(TreeSet::new));

@@ -100,6 +100,7 @@ public record Failure(ErrorReason reason, String message, Map<String, String> me
                     NUMBER_OUT_OF_RANGE,
                     TTL_OUT_OF_RANGE,
                     SELECTOR_MISSING,
+                    VALUE_NOT_NUMBER,
                     OPERATION_MISSING,
                     CONDITION_INVALID,
                     VIEW_IN_TRANSACTION,

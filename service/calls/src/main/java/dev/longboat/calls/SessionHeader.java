@@ -13,7 +13,23 @@ public final class SessionHeader {
 
     private static final String MULTIPLEXED = "multiplexed";
 
+    private static final Metadata.Key<String> BUNDLES =
+            Metadata.Key.of("longboat-bundles", Metadata.ASCII_STRING_MARSHALLER);
+    private static final String YES = "yes";
+
     private SessionHeader() {}
+
+    /// Whether a message of the session may have several requests or answers.
+    public static boolean hasBundles(Metadata headers) {
+        return isMultiplexed(headers) && YES.equals(headers.get(BUNDLES));
+    }
+
+    /// Returns new headers that say "multiplexed, with bundles".
+    public static Metadata bundled() {
+        Metadata headers = multiplexed();
+        headers.put(BUNDLES, YES);
+        return headers;
+    }
 
     public static boolean isMultiplexed(Metadata headers) {
         return MULTIPLEXED.equals(headers.get(KEY));

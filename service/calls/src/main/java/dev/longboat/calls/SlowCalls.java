@@ -135,6 +135,7 @@ public final class SlowCalls {
             case Operation.Erase erase -> erase.key().stored();
             case Operation.Trim trim -> trim.keys().storedFrom();
             case Operation.TrimBefore trim -> trim.keys().storedFrom();
+            case Operation.Increment increment -> increment.key().stored();
             case Operation.Get get -> get.key().stored();
             case Operation.Range range -> range.keys().storedFrom();
             case Operation.Count count -> count.keys().storedFrom();

@@ -58,6 +58,12 @@ public interface StreamControl {
     /// one has had its turn. Called on any thread.
     void inTurn(Runnable work);
 
+    /// Runs short work on the connection's event loop, after what that is doing now. Called on any
+    /// thread.
+    default void soon(Runnable work) {
+        work.run();
+    }
+
     /// Writes the only response of a stream as fast as its client reads, and ends the stream.
     /// Blocks until then. Whatever the call sends afterwards is dropped.
     ///

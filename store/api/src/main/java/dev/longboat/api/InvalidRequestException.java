@@ -63,8 +63,8 @@ public final class InvalidRequestException extends StoreException {
         return reason;
     }
 
-    /// The key that a transaction changes twice, or that has changed although it should not; empty
-    /// when something else is wrong.
+    /// The key that a transaction changes twice or cannot add to, or that has changed although it
+    /// should not; empty when something else is wrong.
     public Optional<Key> key() {
         return key;
     }
@@ -88,7 +88,7 @@ public final class InvalidRequestException extends StoreException {
         /// Transactions are nested deeper than [Transaction#DEPTH_MAX].
         TRANSACTION_TOO_DEEP,
         /// A number is outside its range: a revision, the id of a lease, a limit, how many versions
-        /// to keep, or the length of a name or a message.
+        /// to keep, the length of a name or a message, or the sum of an increment.
         NUMBER_OUT_OF_RANGE,
         /// There is no lease with this id.
         LEASE_NOT_FOUND,
@@ -99,7 +99,10 @@ public final class InvalidRequestException extends StoreException {
         /// The bytes of an uploaded value are gone, or were uploaded to another store.
         UPLOAD_CLOSED,
         /// Keys would be changed by an empty prefix or `from`, in place of [KeyRange#all()].
-        SELECTOR_MISSING
+        SELECTOR_MISSING,
+
+        /// The key of an increment has a value that is not a decimal integer of 64 bits.
+        VALUE_NOT_NUMBER
     }
 
     @Override

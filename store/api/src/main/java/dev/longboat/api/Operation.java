@@ -2,11 +2,13 @@ package dev.longboat.api;
 
 import dev.longboat.api.internal.Update;
 import dev.longboat.api.internal.Utf8;
+import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import java.util.Optional;
 
-/// One step of a [Transaction]. Every store takes [Put], [Delete], [Get], [Range], [Count] and
-/// [Nested]. A server, and a transaction that is part of a running one, refuse the others; use the
-/// store's own calls for those, such as `grant` and `sweep`. Immutable.
+/// One step of a [Transaction]. Every store takes [Put], [Increment], [Delete], [Get], [Range],
+/// [Count] and [Nested]. A server, and a transaction that is part of a running one, refuse the
+/// others; use the store's own calls for those, such as `grant` and `sweep`. Immutable.
 @SuppressWarnings("exports") // The hidden members name internal types.
 public sealed interface Operation {
     /// Returns a put of a key and a value that are given as text and stored in UTF-8.
@@ -17,6 +19,11 @@ public sealed interface Operation {
     /// Returns a put of a value, whose bytes are read now.
     static Put put(Key key, Value value) {
         return new Put(key, NewValue.of(value.bytes()));
+    }
+
+    /// Returns an increment of the counter whose key is given as text and stored in UTF-8.
+    static Increment increment(String key, long delta) {
+        return new Increment(Key.of(key), delta);
     }
 
     /// Returns a delete of one key. Its history stays.
@@ -85,6 +92,47 @@ public sealed interface Operation {
         @Override
         public Put with(NewValue other) {
             return new Put(key, other, lease, ttlMillis);
+        }
+    }
+
+    /// Adds to a counter: a whole number as decimal text, which is 0 while its key does not exist.
+    /// The sum is stored like any put, and the key keeps its lease. Any other value, or a sum
+    /// beyond a `long`, makes the store refuse the transaction. So does a server or a cluster that
+    /// is not yet wholly of release 2.0.0.
+    record Increment(Key key, long delta) implements Operation {
+        /// A longer value is not read, because all writers would wait for that.
+        private static final int NUMBER_BYTES_MAX = 1024;
+
+        public Increment {
+            Objects.requireNonNull(key, "key");
+        }
+
+        /// Returns the sum for the present value of the key.
+        ///
+        /// @throws InvalidRequestException if there is none
+        /// @hidden
+        public long addTo(Optional<Value> old) {
+            long number = old.isPresent() ? parse(old.get()) : 0;
+            try {
+                return Math.addExact(number, delta);
+            } catch (ArithmeticException e) {
+                throw new InvalidRequestException(
+                        InvalidRequestException.Reason.NUMBER_OUT_OF_RANGE,
+                        "adding " + delta + " to " + key + " overflows 64 bits",
+                        Optional.of(key));
+            }
+        }
+
+        private long parse(Value value) {
+            byte[] text = value.size() > NUMBER_BYTES_MAX ? new byte[0] : value.bytes();
+            try {
+                return Long.parseLong(new String(text, StandardCharsets.UTF_8).strip());
+            } catch (NumberFormatException e) { // Its message has the value, which may be a secret.
+                throw new InvalidRequestException(
+                        InvalidRequestException.Reason.VALUE_NOT_NUMBER,
+                        "the value of " + key + " is not a decimal integer of 64 bits",
+                        Optional.of(key));
+            }
         }
     }
 

@@ -21,6 +21,7 @@ public sealed interface OperationResult {
             case Revoke revoked -> new Revoke(each(revoked.previous(), replacement), revoked.ended());
             case Grant granted -> granted;
             case Count count -> count;
+            case Increment added -> added;
             case Get read -> new Get(read.found().map(replacement));
             case Range read -> new Range(each(read.pairs(), replacement), read.more());
             case Nested nested ->
@@ -60,6 +61,11 @@ public sealed interface OperationResult {
             return previous;
         }
     }
+
+    /// The result of an [Operation.Increment].
+    ///
+    /// @param written the version that has the sum
+    record Increment(KeyVersion written, long sum) implements OperationResult {}
 
     /// The result of an [Operation.Delete].
     ///

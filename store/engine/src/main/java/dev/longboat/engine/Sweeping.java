@@ -160,6 +160,7 @@ final class Sweeping {
                     case OperationResult.Delete deleted -> !deleted.previous().isEmpty();
                     case OperationResult.Removed removed -> removed.keys() > 0;
                     case OperationResult.Put _,
+                            OperationResult.Increment _,
                             OperationResult.Grant _,
                             OperationResult.Revoke _,
                             OperationResult.Get _,

@@ -61,6 +61,7 @@ final class InWords {
             case OperationResult.Get(var found) ->
                 "read " + pairs(found.stream().toList());
             case OperationResult.Range(var found, boolean more) -> "read " + pairs(found) + (more ? " and more" : "");
+            case OperationResult.Increment(var written, long sum) -> "added to " + written.key() + ": " + sum;
             case OperationResult.Count(long keys) -> "counted " + keys;
             case OperationResult.Nested(boolean held, var results) -> (held ? "then\n" : "else\n") + results(results);
         };

@@ -12,6 +12,7 @@ import dev.longboat.api.StoreSettings;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
 import dev.longboat.testkit.Samples;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -111,10 +112,22 @@ final class RandomHistory {
             case 11 ->
                 new Operation.TrimBefore(
                         samples.oneIn(3) ? range() : KeyRange.only(key()), 1 + samples.below((int) model.revision()));
+            case 22, 23 -> counting();
             case 24 -> new Operation.Grant(lease(), LEASE_MILLIS + samples.below(1000));
             case 25, 26 -> new Operation.Revoke(samples.oneIn(4) ? lease() : knownLease(), 1 + samples.below(6));
             default -> put();
         };
+    }
+
+    /// Returns an increment, or the put of a number. Most of them meet at one key.
+    private Operation counting() {
+        Key key = samples.oneIn(4) ? key() : pool.getFirst();
+        long number = samples.oneIn(8) ? Long.MAX_VALUE - samples.below(9) : samples.below(99) - 33L;
+        if (samples.oneIn(3)) {
+            long lease = model.leases().isEmpty() || samples.oneIn(2) ? 0 : knownLease();
+            return new Operation.Put(key, NewValue.of((number + "\n").getBytes(StandardCharsets.UTF_8)), lease);
+        }
+        return new Operation.Increment(key, number);
     }
 
     /// Returns settings that differ in how much of the past is kept and how values are compressed.

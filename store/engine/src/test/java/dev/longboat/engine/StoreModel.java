@@ -31,9 +31,7 @@ import java.util.function.Function;
 
 /// Computes what a store must answer in the most obvious way: it keeps every change of every key in
 /// a list, and searches it from the newest change on for every question. It has no journal,
-/// memtables or tables.
-///
-/// Confined to the test's thread.
+/// memtables or tables. Confined to the test's thread.
 final class StoreModel {
     final Map<Long, Long> sources = new HashMap<>(); // What each undo or revert has gone back to.
     /// The outcome of a transaction: the answer that a store must give, or the reason why it must
@@ -327,6 +325,7 @@ final class StoreModel {
     private String run(Operation operation) {
         return switch (operation) {
             case Operation.Put put -> put(put);
+            case Operation.Increment increment -> CounterModel.add(this, increment);
             case Operation.Delete delete -> delete(delete.keys());
             case Operation.Purge purge -> forget(purge.keys(), 1, this::keptByPurge);
             case Operation.Erase erase -> erase(erase);
@@ -350,7 +349,7 @@ final class StoreModel {
         };
     }
 
-    private String put(Operation.Put put) {
+    String put(Operation.Put put) {
         Key key = put.key();
         if (put.lease() != 0) {
             require(put.lease());
@@ -571,13 +570,13 @@ final class StoreModel {
         claimed.add(key);
     }
 
-    private void checkUnclaimed(Key key) {
+    void checkUnclaimed(Key key) {
         if (claimed.contains(key)) {
             throw new InvalidRequestException(InvalidRequestException.Reason.KEY_TWICE, "twice " + key);
         }
     }
 
-    private Optional<Put> live(Key key) {
+    Optional<Put> live(Key key) {
         return find(key, revision, View.NEWEST);
     }
 

@@ -110,6 +110,7 @@ final class Told {
             case OperationResult.Revoke revoked -> revoked(versions(revoked.previous()), revoked.ended());
             case OperationResult.Get read -> read(versions(read.found().stream().toList()), false);
             case OperationResult.Range read -> read(versions(read.pairs()), read.more());
+            case OperationResult.Increment added -> added(added.written(), added.sum());
             case OperationResult.Count counted -> counted(counted.keys());
             case OperationResult.Nested nested -> nested(nested.succeeded(), results(nested.results()));
         };
@@ -144,6 +145,10 @@ final class Told {
 
     static String put(String written, Optional<String> previous) {
         return "put " + written + previous.map(was -> " was " + was).orElse("");
+    }
+
+    static String added(KeyVersion written, long sum) {
+        return "added up to " + sum + " in " + version(written);
     }
 
     static String deleted(List<String> previous) {

@@ -29,9 +29,11 @@ import java.util.stream.Stream;
 ///   random id, two readings differ. Then use `compute` and `removeIf`, which compare no values,
 ///   and not `replace(key, old, value)` or `retainAll`.
 ///
-/// A stored key or value that its codec refuses causes an [UndecodableEntryException].
+/// A stored key or value that its codec refuses causes an [UndecodableEntryException]. If `put`,
+/// `replace` or `remove` has written by then, a second revision brings the value back.
 public interface StoreMap<K, V> extends ConcurrentMap<K, V> {
-    /// Like `put`, but does not read the old value, so it is faster and has no conflicts.
+    /// Like `put`, but does not fetch the old value. So it is faster, and inside a transaction it
+    /// causes no conflict.
     void set(K key, V value);
 
     /// Like [#set(Object, Object)], for a key that is deleted after `ttl`.

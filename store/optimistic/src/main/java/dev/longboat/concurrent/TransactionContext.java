@@ -1,5 +1,6 @@
 package dev.longboat.concurrent;
 
+import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
@@ -7,7 +8,6 @@ import dev.longboat.api.Lifetime;
 import dev.longboat.api.Operation;
 import dev.longboat.api.RangeQuery;
 import dev.longboat.api.Value;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -101,19 +101,18 @@ public interface TransactionContext {
 
     /// Does [TypedStore#increment(Key, long)] in this transaction.
     default long increment(Key key, long delta) {
-        Value sum = update(key, old -> Value.of(Long.toString(add(key, old, delta))));
-        return Long.parseLong(sum.text());
+        Operation.Increment increment = new Operation.Increment(key, delta);
+        return Long.parseLong(update(key, old -> Value.of(Long.toString(sum(increment, old))))
+                .text());
     }
 
-    private static long add(Key key, Optional<Value> old, long delta) {
-        String number = old.map(value -> new String(value.bytes(), StandardCharsets.UTF_8))
-                .orElse("0");
+    private static long sum(Operation.Increment increment, Optional<Value> old) {
         try {
-            return Math.addExact(Long.parseLong(number.strip()), delta);
-        } catch (NumberFormatException e) { // Its message has the value, which may be a secret.
-            throw new NumberFormatException("the value of " + key + " is not a decimal integer of 64 bits");
-        } catch (ArithmeticException e) {
-            throw new ArithmeticException("adding " + delta + " to " + key + " overflows 64 bits");
+            return increment.addTo(old);
+        } catch (InvalidRequestException e) {
+            throw e.reason() == InvalidRequestException.Reason.VALUE_NOT_NUMBER
+                    ? new NumberFormatException(e.getMessage())
+                    : new ArithmeticException(e.getMessage());
         }
     }
 

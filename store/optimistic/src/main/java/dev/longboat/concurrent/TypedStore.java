@@ -227,13 +227,12 @@ public interface TypedStore extends AutoCloseable {
     }
 
     /// Adds to a counter, and returns the sum. A counter is decimal text, and 0 while its key does
-    /// not exist. The key keeps its lease.
+    /// not exist. The key keeps its lease. The store itself adds, so this takes one round trip, and
+    /// any number of callers share a sync.
     ///
     /// @throws IllegalArgumentException if the stored value is not such a number
     /// @throws ArithmeticException if the sum does not fit into a `long`
-    default long increment(Key key, long delta) {
-        return transact(tx -> tx.increment(key, delta));
-    }
+    long increment(Key key, long delta);
 
     /// Like [#increment(Key, long)], for a key that is text.
     default long increment(String key, long delta) {
@@ -246,9 +245,7 @@ public interface TypedStore extends AutoCloseable {
     }
 
     /// Stores a value unless its key exists, and returns whether it has done so.
-    default boolean putIfAbsent(Operation.Put put) {
-        return transact(tx -> tx.putIfAbsent(put));
-    }
+    boolean putIfAbsent(Operation.Put put);
 
     /// Like [#putIfAbsent(Operation.Put)], for text.
     default boolean putIfAbsent(String key, String value) {

@@ -226,6 +226,29 @@ public abstract class AbstractStore implements TypedStore {
     }
 
     @Override
+    public final boolean putIfAbsent(Operation.Put put) {
+        Attempt attempt = joined(View.NEWEST);
+        return attempt == null
+                ? structures().direct(put.key()).putIfAbsent(put)
+                : new JoinedCalls(attempt).putIfAbsent(put);
+    }
+
+    @Override
+    public final long increment(Key key, long delta) {
+        return incrementAndReport(key, delta).result();
+    }
+
+    /// Like [#increment(Key, long)], and also returns the revision.
+    ///
+    /// @hidden
+    public final Transacted<Long> incrementAndReport(Key key, long delta) {
+        Attempt attempt = joined(View.NEWEST);
+        return attempt == null
+                ? structures().direct(key).increment(delta)
+                : Transacted.pending(new JoinedCalls(attempt).increment(key, delta));
+    }
+
+    @Override
     public final <T> Transacted<T> transactAndReport(TransactionFunction<T> function) {
         return structures().transact(attempt -> function.apply(new JoinedCalls(attempt)));
     }

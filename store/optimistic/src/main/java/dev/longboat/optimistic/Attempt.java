@@ -51,6 +51,12 @@ public final class Attempt {
     private @Nullable SharedCommits followed;
     private final Set<Write> borrowed = new HashSet<>();
 
+    /// What [#assume] was last told.
+    private byte @Nullable [] assumedKey;
+
+    private Optional<KeyValue> assumed = Optional.empty();
+
+    private Runnable beforeFirstRead = () -> {};
     private int depth;
     private boolean isReading;
     private boolean hasRead;
@@ -72,9 +78,28 @@ public final class Attempt {
     }
 
     private Optional<KeyValue> stored(byte[] key) {
-        Optional<KeyValue> found = read(() -> backend.get(key));
-        reads.add(key, found.map(pair -> pair.version().revision()).orElse(0L));
+        Optional<KeyValue> found = Arrays.equals(key, assumedKey) ? assumed : read(() -> backend.get(key));
+        reads.add(key, revisionOf(found));
         return found;
+    }
+
+    private static long revisionOf(Optional<KeyValue> found) {
+        return found.isPresent() ? found.get().version().revision() : 0;
+    }
+
+    /// Spares the next reads of a key their round trip, because it has been read with many others.
+    /// If that was before this attempt, the first read of anything else checks it (OC1).
+    void assume(byte[] key, Optional<KeyValue> pair) {
+        if (buffered(key) == null
+                && pair.filter(found -> found.version().isPending()).isEmpty()) {
+            assumedKey = key;
+            assumed = pair;
+        }
+    }
+
+    /// Sets what runs just before the attempt chooses its revision.
+    void beforeFirstRead(Runnable action) {
+        beforeFirstRead = action;
     }
 
     /// Reads a history at the attempt's revision. Its key counts as read, even after an own write.
@@ -159,14 +184,14 @@ public final class Attempt {
 
     /// Buffers a put that keeps the lease of the old version.
     void replace(byte[] key, Optional<KeyValue> old, byte[] value) {
-        write(
-                buffered(key) instanceof Write.Put own
-                        ? new Write.Put(key, value, own.lease(), own.ttlMillis())
-                        : new Write.Put(
-                                key,
-                                value,
-                                old.map(pair -> pair.version().lease()).orElse(0L),
-                                0));
+        write(replacement(key, old, value));
+    }
+
+    Write.Put replacement(byte[] key, Optional<KeyValue> old, byte[] value) {
+        return buffered(key) instanceof Write.Put own
+                ? new Write.Put(key, value, own.lease(), own.ttlMillis())
+                : new Write.Put(
+                        key, value, old.map(pair -> pair.version().lease()).orElse(0L), 0);
     }
 
     /// Deletes the first key of a span, and returns it.
@@ -274,7 +299,14 @@ public final class Attempt {
     /// Runs a read of the backend. A lost revision is noted here, because the function may catch
     /// or wrap the exception.
     <T> T read(Supplier<T> reading) {
-        hasRead = true;
+        if (!hasRead) {
+            hasRead = true;
+            beforeFirstRead.run();
+            byte[] key = assumedKey;
+            if (key != null && revisionOf(read(() -> backend.get(key))) != revisionOf(assumed)) {
+                throw restart("a key has changed since its page was read");
+            }
+        }
         isReading = true;
         try {
             return reading.get();
@@ -334,7 +366,7 @@ public final class Attempt {
 
     /// Returns what an attempt that has ended has read and written.
     Footprint footprint() {
-        return new Footprint(reads, writes);
+        return Footprint.of(reads, writes.keySet());
     }
 
     boolean isStale() {

@@ -2,6 +2,7 @@ package dev.longboat.optimistic;
 
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.StoreException;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -10,6 +11,11 @@ import java.util.stream.Stream;
 public interface Backend {
     /// Reads a key. The first read pins the newest revision for the others.
     Optional<KeyValue> get(byte[] key);
+
+    /// Reads several keys, without a round trip for each.
+    default List<Optional<KeyValue>> getAll(List<byte[]> keys) {
+        return keys.stream().map(this::get).toList();
+    }
 
     /// Reads the first keys of a span at the pinned revision. The caller closes the stream.
     Stream<KeyValue> range(Span span, boolean reverse, boolean keysOnly, int limit);

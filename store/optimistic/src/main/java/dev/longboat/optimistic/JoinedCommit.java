@@ -68,6 +68,7 @@ final class JoinedCommit {
                 if (operation instanceof Operation.Nested(Transaction inner)) {
                     check(inner, depth + 1);
                 } else if (!(operation instanceof Operation.Put
+                        || operation instanceof Operation.Increment
                         || operation instanceof Operation.Delete
                         || operation instanceof Operation.Get
                         || operation instanceof Operation.Range
@@ -96,6 +97,7 @@ final class JoinedCommit {
     private OperationResult apply(Operation operation) {
         return switch (operation) {
             case Operation.Put put -> put(put);
+            case Operation.Increment increment -> increment(increment);
             case Operation.Delete delete -> delete(delete.keys());
             case Operation.Get read -> new OperationResult.Get(calls.get(read.key()));
             case Operation.Count count -> new OperationResult.Count(attempt.count(Span.of(count.keys())));
@@ -116,6 +118,15 @@ final class JoinedCommit {
         Optional<KeyValue> previous = keepsPrevious ? calls.get(put.key()).map(JoinedCalls::loaded) : Optional.empty();
         change(put.key(), write);
         return new OperationResult.Put(write.pending(), previous, keepsPrevious);
+    }
+
+    private OperationResult increment(Operation.Increment increment) {
+        byte[] key = increment.key().stored();
+        Optional<KeyValue> old = attempt.getForUpdate(key);
+        long sum = increment.addTo(old.map(KeyValue::value));
+        Write.Put write = attempt.replacement(key, old, Long.toString(sum).getBytes(UTF_8));
+        change(increment.key(), write);
+        return new OperationResult.Increment(write.pending(), sum);
     }
 
     private OperationResult delete(KeyRange keys) {

@@ -119,6 +119,17 @@ final class MapLayout<K, V> {
         return row -> isSame(decodeValue(row.key(), row.value()), given);
     }
 
+    /// Returns bytes that are the same as a value when they are stored; null if it knows none.
+    @SuppressWarnings("unchecked") // A value of another type fails in its codec.
+    byte @Nullable [] bytesHolding(@Nullable Object given) {
+        try {
+            byte[] bytes = values.encode((V) requireNonNull(given));
+            return isSame(values.decode(bytes.clone()), given) ? bytes : null;
+        } catch (RuntimeException e) {
+            return null;
+        }
+    }
+
     /// Bytes are compared too, because a copy never equals its original if their class has no
     /// `equals`.
     @SuppressWarnings("unchecked") // The classes are equal.

@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.AbstractCollection;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -28,11 +29,13 @@ final class MapViews<K, V> {
     private final PrefixMap<K, V> map;
     private final MapLayout<K, V> layout;
     private final Selection selection;
+    private final BulkChanges<K, V> bulk;
 
     MapViews(PrefixMap<K, V> map, MapLayout<K, V> layout, Selection selection) {
         this.map = map;
         this.layout = layout;
         this.selection = selection;
+        this.bulk = new BulkChanges<>(layout, selection);
     }
 
     /// Returns the test whether a collection has an element that is equal, or has the same bytes.
@@ -67,7 +70,7 @@ final class MapViews<K, V> {
     }
 
     private boolean removeRows(Predicate<Selection.Row> filter) {
-        return map.removeRows(row -> Optional.of(row).filter(filter));
+        return bulk.removeRows(row -> Optional.of(row).filter(filter));
     }
 
     abstract class SetView<E> extends AbstractSet<E> {
@@ -95,12 +98,12 @@ final class MapViews<K, V> {
     final class Keys extends SetView<K> {
         @Override
         public boolean removeAll(Collection<?> unwanted) {
-            return map.removeKeys(unwanted);
+            return bulk.removeKeys(unwanted);
         }
 
         @Override
         public boolean removeIf(Predicate<? super K> filter) {
-            return map.removeKeysIf(requireNonNull(filter));
+            return bulk.removeKeysIf(requireNonNull(filter));
         }
 
         @Override
@@ -119,15 +122,20 @@ final class MapViews<K, V> {
         }
 
         @Override
+        public boolean containsAll(Collection<?> keys) {
+            return selection.lookUp(keys.iterator(), layout::encodeKey, (key, found) -> found.isPresent());
+        }
+
+        @Override
         public boolean remove(Object key) {
-            return map.removeKey(key);
+            return bulk.removeKey(key);
         }
     }
 
     final class Entries extends SetView<Map.Entry<K, V>> {
         @Override
         public boolean removeAll(Collection<?> unwanted) {
-            return map.removeEntries(unwanted);
+            return bulk.removeEntries(unwanted);
         }
 
         @Override
@@ -163,6 +171,23 @@ final class MapViews<K, V> {
         }
 
         @Override
+        public boolean containsAll(Collection<?> others) {
+            List<Map.Entry<?, ?>> entries = new ArrayList<>();
+            for (Object other : others) {
+                if (!(other instanceof Map.Entry<?, ?> entry) || entry.getKey() == null) {
+                    return false;
+                }
+                entries.add(entry);
+            }
+            return selection.<Map.Entry<?, ?>>lookUp(
+                    entries.iterator(),
+                    entry -> layout.encodeKey(entry.getKey()),
+                    (entry, found) -> found.map(pair -> Selection.Row.of(pair, false))
+                            .filter(layout.holding(entry.getValue()))
+                            .isPresent());
+        }
+
+        @Override
         public boolean remove(Object other) {
             return other instanceof Map.Entry<?, ?> entry
                     && entry.getKey() != null
@@ -172,7 +197,7 @@ final class MapViews<K, V> {
         @Override
         public boolean removeIf(Predicate<? super Map.Entry<K, V>> filter) {
             requireNonNull(filter);
-            return map.removeRows(row -> {
+            return bulk.removeRows(row -> {
                 WritableEntry entry = new WritableEntry(row);
                 return filter.test(entry) ? Optional.of(entry.row) : Optional.empty();
             });
@@ -208,8 +233,18 @@ final class MapViews<K, V> {
         }
 
         @Override
+        public boolean containsAll(Collection<?> values) {
+            List<@Nullable Object> missing = new ArrayList<>(values);
+            for (Iterator<V> stored = iterator(); !missing.isEmpty() && stored.hasNext(); ) {
+                V value = stored.next();
+                missing.removeIf(wanted -> layout.isSame(value, wanted));
+            }
+            return missing.isEmpty();
+        }
+
+        @Override
         public boolean remove(Object value) {
-            return selection.stream().filter(layout.holding(value)).anyMatch(map::removeRow);
+            return selection.stream().filter(layout.holding(value)).anyMatch(bulk::removeRow);
         }
 
         @Override
@@ -287,7 +322,7 @@ final class MapViews<K, V> {
             if (removable == null) {
                 throw new IllegalStateException("remove must follow next");
             }
-            map.write(List.of(new Write.Delete(removable)));
+            selection.write(List.of(new Write.Delete(removable)));
             removable = null;
         }
     }

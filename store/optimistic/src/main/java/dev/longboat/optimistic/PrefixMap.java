@@ -6,8 +6,8 @@ import dev.longboat.api.DiffQuery;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.LogEntry;
+import dev.longboat.api.Operation;
 import dev.longboat.api.PointInTime;
-import dev.longboat.api.internal.ChangeChain;
 import dev.longboat.concurrent.Codec;
 import dev.longboat.concurrent.MapCache;
 import dev.longboat.concurrent.MapWatch;
@@ -15,28 +15,25 @@ import dev.longboat.concurrent.StoreMap;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.AbstractMap;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Iterator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A [Selection] of keys as a map. Every change but `clear` is a transaction, and the changes of
-/// one call have [SharedCommits]. Immutable.
+/// A [Selection] of keys as a map. A change of one key is a [DirectWrite] unless it needs a
+/// function or joins a transaction. Those of many keys are [BulkChanges]. Immutable.
 final class PrefixMap<K, V> extends AbstractMap<K, V> implements StoreMap<K, V> {
-    private static final int BATCH_KEYS_MAX = 1000;
-    private static final int BATCH_BYTES_MAX = 1 << 20;
+    /// With longer values, a condition on the value costs more than to read the key first.
+    private static final int COMPARED_BYTES_MAX = 64 << 10;
 
     private final Waiters waiters;
     private final MapLayout<K, V> layout;
@@ -98,12 +95,12 @@ final class PrefixMap<K, V> extends AbstractMap<K, V> implements StoreMap<K, V> 
 
     @Override
     public void set(K key, V value) {
-        write(List.of(putOf(key, value, 0)));
+        set(putOf(key, value, 0));
     }
 
     @Override
     public void set(K key, V value, Duration ttl) {
-        write(List.of(putOf(key, value, millis(ttl))));
+        set(putOf(key, value, millis(ttl)));
     }
 
     private static long millis(Duration ttl) {
@@ -116,6 +113,10 @@ final class PrefixMap<K, V> extends AbstractMap<K, V> implements StoreMap<K, V> 
     @Override
     public boolean putIfAbsent(K key, V value, Duration ttl) {
         Write.Put put = putOf(key, value, millis(ttl));
+        DirectWrite direct = selection.direct(put.key());
+        if (direct != null) {
+            return direct.putIfAbsent(put.operation());
+        }
         return edit(key, slot -> {
             if (!slot.exists()) {
                 slot.attempt.write(put);
@@ -140,51 +141,39 @@ final class PrefixMap<K, V> extends AbstractMap<K, V> implements StoreMap<K, V> 
 
     @Override
     public void putAll(Map<? extends K, ? extends V> entries) {
-        selection.port().transactor().changes().asOne(chain -> {
-            putAll(entries, chain);
-            return true;
-        });
-    }
-
-    private void putAll(Map<? extends K, ? extends V> entries, ChangeChain chain) {
-        List<Write> batch = new ArrayList<>();
-        long bytes = 0;
-        for (Entry<? extends K, ? extends V> entry : entries.entrySet()) {
-            Write.Put put = putOf(entry.getKey(), entry.getValue(), 0);
-            long putBytes = (long) put.key().length + put.value().length;
-            if (batch.size() == BATCH_KEYS_MAX || bytes + putBytes > BATCH_BYTES_MAX) {
-                chain.open();
-                write(batch);
-                batch.clear();
-                bytes = 0;
-            }
-            batch.add(put);
-            bytes += putBytes;
-        }
-        write(batch);
+        new BulkChanges<>(layout, selection).putAll(entries);
     }
 
     private Write.Put putOf(K key, V value, long ttlMillis) {
-        return new Write.Put(inRange(layout.encodeKey(key)), layout.encodeValue(value), 0, ttlMillis);
+        return MapSlot.put(layout, selection, key, value, ttlMillis);
     }
 
-    private byte[] inRange(byte[] key) {
-        if (!selection.span().contains(key)) {
-            throw new IllegalArgumentException("the key " + layout.shown(key) + " is outside this view of the map");
+    private void set(Write.Put put) {
+        DirectWrite direct = selection.direct(put.key());
+        if (direct == null) {
+            selection.write(List.of(put));
+        } else {
+            direct.put(put.operation());
         }
-        return key;
     }
 
-    void write(List<? extends Write> writes) {
-        selection.changeAtOnce(attempt -> {
-            writes.forEach(attempt::write);
-            return true;
-        });
+    /// Like [Selection#direct], for a write that must be taken back if the codec refuses the old
+    /// value. Inside an open change, an undo would take back the whole change.
+    private @Nullable DirectWrite exchanging(byte[] key) {
+        return selection.port().transactor().changes().isNoting() ? null : selection.direct(key);
+    }
+
+    private V valueOf(KeyValue pair) {
+        return layout.decodeValue(pair.key().stored(), pair.value().bytes());
     }
 
     @Override
     public @Nullable V put(K key, V value) {
         Write.Put put = putOf(key, value, 0);
+        DirectWrite direct = exchanging(put.key());
+        if (direct != null) {
+            return direct.exchange(put.operation(), this::valueOf).orElse(null);
+        }
         return edit(key, slot -> {
                     slot.attempt.write(put);
                     return slot.value();
@@ -194,7 +183,11 @@ final class PrefixMap<K, V> extends AbstractMap<K, V> implements StoreMap<K, V> 
 
     @Override
     public @Nullable V putIfAbsent(K key, V value) {
-        requireNonNull(value, "the value is null");
+        Write.Put put = putOf(key, value, 0);
+        DirectWrite direct = selection.direct(put.key());
+        if (direct != null) {
+            return direct.getOrPut(put.operation()).map(this::valueOf).orElse(null);
+        }
         return edit(key, slot -> {
                     slot.setIf(!slot.exists(), value);
                     return slot.value();
@@ -204,23 +197,29 @@ final class PrefixMap<K, V> extends AbstractMap<K, V> implements StoreMap<K, V> 
 
     @Override
     public @Nullable V replace(K key, V value) {
-        return replaceIfPresent(key, requireNonNull(value, "the value is null"));
+        requireNonNull(value, "the value is null");
+        DirectWrite direct = exchanging(layout.encodeKey(key));
+        return direct == null
+                ? replaceIfPresent(key, value)
+                : direct.replace(layout.encodeValue(value), this::valueOf).orElse(null);
     }
 
     @Override
     public boolean replace(K key, V expected, V value) {
-        requireNonNull(value, "the value is null");
-        return edit(key, slot -> slot.setIf(slot.holds(expected), value));
+        return replaceIf(key, expected, requireNonNull(value, "the value is null"));
     }
 
     @Override
     public @Nullable V remove(Object key) {
-        return replaceIfPresent(key, null);
+        DirectWrite direct = exchanging(layout.encodeKey(key));
+        return direct == null
+                ? replaceIfPresent(key, null)
+                : direct.exchange(Operation.delete(direct.key()), this::valueOf).orElse(null);
     }
 
     @Override
     public boolean remove(Object key, Object expected) {
-        return edit(key, slot -> slot.setIf(slot.holds(expected), null));
+        return replaceIf(key, expected, null);
     }
 
     private @Nullable V replaceIfPresent(Object key, @Nullable V value) {
@@ -231,91 +230,16 @@ final class PrefixMap<K, V> extends AbstractMap<K, V> implements StoreMap<K, V> 
                 .orElse(null);
     }
 
-    /// Removes a key if it still has the bytes of a row, and returns whether it has done so.
-    boolean removeRow(Selection.Row seen) {
-        return selection.change(removalOf(seen));
-    }
-
-    private Function<Attempt, Boolean> removalOf(Selection.Row seen) {
-        byte[] key = seen.key();
-        Predicate<byte[]> isSame = SameBytes.as(seen.value());
-        return attempt -> {
-            Slot slot = new Slot(attempt, key);
-            return slot.setIf(slot.matches(now -> isSame.test(now.value())), null);
-        };
-    }
-
-    /// Removes a key without decoding its value, and returns whether it existed.
-    boolean removeKey(Object key) {
-        return selection.changeAtOnce(removalOf(layout.encodeKey(key)));
-    }
-
-    private Function<Attempt, Boolean> removalOf(byte[] key) {
-        return attempt -> selection.span().contains(key) && attempt.delete(key);
-    }
-
-    /// Removes the rows that a function chooses, each only while it still has the chosen bytes.
-    ///
-    /// @param choice returns the row as it is after the function has run, or nothing to keep it
-    boolean removeRows(Function<Selection.Row, Optional<Selection.Row>> choice) {
-        return SharedCommits.of(selection, commits -> {
-            for (Iterator<Selection.Row> rows = selection.rows(false, Long.MAX_VALUE); rows.hasNext(); ) {
-                Selection.Row row = choice.apply(rows.next()).orElse(null);
-                if (row == null) {
-                    commits.flushIfDue();
-                } else if (row.revision() == 0) {
-                    commits.change(removalOf(row));
-                } else {
-                    commits.delete(row.key(), row.revision(), removalOf(row));
-                }
-            }
-        });
-    }
-
-    /// Removes the keys that pass a test, whatever their values are by then.
-    boolean removeKeysIf(Predicate<? super K> filter) {
-        return SharedCommits.of(selection, commits -> {
-            for (Iterator<Selection.Row> rows = selection.rows(true, Long.MAX_VALUE); rows.hasNext(); ) {
-                byte[] key = rows.next().key();
-                if (filter.test(layout.decodeKey(key))) {
-                    commits.delete(key, SharedCommits.ANY_REVISION, attempt -> {
-                        attempt.write(new Write.Delete(key));
-                        return true;
-                    });
-                } else {
-                    commits.flushIfDue();
-                }
-            }
-        });
-    }
-
-    boolean removeKeys(Collection<?> keys) {
-        return SharedCommits.of(selection, commits -> {
-            for (Object each : keys) {
-                if (each != null) {
-                    byte[] key = layout.encodeKey(each);
-                    selection.requireWritable();
-                    if (selection.span().contains(key)) {
-                        commits.delete(key, SharedCommits.ANY_REVISION, removalOf(key));
-                    }
-                }
-            }
-        });
-    }
-
-    boolean removeEntries(Collection<?> entries) {
-        return SharedCommits.of(selection, commits -> {
-            for (Object each : entries) {
-                if (each instanceof Entry<?, ?> entry && entry.getKey() != null) {
-                    byte[] key = layout.encodeKey(entry.getKey());
-                    Object expected = entry.getValue();
-                    commits.change(attempt -> {
-                        Slot slot = new Slot(attempt, key);
-                        return slot.setIf(slot.holds(expected), null);
-                    });
-                }
-            }
-        });
+    private boolean replaceIf(Object key, Object expected, @Nullable V value) {
+        DirectWrite direct = selection.direct(layout.encodeKey(key));
+        byte[] passing = direct == null ? null : layout.bytesHolding(expected);
+        if (direct == null || passing == null || passing.length > COMPARED_BYTES_MAX) {
+            return edit(key, slot -> slot.setIf(slot.holds(expected), value));
+        }
+        return direct.replaceIf(
+                pair -> layout.isSame(valueOf(pair), expected),
+                passing,
+                value == null ? null : layout.encodeValue(value));
     }
 
     @Override
@@ -355,18 +279,7 @@ final class PrefixMap<K, V> extends AbstractMap<K, V> implements StoreMap<K, V> 
 
     @Override
     public void replaceAll(BiFunction<? super K, ? super V, ? extends V> function) {
-        requireNonNull(function);
-        SharedCommits.of(selection, commits -> {
-            for (K key : keySet()) {
-                byte[] stored = layout.encodeKey(key);
-                commits.change(attempt -> {
-                    Slot slot = new Slot(attempt, stored);
-                    return slot.value()
-                            .flatMap(old -> slot.set(requireNonNull(function.apply(key, old), "the value is null")))
-                            .isPresent();
-                });
-            }
-        });
+        new BulkChanges<>(layout, selection).replaceAll(requireNonNull(function));
     }
 
     @Override
@@ -374,61 +287,9 @@ final class PrefixMap<K, V> extends AbstractMap<K, V> implements StoreMap<K, V> 
         selection.clear();
     }
 
-    private <T> T edit(Object key, Function<Slot, T> function) {
+    private <T> T edit(Object key, Function<MapSlot<K, V>, T> function) {
         byte[] stored = layout.encodeKey(key);
-        return selection.change(attempt -> function.apply(new Slot(attempt, stored)));
-    }
-
-    /// A key that an attempt has read in order to change it. Confined to the attempt's thread.
-    private final class Slot {
-        private final Attempt attempt;
-        private final byte[] key;
-        private final Optional<KeyValue> old;
-        private final @Nullable Write buffered;
-
-        Slot(Attempt attempt, byte[] key) {
-            this.attempt = attempt;
-            this.key = key;
-            this.old = selection.span().contains(key) ? attempt.getForUpdate(key) : Optional.empty();
-            this.buffered = attempt.writes().get(key);
-        }
-
-        boolean exists() {
-            return old.isPresent();
-        }
-
-        /// Returns the value before the change.
-        Optional<V> value() {
-            return old.map(pair -> layout.decodeValue(key, pair.value().bytes()));
-        }
-
-        boolean holds(Object expected) {
-            return matches(layout.holding(expected));
-        }
-
-        boolean matches(Predicate<Selection.Row> test) {
-            return old.map(pair -> Selection.Row.of(pair, false)).filter(test).isPresent();
-        }
-
-        boolean setIf(boolean condition, @Nullable V value) {
-            if (condition) {
-                set(value);
-            }
-            return condition;
-        }
-
-        /// Stores a value with the lease of the old one, and returns it. Null removes the key.
-        Optional<V> set(@Nullable V value) {
-            if (!Objects.equals(buffered, attempt.writes().get(key))) {
-                throw new IllegalStateException(
-                        "the function that computes " + layout.shown(key) + " has itself changed that key");
-            } else if (value != null) {
-                attempt.replace(inRange(key), old, layout.encodeValue(value));
-            } else if (exists()) {
-                attempt.write(new Write.Delete(key));
-            }
-            return Optional.ofNullable(value);
-        }
+        return selection.change(attempt -> function.apply(new MapSlot<>(layout, selection, attempt, stored)));
     }
 
     @Override
@@ -588,5 +449,14 @@ final class PrefixMap<K, V> extends AbstractMap<K, V> implements StoreMap<K, V> 
     @Override
     public Set<Entry<K, V>> entrySet() {
         return new MapViews<>(this, layout, selection).new Entries();
+    }
+
+    /// The inherited way would get each key of another store's map by itself.
+    @Override
+    @SuppressWarnings("EqualsHashCode") // The inherited hash fits.
+    public boolean equals(@Nullable Object other) {
+        return other instanceof PrefixMap<?, ?> stored && other != this
+                ? super.equals(new HashMap<>(stored))
+                : super.equals(other);
     }
 }

@@ -99,9 +99,4 @@ public final class ReadSet {
     boolean isTooLarge() {
         return keys.size() + spans().size() > CHECKS_MAX;
     }
-
-    boolean conflictsWith(NavigableMap<byte[], ?> writes) {
-        return writes.keySet().stream().anyMatch(keys::containsKey)
-                || spans.values().stream().anyMatch(span -> !span.slice(writes).isEmpty());
-    }
 }

@@ -1,5 +1,6 @@
 package dev.longboat.optimistic;
 
+import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
@@ -15,8 +16,10 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 record Selection(StorePort port, Span span, boolean reverse, long revision, boolean isBlank) {
     private static final Span NO_KEYS = new Span(new byte[1], new byte[1]);
 
+    private static final int LOOK_UPS_MAX = 1000;
+
     Selection(StorePort port, Span span) {
         this(port, span, false, 0, false);
     }
@@ -37,6 +42,11 @@ record Selection(StorePort port, Span span, boolean reverse, long revision, bool
     Selection within(Span narrower, boolean byEmptyKey) {
         boolean beginsAlike = Arrays.equals(narrower.from(), span.from());
         return new Selection(port, narrower, reverse, revision, byEmptyKey || (isBlank && beginsAlike));
+    }
+
+    /// Returns the keys that follow one in the order of this selection.
+    Selection beyond(byte[] key) {
+        return within(span.beyond(key, reverse), false);
     }
 
     Selection reversed() {
@@ -70,6 +80,64 @@ record Selection(StorePort port, Span span, boolean reverse, long revision, bool
 
     private @Nullable Attempt attempt() {
         return revision == 0 ? port.transactor().current() : null;
+    }
+
+    boolean isInTransaction() {
+        return attempt() != null;
+    }
+
+    /// Returns the way to change a key by itself; null if the change belongs to the calling
+    /// thread's transaction, or the key is not selected.
+    @Nullable
+    DirectWrite direct(byte[] key) {
+        requireWritable();
+        return isInTransaction() || !span.contains(key) ? null : new DirectWrite(port, Key.ofStored(key));
+    }
+
+    /// Looks up the keys of some items, many at a time, for as long as the visitor returns true.
+    ///
+    /// @return whether it always has
+    <T> boolean lookUp(
+            Iterator<? extends T> items, Function<T, byte[]> keyOf, BiPredicate<T, Optional<KeyValue>> visitor) {
+        Attempt attempt = attempt();
+        while (items.hasNext()) {
+            List<T> batch = new ArrayList<>();
+            List<byte[]> keys = new ArrayList<>();
+            while (items.hasNext() && batch.size() < LOOK_UPS_MAX) {
+                T item = items.next();
+                byte[] key = keyOf.apply(item);
+                if (span.contains(key)) {
+                    batch.add(item);
+                    keys.add(key);
+                } else if (!visitor.test(item, Optional.empty())) {
+                    return false;
+                }
+            }
+            if (!(attempt == null ? visit(batch, keys, visitor) : visitIn(attempt, batch, keys, visitor))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /// The backend stays open meanwhile, because values may still be on disk.
+    private <T> boolean visit(List<T> items, List<byte[]> keys, BiPredicate<T, Optional<KeyValue>> visitor) {
+        Backend backend = port.backend(revision);
+        try {
+            List<Optional<KeyValue>> found = read(span, () -> backend.getAll(keys));
+            return IntStream.range(0, keys.size()).allMatch(i -> visitor.test(items.get(i), found.get(i)));
+        } finally {
+            backend.release();
+        }
+    }
+
+    private static <T> boolean visitIn(
+            Attempt attempt, List<T> items, List<byte[]> keys, BiPredicate<T, Optional<KeyValue>> visitor) {
+        List<Optional<KeyValue>> found = attempt.read(() -> attempt.backend().getAll(keys));
+        return IntStream.range(0, keys.size()).allMatch(i -> {
+            attempt.assume(keys.get(i), found.get(i));
+            return visitor.test(items.get(i), attempt.get(keys.get(i)));
+        });
     }
 
     byte @Nullable [] get(byte[] key) {
@@ -122,6 +190,13 @@ record Selection(StorePort port, Span span, boolean reverse, long revision, bool
         return attempt == null ? change(function) : function.apply(attempt);
     }
 
+    void write(List<? extends Write> writes) {
+        changeAtOnce(attempt -> {
+            writes.forEach(attempt::write);
+            return true;
+        });
+    }
+
     void clear() {
         requireWritable();
         if (isBlank) {
@@ -139,12 +214,12 @@ record Selection(StorePort port, Span span, boolean reverse, long revision, bool
 
     /// A stored key with its value, which is empty if only keys are read.
     ///
-    /// @param revision that of the key; 0 if it is not known
-    record Row(byte[] key, byte[] value, long revision) {
+    /// @param version null if it is not known
+    record Row(byte[] key, byte[] value, @Nullable KeyVersion version) {
         private static final byte[] NO_VALUE = {};
 
         Row(byte[] key, byte[] value) {
-            this(key, value, 0);
+            this(key, value, null);
         }
 
         static Row of(KeyValue pair, boolean keysOnly) {
@@ -152,7 +227,12 @@ record Selection(StorePort port, Span span, boolean reverse, long revision, bool
             return new Row(
                     version.key().stored(),
                     keysOnly ? NO_VALUE : pair.value().bytes(),
-                    version.isPending() ? 0 : version.revision());
+                    version.isPending() ? null : version);
+        }
+
+        /// Returns that of the key; 0 if it is not known.
+        long revision() {
+            return version == null ? 0 : version.revision();
         }
     }
 

@@ -2,6 +2,8 @@ package dev.longboat.optimistic;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.Value;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -12,6 +14,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -60,6 +63,7 @@ final class SharedCommits {
     /// The last waiting write of each key. A flush replaces the map, as an attempt may use it.
     private NavigableMap<byte[], Write> written = new TreeMap<>(Arrays::compareUnsigned);
 
+    private long flushes;
     private int keys;
     private long bytes;
     private long sinceNanos;
@@ -143,6 +147,33 @@ final class SharedCommits {
             flush();
             return commit(List.of(change));
         });
+    }
+
+    /// Like [#change(Function)], for a function whose first run need not read a row again.
+    void change(Selection.Row seen, Function<Attempt, Boolean> function) {
+        KeyVersion version = seen.version();
+        if (version == null) {
+            change(function);
+        } else {
+            change(new KeyValue(version, Value.wrap(seen.value())), function);
+        }
+    }
+
+    /// Like [#change(Function)], for a function whose first run need not read a pair again.
+    void change(KeyValue seen, Function<Attempt, Boolean> function) {
+        AtomicReference<@Nullable KeyValue> unused = new AtomicReference<>(seen);
+        change(attempt -> {
+            KeyValue pair = unused.getAndSet(null);
+            if (pair != null) {
+                attempt.assume(pair.key().stored(), Optional.of(pair));
+            }
+            return function.apply(attempt);
+        });
+    }
+
+    /// Returns a number that grows whenever the thread may have changed the store.
+    long flushes() {
+        return flushes;
     }
 
     /// Deletes a key without reading it again.
@@ -234,6 +265,7 @@ final class SharedCommits {
     }
 
     private void flush() {
+        flushes++;
         if (failure != null) {
             throw failure;
         } else if (waiting.isEmpty()) {

@@ -1,6 +1,7 @@
 package dev.longboat.optimistic;
 
 import dev.longboat.api.KeptLease;
+import dev.longboat.api.Key;
 import dev.longboat.api.KeyValue;
 import dev.longboat.concurrent.Codec;
 import dev.longboat.concurrent.FencedLock;
@@ -88,6 +89,10 @@ public final class Structures {
     <T> Transacted<T> transact(Function<Attempt, T> function) {
         Attempt current = transactor.current();
         return current == null ? transactor.run(port, true, function) : Transacted.pending(current.nested(function));
+    }
+
+    DirectWrite direct(Key key) {
+        return new DirectWrite(port, key);
     }
 
     Locks locks() {

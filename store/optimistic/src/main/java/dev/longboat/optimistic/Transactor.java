@@ -4,9 +4,11 @@ import dev.longboat.concurrent.Transacted;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +35,9 @@ public final class Transactor {
     private final OpenChanges changes = new OpenChanges();
 
     final Overlaps overlaps = new Overlaps();
+
+    /// How many more increments are functions, because the store has lately been unable to add.
+    final AtomicInteger plainIncrements = new AtomicInteger();
 
     /// The attempt whose function each thread is running.
     @SuppressWarnings("ThreadLocalUsage") // Each store has its own, and it is empty between transactions.
@@ -81,6 +86,44 @@ public final class Transactor {
             hasRun = true;
         }
         return new Run<>(port, function, committing).untilCommitted();
+    }
+
+    /// Makes a change of one key that depends on no earlier read. It needs no attempt, but takes
+    /// turns with the transactions that read the key, or a busy counter would let none commit.
+    ///
+    /// @param hasChanged tells from the result whether the key was written
+    <T> T direct(StorePort port, byte[] key, Supplier<T> change, Predicate<T> hasChanged) {
+        beforeUse();
+        ClaimQueue.Claim claim = queue.claim();
+        try {
+            claim.awaitTurn(Footprint.writing(key));
+            T result = change.get();
+            if (hasChanged.test(result)) {
+                claim.noteCommit();
+            }
+            return result;
+        } catch (InterruptedException e) {
+            throw interrupted(port);
+        } finally {
+            claim.release();
+        }
+    }
+
+    /// Refuses a put on the lease of a lock. An update keeps the lease of its key, so the release
+    /// of the lock would delete it.
+    void refuseOnALock(long lease) {
+        String lock = lease == 0 ? null : overlaps.lockOn(lease);
+        if (lock != null) {
+            throw new IllegalStateException("the key " + lock
+                    + " is a lock, and cannot hold data too; nothing was written. Name the lock otherwise, such as lock/"
+                    + lock);
+        }
+    }
+
+    private static RuntimeException interrupted(StorePort port) {
+        Thread.currentThread().interrupt();
+        return port.failure(
+                StorePort.Reason.INTERRUPTED, "interrupted while waiting; the transaction has written nothing");
     }
 
     /// Must be called before the calling thread reads or writes the store. If the thread is in the
@@ -184,7 +227,11 @@ public final class Transactor {
 
         private long queuedNanos;
         private long attemptBeganNanos;
+        private int attempts;
         private int conflicts;
+
+        /// How many commits of the queue the attempt certainly sees.
+        private long commitsSeen = Long.MAX_VALUE;
 
         Run(StorePort port, Function<Attempt, T> function, Function<Attempt, Optional<Long>> committing) {
             this.committing = committing;
@@ -210,6 +257,8 @@ public final class Transactor {
             attemptBeganNanos = elapsedNanos();
             Backend backend = port.backend(0);
             Attempt attempt = new Attempt(backend, this::claimFirstKey, endActions);
+            attempts++;
+            attempt.beforeFirstRead(() -> commitsSeen = queue.commits());
             try {
                 Optional<Transacted<T>> result = apply(attempt);
                 if (result.isPresent()) {
@@ -217,13 +266,17 @@ public final class Transactor {
                         return result;
                     }
                     checkSize(attempt.reads());
-                    attempt.writes().values().forEach(this::refuseOnALock);
-                    if (awaitTurn(attempt.footprint())) {
+                    for (Write write : attempt.writes().values()) {
+                        refuseOnALock(write instanceof Write.Put put ? put.lease() : 0);
+                    }
+                    Footprint footprint = attempt.footprint();
+                    // Later attempts have claimed their keys before they read them.
+                    if (awaitTurn(footprint) || (attempts == 1 && queue.hasWrittenAfter(commitsSeen, footprint))) {
                         return Optional.empty();
                     }
                     Optional<Long> revision = committing.apply(attempt);
                     if (revision.isPresent()) {
-                        queue.noteCommit();
+                        Objects.requireNonNull(claim).noteCommit();
                         attempt.committed();
                         return Optional.of(new Transacted<>(result.get().result(), revision.get()));
                     }
@@ -264,19 +317,9 @@ public final class Transactor {
             }
         }
 
-        /// An update keeps the lease of its key, so the release of the lock would delete it.
-        private void refuseOnALock(Write write) {
-            String lock = write instanceof Write.Put put ? overlaps.lockOn(put.lease()) : null;
-            if (lock != null) {
-                throw new IllegalStateException("the key " + lock
-                        + " is a lock, and cannot hold data too; nothing was written. Name the lock otherwise, such as lock/"
-                        + lock);
-            }
-        }
-
         private void claimFirstKey(byte[] key) {
             if (claim == null) {
-                awaitTurn(Footprint.of(key));
+                awaitTurn(Footprint.updating(key));
             }
         }
 
@@ -284,12 +327,12 @@ public final class Transactor {
         private boolean awaitTurn(Footprint footprint) {
             long beforeNanos = pacing.nanos();
             if (claim == null) {
-                claim = queue.add(footprint);
+                claim = queue.claim();
             }
             try {
                 return claim.awaitTurn(footprint);
             } catch (InterruptedException e) {
-                throw interrupted();
+                throw interrupted(port);
             } finally {
                 queuedNanos += pacing.nanos() - beforeNanos;
             }
@@ -324,19 +367,13 @@ public final class Transactor {
             try {
                 pacing.pause(Math.clamp(nanos, PAUSE_NANOS_MIN, PAUSE_NANOS_MAX << stage));
             } catch (InterruptedException e) {
-                throw interrupted();
+                throw interrupted(port);
             }
         }
 
         /// The time of the transaction so far, without its waits in the queue.
         private long elapsedNanos() {
             return pacing.nanos() - beganNanos - queuedNanos;
-        }
-
-        private RuntimeException interrupted() {
-            Thread.currentThread().interrupt();
-            return port.failure(
-                    StorePort.Reason.INTERRUPTED, "interrupted while waiting; the transaction has written nothing");
         }
     }
 }

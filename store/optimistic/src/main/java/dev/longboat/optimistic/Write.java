@@ -30,7 +30,7 @@ public sealed interface Write {
         }
 
         @Override
-        public Operation operation() {
+        public Operation.Put operation() {
             return new Operation.Put(Key.ofStored(key), NewValue.of(value), lease, ttlMillis);
         }
 

@@ -44,6 +44,7 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -84,8 +85,12 @@ final class MemoryPort implements StorePort {
     }
 
     final AtomicInteger reads = new AtomicInteger();
+    final AtomicInteger commits = new AtomicInteger();
     final AtomicLong pausedNanos = new AtomicLong();
     final AtomicBoolean losesNextResponse = new AtomicBoolean();
+
+    /// Whether it knows increments, unlike a store of release 1.5.0.
+    volatile boolean adds = true;
 
     /// A commit with more writes is refused.
     volatile int writesMax = Integer.MAX_VALUE;
@@ -144,29 +149,28 @@ final class MemoryPort implements StorePort {
     }
 
     private boolean holds(Condition condition) {
+        List<KeyValue> found = pairs(condition.keys(), 0);
+        if (condition instanceof Condition.Content content) {
+            return !found.isEmpty() && Arrays.equals(found.getFirst().value().bytes(), content.operand());
+        }
         Condition.Numeric wanted = (Condition.Numeric) condition;
-        long revision = pairs(wanted.keys(), 0).stream()
+        long highest = found.stream()
                 .mapToLong(pair -> wanted.field().of(pair.version()))
                 .max()
                 .orElse(0);
-        return wanted.is().holds(Long.compare(revision, wanted.operand()));
+        return wanted.is().holds(Long.compare(highest, wanted.operand()));
     }
 
     private synchronized Commit commitIf(Transaction transaction) {
+        commits.incrementAndGet();
         if (transaction.then().size() > writesMax) {
             throw new Failure(StoreException.Kind.INVALID, Outcome.NOT_APPLIED, "too many writes");
         }
         boolean holds = transaction.conditions().stream().allMatch(this::holds);
         List<Operation> writes = new ArrayList<>();
         List<OperationResult> results = new ArrayList<>();
-        for (Operation step : holds ? transaction.then() : List.<Operation>of()) {
-            if (step instanceof Operation.Nested(Transaction part)) {
-                boolean succeeded = part.conditions().stream().allMatch(this::holds);
-                writes.addAll(succeeded ? part.then() : List.of());
-                results.add(new OperationResult.Nested(succeeded, List.of()));
-            } else {
-                writes.add(step);
-            }
+        for (Operation operation : holds ? transaction.then() : transaction.otherwise()) {
+            results.add(evaluate(operation, writes));
         }
         if (!writes.isEmpty()) {
             apply(writes);
@@ -175,6 +179,43 @@ final class MemoryPort implements StorePort {
             throw new Failure(StoreException.Kind.UNAVAILABLE, Outcome.UNKNOWN, "no response");
         }
         return new Commit(newest(), !writes.isEmpty(), holds, results);
+    }
+
+    private OperationResult evaluate(Operation operation, List<Operation> writes) {
+        switch (operation) {
+            case Operation.Put put -> {
+                writes.add(put);
+                return new OperationResult.Put(
+                        next(put.key(), put.lease(), put.value().size()), pair(put.key()));
+            }
+            case Operation.Increment increment
+            when adds -> {
+                long sum = increment.addTo(pair(increment.key()).map(KeyValue::value));
+                writes.add(Operation.put(increment.key(), Value.of("" + sum)));
+                return new OperationResult.Increment(next(increment.key(), 0, ("" + sum).length()), sum);
+            }
+            case Operation.Delete delete -> {
+                writes.add(delete);
+                return new OperationResult.Delete(pairs(delete.keys(), 0));
+            }
+            case Operation.Nested(Transaction part) -> {
+                boolean succeeded = part.conditions().stream().allMatch(this::holds);
+                writes.addAll(succeeded ? part.then() : List.of());
+                return new OperationResult.Nested(succeeded, List.of());
+            }
+            case Operation.Get get -> {
+                return new OperationResult.Get(pair(get.key()));
+            }
+            default -> throw new Failure(StoreException.Kind.INVALID, Outcome.NOT_APPLIED, "no such operation");
+        }
+    }
+
+    private Optional<KeyValue> pair(Key key) {
+        return pairs(KeyRange.only(key), 0).stream().findFirst();
+    }
+
+    private KeyVersion next(Key key, long lease, long valueBytes) {
+        return new KeyVersion(key, newest() + 1, 0, 1, 1, 1, 1, lease, "", valueBytes);
     }
 
     @Override
@@ -195,6 +236,12 @@ final class MemoryPort implements StorePort {
             @Override
             public Optional<KeyValue> get(byte[] key) {
                 return range(Span.only(key), false, false, 1).findFirst();
+            }
+
+            @Override
+            public List<Optional<KeyValue>> getAll(List<byte[]> keys) {
+                reads.addAndGet(1 - keys.size()); // They count as one round trip.
+                return Backend.super.getAll(keys);
             }
 
             @Override

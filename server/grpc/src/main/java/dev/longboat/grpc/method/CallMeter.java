@@ -182,7 +182,7 @@ public final class CallMeter extends ServerStreamTracer implements ActiveCall {
     }
 
     /// Returns what controls the streams of the connection of a call.
-    static StreamControl streams(ServerCall<?, ?> call) {
+    public static StreamControl streams(ServerCall<?, ?> call) {
         return connection(call).streams;
     }
 

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.DiscardUnknownFieldsParser;
 import com.google.protobuf.ExtensionRegistryLite;
+import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import com.google.protobuf.WireFormat;
@@ -16,11 +17,18 @@ import dev.longboat.proto.v1.SessionResponse;
 import dev.longboat.proto.v1.StatRequest;
 import dev.longboat.proto.v1.Transaction;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 
 /// A `SessionRequest`, decoded by hand so that the value of a set is copied only once. Immutable.
-record SessionItem(long id, Request request, long timeoutMs, boolean cancel, String freshness) {
+///
+/// @param more the further requests of its bundle
+record SessionItem(long id, Request request, long timeoutMs, boolean cancel, String freshness, List<SessionItem> more) {
+    /// The most requests or answers in one message.
+    static final int BUNDLE_ITEMS_MAX = 64;
+
     SessionItem(long id, Request request) {
-        this(id, request, 0, false, "");
+        this(id, request, 0, false, "", List.of());
     }
 
     /// The operation that the request asks for.
@@ -78,6 +86,11 @@ record SessionItem(long id, Request request, long timeoutMs, boolean cancel, Str
     }
 
     static SessionItem decode(CodedInputStream in) throws IOException {
+        return decode(in, BUNDLE_ITEMS_MAX - 1);
+    }
+
+    private static SessionItem decode(CodedInputStream in, int moreMax) throws IOException {
+        List<SessionItem> more = new ArrayList<>(0);
         long id = 0;
         long timeoutMs = 0;
         boolean cancel = false;
@@ -99,14 +112,24 @@ record SessionItem(long id, Request request, long timeoutMs, boolean cancel, Str
                 case SessionRequest.TIMEOUT_MS_FIELD_NUMBER -> timeoutMs = in.readUInt64();
                 case SessionRequest.CANCEL_FIELD_NUMBER -> cancel = in.readBool();
                 case SessionRequest.FRESHNESS_FIELD_NUMBER -> freshness = in.readStringRequireUtf8();
+                case SessionRequest.MORE_FIELD_NUMBER -> {
+                    if (more.size() == moreMax) {
+                        throw new InvalidProtocolBufferException(
+                                "a bundle has at most " + BUNDLE_ITEMS_MAX + " requests, and no other bundle");
+                    }
+                    int outer = in.pushLimit(in.readRawVarint32());
+                    more.add(decode(in, 0));
+                    in.checkLastTagWas(0);
+                    in.popLimit(outer);
+                }
                 default -> {
                     if (!in.skipField(tag)) {
-                        return new SessionItem(id, request, timeoutMs, cancel, freshness);
+                        return new SessionItem(id, request, timeoutMs, cancel, freshness, more);
                     }
                 }
             }
         }
-        return new SessionItem(id, request, timeoutMs, cancel, freshness);
+        return new SessionItem(id, request, timeoutMs, cancel, freshness, more);
     }
 
     /// Returns the number of a field; 0 if it has the wrong type. Protobuf takes such a field for

@@ -30,13 +30,15 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Serves sessions, each with many operations in flight on one stream. Safe for concurrent use.
 ///
-/// In a *multiplexed* session ([SessionHeader]) each request stands for a unary call (G11).
+/// In a *multiplexed* session ([SessionHeader]) each request stands for a unary call (G11). If it
+/// has *bundles*, a message may carry many of them, or many answers.
 final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Reply> {
     /// The most requests of one session that are under way or have answers that wait to be sent.
     private static final int IN_FLIGHT_MAX = 1024;
@@ -70,8 +72,10 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
             ServerCall<Received<SessionItem>, Reply> call, Metadata headers) {
         return Admission.begin(resources, call, headers, admission -> {
             boolean multiplexed = SessionHeader.isMultiplexed(headers);
-            call.sendHeaders(multiplexed ? SessionHeader.multiplexed() : new Metadata());
-            Session session = new Session(call, admission, multiplexed);
+            boolean bundles = SessionHeader.hasBundles(headers);
+            call.sendHeaders(
+                    bundles ? SessionHeader.bundled() : multiplexed ? SessionHeader.multiplexed() : new Metadata());
+            Session session = new Session(call, admission, multiplexed, bundles);
             CallMeter.begun(call, session);
             resources.draining().add(session.whenDraining);
             call.request(1);
@@ -88,12 +92,16 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
         private final ServerCall<Received<SessionItem>, Reply> call;
         private final Admission admission;
         private final boolean multiplexed;
+        private final boolean bundles;
         private final ConnectionBudget budget;
         private final Outbox outbox;
-        private final Queue<Answer> answers = new ConcurrentLinkedQueue<>();
+        private final Queue<SessionAnswer> answers = new ConcurrentLinkedQueue<>();
         /// How often sending was requested since the sending thread last looked, or 0 if no thread
         /// is sending.
         private final AtomicInteger signals = new AtomicInteger();
+        /// Whether the event loop has been asked to send, and has not begun.
+        private final AtomicBoolean isSendDue = new AtomicBoolean();
+
         /// Runs when the server stops. The session then takes no more requests, and ends when the
         /// last one is answered.
         private final Runnable whenDraining = this::send;
@@ -111,7 +119,12 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
         /// Why the caller is no longer admitted. The session then ends after its last answer.
         private @Nullable Failure refusal;
 
-        Session(ServerCall<Received<SessionItem>, Reply> call, Admission admission, boolean multiplexed) {
+        Session(
+                ServerCall<Received<SessionItem>, Reply> call,
+                Admission admission,
+                boolean multiplexed,
+                boolean bundles) {
+            this.bundles = bundles;
             this.multiplexed = multiplexed;
             this.call = call;
             this.admission = admission;
@@ -122,22 +135,42 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
         @Override
         public void onMessage(Received<SessionItem> received) {
             switch (received) {
-                case Received.Message<SessionItem>(SessionItem item, int _) when item.cancel() -> cancel(item.id());
-                case Received.Message<SessionItem>(SessionItem item, int bytes) -> take(item, bytes);
+                case Received.Message<SessionItem>(SessionItem item, int bytes)
+                when item.more().isEmpty() -> take(item, bytes, SessionMethod::nothing);
+                case Received.Message<SessionItem>(SessionItem item, int bytes) -> takeBundle(item, bytes);
                 case Received.Unreadable<SessionItem>(Failure failure) -> abort(failure);
             }
+            synchronized (ids) {
+                pausing = true;
+            }
+            askForMore();
+        }
+
+        /// The bytes of a bundle stay counted until its last request is answered.
+        private void takeBundle(SessionItem first, int bytes) {
+            if (!bundles || bytes >= IN_FLIGHT_BYTES_MAX) {
+                abort(Failure.of(ErrorReason.MESSAGE_MALFORMED, "a bundle must have been granted, and be short"));
+                return;
+            }
+            budget.take(bytes);
+            AtomicInteger open = new AtomicInteger(1 + first.more().size());
+            Runnable answered = () -> {
+                if (open.decrementAndGet() == 0) {
+                    budget.give(bytes);
+                }
+            };
+            take(first, 0, answered);
+            first.more().forEach(item -> take(item, 0, answered));
         }
 
         private void cancel(long id) {
             RequestTimer timer;
             synchronized (ids) {
                 timer = ids.get(id);
-                pausing = true;
             }
             if (timer != null) {
                 timer.cancel();
             }
-            askForMore();
         }
 
         /// Returns the bytes in flight that a request counts as. Only the connection's budget
@@ -150,10 +183,17 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
                     bytes, item.request() instanceof SessionItem.Request.Get ? GET_BYTES_MIN : REQUEST_BYTES_MIN);
         }
 
-        private void take(SessionItem item, int bytes) {
+        /// @param answered runs when the request needs its memory no longer
+        private void take(SessionItem item, int bytes, Runnable answered) {
+            if (item.cancel()) {
+                cancel(item.id());
+                answered.run();
+                return;
+            }
             int counted = counted(item, bytes);
-            Answering answering = new Answering(item, bytes + ConnectionBudget.WRITE_BYTES, counted);
+            Answering answering = new Answering(item, bytes + ConnectionBudget.WRITE_BYTES, counted, answered);
             if (!enter(item.id(), answering.timer, counted)) {
+                answered.run();
                 abort(Failure.of(
                         ErrorReason.SESSION_ID_INVALID,
                         "the id " + Long.toUnsignedString(item.id()) + " is 0 or that of a request in flight",
@@ -162,7 +202,6 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
                 return;
             }
             answering.start();
-            askForMore();
         }
 
         private boolean enter(long id, RequestTimer timer, int bytes) {
@@ -173,7 +212,6 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
                     return false;
                 }
                 bytesInFlight += bytes;
-                pausing = true;
                 return true;
             }
         }
@@ -247,6 +285,18 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
             } while (signals.addAndGet(-seen) != 0);
         }
 
+        /// With bundles, the answers that come before the event loop is free share a message.
+        private void sendSoon() {
+            if (!bundles) {
+                send();
+            } else if (!isSendDue.getAndSet(true)) {
+                CallMeter.streams(call).soon(() -> {
+                    isSendDue.set(false);
+                    send();
+                });
+            }
+        }
+
         private void sendWaiting() {
             boolean sent = false;
             while (true) {
@@ -257,22 +307,24 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
                 if (!over && !(isOutOfRoom() ? outbox.isEmpty() : outbox.isReady())) {
                     break;
                 }
-                Answer answer = answers.poll();
-                if (answer == null) {
+                List<SessionAnswer> next = SessionAnswer.take(answers, bundles ? SessionItem.BUNDLE_ITEMS_MAX : 1);
+                if (next.isEmpty()) {
                     // Between its calls, a client must have its own bytes of the budget back.
                     boolean _ = multiplexed ? outbox.isEmpty() : outbox.signalWhenEmpty();
                     break;
                 }
+                long bytesTaken = 0;
+                for (SessionAnswer answer : next) {
+                    bytesTaken += answer.reply().bytes();
+                }
                 if (over) {
-                    budget.give(answer.reply().bytes());
+                    budget.give(bytesTaken);
                 } else {
-                    outbox.send(answer.reply());
+                    Reply message = SessionAnswer.bundle(next);
+                    budget.take(message.bytes() - bytesTaken);
+                    outbox.send(message);
                 }
-                answer.afterwards().run();
-                leave(answer);
-                if (answer.course().end()) {
-                    list(answer);
-                }
+                next.forEach(this::leave);
                 sent = true;
             }
             if (sent) {
@@ -281,18 +333,13 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
             closeWhenDone();
         }
 
-        private void list(Answer answer) {
-            String operation = SessionResponse.getDescriptor()
-                    .findFieldByNumber(answer.resultField())
-                    .getName();
-            answer.course().list(operation, admission.store().principal().name());
-        }
-
-        private void leave(Answer answer) {
+        private void leave(SessionAnswer answer) {
+            answer.afterwards().run();
             synchronized (ids) {
                 ids.remove(answer.id());
                 bytesInFlight -= answer.bytesCounted();
             }
+            answer.end(admission.store().principal().name());
         }
 
         /// Closes the call if everything is answered or the session has failed. Only the thread
@@ -390,6 +437,7 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
             private final SessionItem item;
             private final int requestBytes;
             private final int bytesCounted;
+            private final Runnable answered;
             private final RequestTimer timer;
             private volatile GuardedStore store = admission.store();
             private Freshness freshness = admission.freshness();
@@ -398,7 +446,8 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
             private final SlowCalls.Course course = resources.slowCalls().course();
 
             /// @param bytesCounted the bytes in flight that the request counts as
-            Answering(SessionItem item, int requestBytes, int bytesCounted) {
+            Answering(SessionItem item, int requestBytes, int bytesCounted, Runnable answered) {
+                this.answered = answered;
                 this.item = item;
                 this.timer = new RequestTimer(resources.statistics(), item, multiplexed);
                 this.requestBytes = requestBytes;
@@ -542,28 +591,21 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
                     timer.stop(Status.Code.OK);
                 }
                 budget.give(requestBytes);
+                answered.run();
                 synchronized (ids) {
                     bytesInFlight += reply.bytes();
                 }
-                answers.add(new Answer(
+                answers.add(new SessionAnswer(
                         item.id(),
                         item.request().resultField(),
                         reply,
                         bytesCounted + reply.bytes(),
                         afterwards,
                         course));
-                send();
+                sendSoon();
             }
         }
     }
 
     private static void nothing() {}
-
-    /// An answer that waits to be sent. Immutable, except for the course of its request.
-    ///
-    /// @param resultField the field of the response that belongs to the operation
-    /// @param bytesCounted the bytes in flight that the request and its answer count as
-    /// @param afterwards gives back the memory of the answer
-    private record Answer(
-            long id, int resultField, Reply reply, int bytesCounted, Runnable afterwards, SlowCalls.Course course) {}
 }

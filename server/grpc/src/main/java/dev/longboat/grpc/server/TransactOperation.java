@@ -81,6 +81,8 @@ final class TransactOperation {
                     case OperationResult.Delete deleted -> bytesOf(deleted.previous());
                     case OperationResult.Nested nested -> bytesHeld(nested.results());
                     case OperationResult.Put put -> put.written().key().size();
+                    case OperationResult.Increment added ->
+                        added.written().key().size();
                     case OperationResult.Get(var found) ->
                         bytesOf(found.stream().toList());
                     case OperationResult.Count _,
@@ -107,7 +109,7 @@ final class TransactOperation {
                 .mapToLong(operation -> switch (operation.getKindCase()) {
                     case RANGE -> bytesGathered(operation.getRange());
                     case TRANSACTION -> bytesGathered(operation.getTransaction());
-                    case SET, DELETE, DELETE_RANGE, GET, KIND_NOT_SET -> STEP_BYTES;
+                    case SET, INCREMENT, DELETE, DELETE_RANGE, GET, KIND_NOT_SET -> STEP_BYTES;
                 })
                 .sum();
     }

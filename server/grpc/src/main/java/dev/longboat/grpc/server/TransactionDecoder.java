@@ -115,6 +115,10 @@ public final class TransactionDecoder {
                 answersValues |= !operation.getGet().getKeysOnly();
                 yield Operation.get(Keys.of(operation.getGet().getKey()));
             }
+            case INCREMENT ->
+                new Operation.Increment(
+                        Keys.of(operation.getIncrement().getKey()),
+                        operation.getIncrement().getDelta());
             case RANGE -> read(operation.getRange());
             case TRANSACTION -> new Operation.Nested(transaction(operation.getTransaction(), depth + 1));
             case KIND_NOT_SET -> throw operationMissing();

@@ -13,6 +13,7 @@ import dev.longboat.proto.v1.DeleteRangeResponse;
 import dev.longboat.proto.v1.DeleteResponse;
 import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.proto.v1.GetRequest;
+import dev.longboat.proto.v1.IncrementResponse;
 import dev.longboat.proto.v1.Operation;
 import dev.longboat.proto.v1.RangeResult;
 import dev.longboat.proto.v1.SetResponse;
@@ -59,6 +60,7 @@ final class TransactionReply {
             bytes += switch (operation.getKindCase()) {
                 case SET -> 2L * operation.getSet().getKey().size(); // The new and the previous version.
                 case DELETE -> operation.getDelete().getKey().size();
+                case INCREMENT -> operation.getIncrement().getKey().size();
                 case GET -> operation.getGet().getKey().size();
                 case TRANSACTION -> keyBytes(operation.getTransaction());
                 case RANGE, DELETE_RANGE, KIND_NOT_SET -> 0;
@@ -88,6 +90,7 @@ final class TransactionReply {
                 case OperationResult.Nested nested ->
                     needsDisk(operations(operation.getTransaction(), nested.succeeded()), nested.results());
                 case OperationResult.Count _,
+                        OperationResult.Increment _,
                         OperationResult.Removed _,
                         OperationResult.Grant _,
                         OperationResult.Revoke _ -> false;
@@ -131,6 +134,11 @@ final class TransactionReply {
                     case OperationResult.Delete deleted ->
                         Reply.of(DeleteRangeResponse.newBuilder()
                                 .setDeleted(deleted.previous().size())
+                                .build());
+                    case OperationResult.Increment(var written, long sum) ->
+                        Reply.of(IncrementResponse.newBuilder()
+                                .setWritten(Replies.version(written))
+                                .setSum(sum)
                                 .build());
                     case OperationResult.Get read -> get(operation.getGet(), read.found());
                     case OperationResult.Range read -> range(RangeQuery.of(operation.getRange()), read);

@@ -31,4 +31,14 @@ final class SessionItemTest {
         assertThatThrownBy(() -> decode("7c 08 07")).isInstanceOf(InvalidProtocolBufferException.class);
         assertThatThrownBy(() -> decode("08 07 12 01 7c")).isInstanceOf(InvalidProtocolBufferException.class);
     }
+
+    @Test
+    void bundle_hasUpTo64Requests_andNoOtherBundle() throws IOException {
+        assertThat(decode("08 01" + " 52 02 08 02".repeat(63)).more())
+                .hasSize(63)
+                .allMatch(item -> item.id() == 2);
+        assertThatThrownBy(() -> decode("08 01" + " 52 02 08 02".repeat(64)))
+                .isInstanceOf(InvalidProtocolBufferException.class);
+        assertThatThrownBy(() -> decode("08 01 52 04 52 02 08 02")).isInstanceOf(InvalidProtocolBufferException.class);
+    }
 }

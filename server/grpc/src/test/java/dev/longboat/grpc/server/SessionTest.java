@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import dev.longboat.calls.ConnectionBudget;
+import dev.longboat.calls.SessionHeader;
 import dev.longboat.calls.StreamControl;
 import dev.longboat.grpc.method.Received;
 import dev.longboat.proto.v1.DeleteRequest;
@@ -122,6 +123,43 @@ final class SessionTest {
         assertThat(call.requested).isEqualTo(2);
     }
 
+    @Test
+    void bundle_isOneRequestOfTheStream_andItsAnswersShareAMessage() {
+        Streams streams = new Streams();
+        ConnectionBudget budget = service.resources.budget().open();
+        RecordedCall<SessionItem> call = new RecordedCall<>(budget, streams);
+        ServerCall.Listener<Received<SessionItem>> session = new SessionMethod(
+                        service.resources, NativeOperations.of(service.resources))
+                .startCall(call, SessionHeader.bundled());
+
+        session.onMessage(bundle());
+        assertThat(budget.bytesHeld()).isPositive();
+        streams.turn.forEach(Runnable::run);
+
+        assertThat(call.events).containsExactly("sending", "sent");
+        assertThat(call.requested).isEqualTo(2);
+        assertThat(budget.bytesHeld()).isZero();
+    }
+
+    @Test
+    void bundle_thatWasNotGranted_endsTheSession() {
+        RecordedCall<SessionItem> call =
+                new RecordedCall<>(service.resources.budget().open());
+
+        new SessionMethod(service.resources, NativeOperations.of(service.resources))
+                .startCall(call, SessionHeader.multiplexed())
+                .onMessage(bundle());
+
+        assertThat(call.events).containsExactly("INVALID_ARGUMENT MESSAGE_MALFORMED {applied=no}");
+    }
+
+    private static Received<SessionItem> bundle() {
+        var get = new SessionItem.Request.Get(
+                GetRequest.newBuilder().setKey(bytes("none")).build());
+        List<SessionItem> more = List.of(new SessionItem(2, get), new SessionItem(3, get));
+        return new Received.Message<>(new SessionItem(1, get, 0, false, "", more), 30);
+    }
+
     /// Counts refusals, and keeps work for the next turn.
     private static final class Streams implements StreamControl {
         private final AtomicInteger slowed = new AtomicInteger();
@@ -148,6 +186,11 @@ final class SessionTest {
 
         @Override
         public void inTurn(Runnable work) {
+            turn.add(work);
+        }
+
+        @Override
+        public void soon(Runnable work) {
             turn.add(work);
         }
     }

@@ -81,6 +81,7 @@ final class CopyProtection {
     private boolean changesCopy(Operation operation) {
         return switch (operation) {
             case Operation.Write it -> isGuarded(KeyRange.only(it.key()));
+            case Operation.Increment it -> isGuarded(KeyRange.only(it.key()));
             case Operation.Delete it -> isGuarded(it.keys()) && hasBegun();
             case Operation.Purge it -> isGuarded(it.keys()) && hasBegun() && hasGuardedKey(it.keys());
             case Operation.Erase it -> isGuarded(KeyRange.only(it.key())) && hasBegun() && isNewest(it);

@@ -10,7 +10,6 @@ import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.options.NoteOptions;
 import dev.longboat.client.LongboatException;
 import dev.longboat.concurrent.Transacted;
-import dev.longboat.concurrent.TransactionContext;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -55,8 +54,7 @@ public final class IncrVerb implements Verb {
         }
         while (true) {
             try {
-                Transacted<Long> sum =
-                        call.change().whole(() -> call.client().transactAndReport(tx -> add(call, tx, counter)));
+                Transacted<Long> sum = call.change().whole(() -> call.client().incrementAndReport(counter, by));
                 say(call, sum.result(), sum.revision());
                 return ExitCode.OK;
             } catch (NumberFormatException _) {
@@ -69,14 +67,6 @@ public final class IncrVerb implements Verb {
                 // A busy counter makes the verb slow, but does not fail it.
             }
         }
-    }
-
-    private long add(Call call, TransactionContext tx, Key counter) {
-        // A key that has outlived its lease must not be put on that lease again.
-        tx.get(counter)
-                .filter(seen -> KeyLease.of(call, seen.version()).isEmpty())
-                .ifPresent(seen -> tx.put(counter, seen.value()));
-        return tx.increment(counter, by);
     }
 
     /// Writes only the number for people and pipes, and also the revision for other formats.

@@ -137,6 +137,7 @@ public final class TxnVerb implements Verb {
                     }
                 }
                 case OperationResult.Nested _,
+                        OperationResult.Increment _,
                         OperationResult.Count _,
                         OperationResult.Removed _,
                         OperationResult.Grant _,

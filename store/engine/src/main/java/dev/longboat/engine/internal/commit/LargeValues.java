@@ -145,6 +145,7 @@ public record LargeValues(
                     }
                     case Operation.Nested nested -> bytesUpTo(nested.transaction(), longest);
                     case Operation.Delete _,
+                            Operation.Increment _,
                             Operation.Purge _,
                             Operation.Erase _,
                             Operation.Trim _,

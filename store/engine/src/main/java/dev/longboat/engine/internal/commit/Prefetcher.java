@@ -115,6 +115,7 @@ public final class Prefetcher {
         for (Operation operation : transaction.then()) {
             switch (operation) {
                 case Operation.Write put -> keys.add(put.key().stored());
+                case Operation.Increment increment -> keys.add(increment.key().stored());
                 case Operation.Get read -> keys.add(read.key().stored());
                 case Operation.Delete delete -> delete.keys().single().ifPresent(key -> keys.add(key.stored()));
                 case Operation.Purge _,

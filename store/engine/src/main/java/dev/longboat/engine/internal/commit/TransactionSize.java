@@ -91,6 +91,7 @@ public final class TransactionSize {
                 case Operation.Erase erase -> step(erase.key().size());
                 case Operation.Trim trim -> step(trim.keys().heapBytes());
                 case Operation.TrimBefore trim -> step(trim.keys().heapBytes());
+                case Operation.Increment increment -> step(increment.key().size());
                 case Operation.Get read -> step(read.key().size());
                 case Operation.Range read -> step(read.keys().heapBytes());
                 case Operation.Count count -> step(count.keys().heapBytes());

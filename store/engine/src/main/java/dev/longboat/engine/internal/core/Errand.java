@@ -155,6 +155,7 @@ public final class Errand {
             case Operation.Range it -> it.keys().single().isEmpty();
             case Operation.Revoke _ -> true;
             case Operation.Write _,
+                    Operation.Increment _,
                     Operation.Erase _,
                     Operation.Grant _,
                     Operation.Get _,

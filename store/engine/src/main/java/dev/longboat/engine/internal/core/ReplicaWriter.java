@@ -220,8 +220,10 @@ public final class ReplicaWriter implements Writer, Replicator, Leader {
     /// What cannot travel is refused at a leader too, because the lead may end before its turn.
     void ask(Proposal.Transact proposal, Optional<WriteId> id) {
         Transaction transaction = proposal.transaction();
-        boolean dropsNote = !transaction.note().isEmpty() && !errands.store().keepsNotes();
+        boolean isUpgraded = errands.store().keepsNotes();
+        boolean dropsNote = !transaction.note().isEmpty() && !isUpgraded;
         Optional<StoreException> refusal = TransactionCodec.refusal(transaction)
+                .or(() -> isUpgraded ? Optional.empty() : TransactionCodec.refusalOfEarlierRelease(transaction))
                 .or(() -> dropsNote ? NoteEvaluation.refusalOfDrop(transaction.note()) : Optional.empty());
         if (refusal.isPresent()) {
             wired().writeBudget().release(proposal.bytes());

@@ -71,6 +71,8 @@ record WriteLookup(ReplicaWriter writer, WriteId id, Transaction transaction) {
                 asked instanceof Operation.Get(var key) && areIn(KeyRange.only(key), found.stream());
             case OperationResult.Range range ->
                 asked instanceof Operation.Range it && areIn(it.keys(), range.pairs().stream());
+            case OperationResult.Increment(var written, var _) ->
+                asked instanceof Operation.Increment it && it.key().equals(written.key());
             case OperationResult.Count _ -> asked instanceof Operation.Count;
             case OperationResult.Nested(boolean succeeded, var results) ->
                 asked instanceof Operation.Nested(var nested) && fits(nested, succeeded, results);

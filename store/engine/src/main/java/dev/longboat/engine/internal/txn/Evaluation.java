@@ -33,6 +33,7 @@ import dev.longboat.rows.Stored;
 import dev.longboat.rows.StoredKeys;
 import dev.longboat.rows.VersionReader;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -178,6 +179,7 @@ final class Evaluation {
     private OperationResult run(Operation operation) throws IOException {
         return switch (operation) {
             case Operation.Put put -> put(put);
+            case Operation.Increment increment -> increment(increment);
             case Operation.Merge merge -> new OperationResult.Count(site().merge(merge) ? 1 : 0);
             case Operation.Delete delete -> new OperationResult.Delete(deleteAll(delete.keys()));
             case Operation.Purge purge -> notePurged(purge.keys(), forget(purge.keys(), false, this::oldestKept));
@@ -251,7 +253,16 @@ final class Evaluation {
         return site;
     }
 
-    OperationResult put(Operation.Put put) throws IOException {
+    private OperationResult increment(Operation.Increment increment) throws IOException {
+        Optional<KeyValue> old = claim(increment.key()).live();
+        long sum = increment.addTo(old.map(KeyValue::value));
+        long lease = old.isPresent() ? leases.holding(old.get().version()) : 0;
+        NewValue text = NewValue.of(Long.toString(sum).getBytes(StandardCharsets.US_ASCII));
+        return new OperationResult.Increment(
+                put(new Operation.Put(increment.key(), text, lease)).written(), sum);
+    }
+
+    OperationResult.Put put(Operation.Put put) throws IOException {
         Key key = put.key();
         if (put.ttlMillis() != 0) {
             leases.grantForKey(put.lease(), put.ttlMillis());

@@ -24,7 +24,7 @@ final class NamedKeys {
         return keys;
     }
 
-    /// Returns the keys that some steps put, get or delete; none if there are too few for a batch.
+    /// Returns the keys that some steps change or get; none if there are too few for a batch.
     static List<Key> of(List<Proposer.Step> steps) {
         if (steps.size() < BATCH_MIN) {
             return List.of();
@@ -34,6 +34,8 @@ final class NamedKeys {
             if (step instanceof Proposer.Step.Single(Operation operation)) {
                 if (operation instanceof Operation.Put put) {
                     keys.add(put.key());
+                } else if (operation instanceof Operation.Increment increment) {
+                    keys.add(increment.key());
                 } else if (operation instanceof Operation.Get read) {
                     keys.add(read.key());
                 } else if (operation instanceof Operation.Delete delete) {

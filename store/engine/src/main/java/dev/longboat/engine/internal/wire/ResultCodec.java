@@ -35,7 +35,8 @@ public final class ResultCodec {
         GET,
         RANGE,
         COUNT,
-        NESTED
+        NESTED,
+        INCREMENT
     }
 
     private enum Refusal {
@@ -75,6 +76,8 @@ public final class ResultCodec {
             case OperationResult.Get(var found) -> pack(found.stream().toList(), target.put(Result.GET));
             case OperationResult.Range(var pairs, boolean more) ->
                 pack(pairs, target.put(Result.RANGE)).put(more);
+            case OperationResult.Increment(var written, long sum) ->
+                pack(written, target.put(Result.INCREMENT)).put(sum);
             case OperationResult.Count(long keys) -> target.put(Result.COUNT).put(keys);
             case OperationResult.Nested(boolean succeeded, var results) ->
                 target.put(Result.NESTED).put(succeeded).put(results, each -> pack(each, target));
@@ -92,6 +95,7 @@ public final class ResultCodec {
             case REVOKE -> new OperationResult.Revoke(pairs(source, values), source.flag());
             case GET -> new OperationResult.Get(pairs(source, values).stream().findFirst());
             case RANGE -> new OperationResult.Range(pairs(source, values), source.flag());
+            case INCREMENT -> new OperationResult.Increment(version(source), source.u64());
             case COUNT -> new OperationResult.Count(source.u64());
             case NESTED -> new OperationResult.Nested(source.flag(), source.list(() -> result(source, values)));
         };

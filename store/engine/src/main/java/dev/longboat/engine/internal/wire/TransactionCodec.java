@@ -47,7 +47,8 @@ public final class TransactionCodec {
         RANGE,
         COUNT,
         NESTED,
-        MERGE
+        MERGE,
+        INCREMENT
     }
 
     private enum Form {
@@ -76,6 +77,16 @@ public final class TransactionCodec {
         return Optional.empty();
     }
 
+    /// Returns why a leader of release 1.5.0 could not read a transaction; empty when it can.
+    public static Optional<StoreException> refusalOfEarlierRelease(Transaction transaction) {
+        return operations(transaction).anyMatch(Operation.Increment.class::isInstance)
+                ? Optional.of(new InvalidRequestException(
+                        InvalidRequestException.Reason.CONFLICT,
+                        "a transaction can have an increment once every node runs release 2.0.0; until then, read"
+                                + " the key and put the sum under a condition"))
+                : Optional.empty();
+    }
+
     /// Returns the operations of both sides of a transaction, and of those that it nests.
     public static Stream<Operation> operations(Transaction transaction) {
         return Stream.concat(transaction.then().stream(), transaction.otherwise().stream())
@@ -94,7 +105,9 @@ public final class TransactionCodec {
     }
 
     private static boolean usesLease(Operation operation) {
-        return operation instanceof Operation.Revoke || (operation instanceof Operation.Put put && put.lease() != 0);
+        return operation instanceof Operation.Revoke
+                || operation instanceof Operation.Increment
+                || (operation instanceof Operation.Put put && put.lease() != 0);
     }
 
     /// Reads a transaction.
@@ -171,6 +184,8 @@ public final class TransactionCodec {
                 target.put(Step.GRANT).put(lease).put(ttlMillis);
             case Operation.Revoke(long lease, int keysMax, long grantedBy) ->
                 target.put(Step.REVOKE).put(lease).put(keysMax).put(grantedBy);
+            case Operation.Increment(var key, long delta) ->
+                target.put(Step.INCREMENT).put(key.stored()).put(delta);
             case Operation.Get(var key) -> target.put(Step.GET).put(key.stored());
             case Operation.Range(var keys, var order, int limit) ->
                 pack(keys, target.put(Step.RANGE)).put(order).put(limit);
@@ -191,6 +206,7 @@ public final class TransactionCodec {
             case TRIM_BEFORE -> new Operation.TrimBefore(range(source), source.u64());
             case GRANT -> new Operation.Grant(source.u64(), source.u64());
             case REVOKE -> new Operation.Revoke(source.u64(), source.u32(), source.u64());
+            case INCREMENT -> new Operation.Increment(Key.ofStored(source.bytes()), source.u64());
             case GET -> new Operation.Get(Key.ofStored(source.bytes()));
             case RANGE -> new Operation.Range(range(source), source.oneOf(Order.values()), source.u32());
             case COUNT -> new Operation.Count(range(source));
