@@ -7,7 +7,6 @@ import dev.longboat.api.RangeQuery;
 import dev.longboat.api.View;
 import dev.longboat.optimistic.Backend;
 import dev.longboat.optimistic.Span;
-import dev.longboat.proto.v1.GetRequest;
 import dev.longboat.proto.v1.GetResponse;
 import dev.longboat.proto.v1.LongboatGrpc;
 import java.util.ArrayDeque;
@@ -43,27 +42,34 @@ final class ServerBackend implements Backend {
         return WireDecoder.get(calls, response);
     }
 
-    /// The gets are in flight together. A long value is fetched when it is read.
+    /// The gets are in flight together, and the first answer pins the revision. A long value is
+    /// fetched when it is read.
     @Override
     public List<Optional<KeyValue>> getAll(List<byte[]> keys) {
         Delivery.refuseToWait();
+        calls.transactor().beforeUse();
         List<Optional<KeyValue>> found = new ArrayList<>(keys.size());
         Deque<CompletableFuture<GetResponse>> inFlight = new ArrayDeque<>();
         for (int sent = 0; found.size() < keys.size(); ) {
-            // Only the first answer tells the revision.
-            while (sent < keys.size() && inFlight.size() < (revision == 0 ? 1 : GETS_IN_FLIGHT_MAX)) {
-                GetRequest request =
-                        WireEncoder.get(Key.ofStored(keys.get(sent++)), View.at(revision), false).toBuilder()
-                                .setInlineBytesMax(SessionWire.SHORT_BYTES)
-                                .build();
+            while (sent < keys.size() && inFlight.size() < GETS_IN_FLIGHT_MAX) {
+                var request = WireEncoder.get(Key.ofStored(keys.get(sent++)), View.at(revision), false).toBuilder()
+                        .setInlineBytesMax(SessionWire.SHORT_BYTES)
+                        .build();
                 inFlight.add(
                         calls.start(new UnaryCall<>(LongboatGrpc.getGetMethod(), Effect.READ, request, wire -> wire)));
             }
             GetResponse response = CallDriver.await(inFlight.remove(), Effect.READ);
             pin(response.getRevision());
-            found.add(WireDecoder.get(calls, response));
+            found.add(holdsAtRevision(response) ? WireDecoder.get(calls, response) : get(keys.get(found.size())));
         }
         return found;
+    }
+
+    private boolean holdsAtRevision(GetResponse response) {
+        return response.getRevision() == revision
+                || (response.getRevision() > revision
+                        && response.hasVersion()
+                        && response.getVersion().getRevision() <= revision);
     }
 
     @Override

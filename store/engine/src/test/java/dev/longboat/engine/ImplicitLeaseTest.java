@@ -170,6 +170,22 @@ final class ImplicitLeaseTest {
         assertThat(leases()).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void leaseOfOneKey_needsNoSearch_untilAnotherJoinsIt(boolean byDraft) {
+        store.commit(Transaction.of(withTtl(A)));
+        assertThat(store.core().parts().state().leases().hasHadOneKey(lastLease))
+                .isTrue();
+        Operation joining = new Operation.Put(B, VALUE, lastLease);
+
+        long _ = byDraft
+                ? store.core().commitLarge(List.of(joining), List.of(), store.revision(), "")
+                : store.commit(Transaction.of(joining)).revision();
+        store.delete(A);
+
+        assertThat(store.lease(lastLease)).isPresent();
+    }
+
     @Test
     void leaseThatWasAskedFor_outlivesItsKeys() {
         commit(new Operation.Grant(9, WEEK.toMillis()), new Operation.Put(A, VALUE, 9));

@@ -11,9 +11,11 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -27,7 +29,10 @@ public final class Attempt {
     private static final NavigableMap<byte[], Write> NO_WRITES =
             Collections.unmodifiableNavigableMap(new TreeMap<>(Arrays::compareUnsigned));
 
-    private final Backend backend;
+    /// An attempt that has read more keys claims no further ones, and stays at its revision.
+    private static final int MOVING_READS_MAX = 4;
+
+    private Backend backend;
     private final Consumer<byte[]> claiming;
     private final Thread owner = Thread.currentThread();
     private final ReadSet reads = new ReadSet();
@@ -60,10 +65,11 @@ public final class Attempt {
     private int depth;
     private boolean isReading;
     private boolean hasRead;
+    private boolean hasShownRevision;
     private boolean stale;
     private boolean ended;
 
-    /// @param claiming is told the key if the first read is that of an update
+    /// @param claiming is told the key of an update before the first read, and before the next few
     Attempt(Backend backend, Consumer<byte[]> claiming, List<Runnable> endActions) {
         this.endActions = endActions;
         this.claiming = claiming;
@@ -155,6 +161,7 @@ public final class Attempt {
     /// Returns a revision that has all that the attempt sees, except its own writes.
     long revision() {
         checkUsable();
+        hasShownRevision = true;
         long pinned = read(backend::revision);
         return followed == null || earlier.isEmpty() ? pinned : Math.max(pinned, followed.flushedRevision());
     }
@@ -176,10 +183,41 @@ public final class Attempt {
     /// Like [#get], for a key that is about to be written.
     Optional<KeyValue> getForUpdate(byte[] key) {
         checkUsable();
-        if (!hasRead) {
+        if (!hasRead || (mayMove() && !writes.containsKey(key) && !reads.keys().containsKey(key))) {
             claiming.accept(key);
         }
         return get(key);
+    }
+
+    private boolean mayMove() {
+        return reads.size() <= MOVING_READS_MAX
+                && writes.size() <= MOVING_READS_MAX
+                && scans.isEmpty()
+                && followed == null
+                && !hasShownRevision;
+    }
+
+    /// Reads a further key at a later revision, and goes on there if all that has been read is the
+    /// same. The function cannot tell that it has not begun there (OC1).
+    ///
+    /// @return false if something has changed, so that the attempt cannot commit
+    boolean moveTo(Backend later, byte[] key) {
+        List<byte[]> keys = new ArrayList<>(reads.keys().keySet());
+        keys.add(key);
+        List<Optional<KeyValue>> found = read(() -> later.getAll(keys));
+        int place = 0;
+        for (long revision : reads.keys().values()) {
+            if (revisionOf(found.get(place++)) != revision) {
+                return false;
+            }
+        }
+        backend = later;
+        assume(key, found.getLast());
+        return true;
+    }
+
+    boolean hasRead() {
+        return hasRead;
     }
 
     /// Buffers a put that keeps the lease of the old version.
@@ -367,6 +405,16 @@ public final class Attempt {
     /// Returns what an attempt that has ended has read and written.
     Footprint footprint() {
         return Footprint.of(reads, writes.keySet());
+    }
+
+    /// Returns what it has read and written so far, with the update of a further key.
+    Footprint footprintWith(byte[] key) {
+        NavigableSet<byte[]> written = new TreeSet<>(writes.navigableKeySet());
+        written.add(key);
+        ReadSet read = new ReadSet();
+        read.addAll(reads);
+        read.add(key, 0);
+        return Footprint.of(read, written);
     }
 
     boolean isStale() {

@@ -223,6 +223,14 @@ public final class Transactor {
         private final Function<Attempt, Optional<Long>> committing;
         private final long beganNanos = pacing.nanos();
         private final List<Runnable> endActions = new ArrayList<>();
+
+        /// Those of the attempt. It may read values of each until it ends.
+        private final List<Backend> backends = new ArrayList<>(1);
+
+        /// Whether the attempt is known to have read a key that has changed since.
+        private boolean isOutdated;
+
+        private @Nullable Attempt latest;
         private ClaimQueue.@Nullable Claim claim;
 
         private long queuedNanos;
@@ -255,8 +263,10 @@ public final class Transactor {
         /// Runs the function once. Without a result, it returns when it is time for the next run.
         private Optional<Transacted<T>> attempt() {
             attemptBeganNanos = elapsedNanos();
-            Backend backend = port.backend(0);
-            Attempt attempt = new Attempt(backend, this::claimFirstKey, endActions);
+            backends.add(port.backend(0));
+            Attempt attempt = new Attempt(backends.getFirst(), this::claimKey, endActions);
+            latest = attempt;
+            isOutdated = false;
             attempts++;
             attempt.beforeFirstRead(() -> commitsSeen = queue.commits());
             try {
@@ -269,9 +279,7 @@ public final class Transactor {
                     for (Write write : attempt.writes().values()) {
                         refuseOnALock(write instanceof Write.Put put ? put.lease() : 0);
                     }
-                    Footprint footprint = attempt.footprint();
-                    // Later attempts have claimed their keys before they read them.
-                    if (awaitTurn(footprint) || (attempts == 1 && queue.hasWrittenAfter(commitsSeen, footprint))) {
+                    if (isOutdatedAfterTurn(attempt.footprint()) || isOutdated) {
                         return Optional.empty();
                     }
                     Optional<Long> revision = committing.apply(attempt);
@@ -282,7 +290,8 @@ public final class Transactor {
                     }
                 }
             } finally {
-                backend.release();
+                backends.forEach(Backend::release);
+                backends.clear();
             }
             backOff();
             awaitTurn(attempt.footprint());
@@ -317,10 +326,25 @@ public final class Transactor {
             }
         }
 
-        private void claimFirstKey(byte[] key) {
-            if (claim == null) {
-                awaitTurn(Footprint.updating(key));
+        /// If another thread has written a further key meanwhile, the first attempt moves on to a
+        /// later revision. That costs less than to run again. Later ones have their claim already.
+        private void claimKey(byte[] key) {
+            Attempt attempt = Objects.requireNonNull(latest);
+            if (!attempt.hasRead()) {
+                if (claim == null) {
+                    awaitTurn(Footprint.updating(key));
+                }
+            } else if (attempts == 1 && !isOutdated && isOutdatedAfterTurn(attempt.footprintWith(key))) {
+                commitsSeen = queue.commits();
+                backends.add(port.backend(0));
+                isOutdated = !attempt.moveTo(backends.getLast(), key);
             }
+        }
+
+        /// Waits for the turn, and returns whether another thread has written what is read. Later
+        /// attempts have claimed their keys before they read them.
+        private boolean isOutdatedAfterTurn(Footprint footprint) {
+            return awaitTurn(footprint) || (attempts == 1 && queue.hasWrittenAfter(commitsSeen, footprint));
         }
 
         /// Returns whether what was read before the wait is likely to have changed.

@@ -9,6 +9,7 @@ import dev.longboat.concurrent.TypedStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -18,6 +19,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Counts how often a call asks the store.
 final class RoundTripsTest {
@@ -141,6 +144,27 @@ final class RoundTripsTest {
         assertThat(map.get(2L)).isEqualTo(5);
         assertThat(port.commits).hasValue(2);
         assertThat(port.pausedNanos).hasValue(0);
+    }
+
+    /// OC1. The function goes on at a later revision only if its earlier reads hold there.
+    @ParameterizedTest
+    @CsvSource({"false, 1, 16", "true, 2, 21"})
+    void secondKeyThatAnotherThreadHasWritten_runsTheFunctionAgain_onlyIfTheFirstHasChangedToo(
+            boolean writesBoth, int runsExpected, long sum) {
+        map.putAll(Map.of(1L, 5L, 2L, 5L));
+        List<Long> seen = new ArrayList<>();
+
+        store.atomically(() -> {
+            long first = map.getOrDefault(1L, 0L);
+            if (seen.isEmpty()) {
+                Map<Long, Long> changed = writesBoth ? Map.of(1L, 10L, 2L, 10L) : Map.of(2L, 10L);
+                CompletableFuture.runAsync(() -> map.putAll(changed), Thread::startVirtualThread)
+                        .join();
+            }
+            seen.add(first + Objects.requireNonNull(map.merge(2L, 1L, Long::sum)));
+        });
+
+        assertThat(seen).hasSize(runsExpected).endsWith(sum).isSubsetOf(11L, sum);
     }
 
     /// The thread would otherwise make the transaction fail for as long as it counts.

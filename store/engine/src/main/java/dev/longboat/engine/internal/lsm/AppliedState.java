@@ -340,6 +340,7 @@ public final class AppliedState {
         @Override
         public Draft draft(long id, long chunks) {
             Draft draft = entry.draft().committed(id, chunks);
+            leases.applyDraft(revision);
             // A draft does not say how many bytes of each segment it needs. The first merge counts
             // them.
             draft.segments().forEach(segment -> memtable.refer(segment, 0));
@@ -358,6 +359,8 @@ public final class AppliedState {
             }
             if (LeaseRows.isLease(storedKey)) {
                 leases.apply(storedKey, change);
+            } else if (LeaseRows.isLeasedKey(storedKey)) {
+                leases.applyAttachment(storedKey, change);
             } else if (DeadlineRows.isKey(storedKey)) {
                 leases.applyDeadline(storedKey, change);
             } else if (Author.isAuthor(storedKey)) {

@@ -32,6 +32,7 @@ public final class Leases {
     public static final Duration SHORT_TTL_MAX = Duration.ofSeconds(10);
 
     private static final long DEADLINE_UNKNOWN = -1;
+    private static final int UNCOUNTED = -1;
 
     /// Is told of changes.
     public interface Listener {
@@ -73,9 +74,16 @@ public final class Leases {
     /// What is stored of a lease.
     ///
     /// @param deadlineMillis as in [DeadlineRows]; [#DEADLINE_UNKNOWN] if damage hides it
-    private record Terms(Lease lease, LeaseRows.Kind kind, long deadlineMillis) {
+    /// @param attachments 0 or 1 while no other key can have been attached; otherwise [#UNCOUNTED]
+    private record Terms(Lease lease, LeaseRows.Kind kind, long deadlineMillis, int attachments) {
         Terms until(long millis) {
-            return new Terms(lease, kind, millis);
+            return new Terms(lease, kind, millis, attachments);
+        }
+
+        /// Only the key that comes with the grant counts as the first.
+        Terms attachedAt(long revision) {
+            int count = attachments == 0 && revision == lease.revision() ? 1 : UNCOUNTED;
+            return count == attachments ? this : new Terms(lease, kind, deadlineMillis, count);
         }
 
         boolean expires() {
@@ -95,6 +103,9 @@ public final class Leases {
 
     /// Whether damage may have hidden leases at the start.
     private volatile boolean mayLackSome;
+
+    /// The revision before the last draft.
+    private volatile long uncountedUpTo;
 
     private Leases(Authors authors) {
         this.authors = authors;
@@ -234,7 +245,7 @@ public final class Leases {
                     Duration.ofMillis(put.lease()),
                     put.createRevision(),
                     authors.name(put.at().author()));
-            Terms terms = new Terms(lease, LeaseRows.Kind.of(put), lease.ttl().toMillis());
+            Terms terms = new Terms(lease, LeaseRows.Kind.of(put), lease.ttl().toMillis(), 0);
             if (terms.expires()) {
                 byId.put(id, terms.until(DEADLINE_UNKNOWN)); // The row of its deadline follows.
             } else {
@@ -261,6 +272,25 @@ public final class Leases {
                 listener.expires(terms.lease(), terms.deadline());
             }
         }
+    }
+
+    /// Applies the row of a leased key.
+    void applyAttachment(byte[] storedKey, Change change) {
+        byId.computeIfPresent(
+                LeaseRows.lease(storedKey),
+                (_, old) -> old.attachedAt(change.at().revision()));
+    }
+
+    /// Notes that a draft follows a revision. It may attach keys to any lease.
+    void applyDraft(long revision) {
+        uncountedUpTo = revision;
+    }
+
+    /// Whether it is known that a lease has never had another key than the one that was put with
+    /// its grant. Nobody need then search for others.
+    public boolean hasHadOneKey(long id) {
+        Terms terms = byId.get(id);
+        return terms != null && terms.attachments() == 1 && terms.lease().revision() > uncountedUpTo;
     }
 
     /// Tells the listener of implicit leases that keys have left.

@@ -23,9 +23,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -63,9 +64,9 @@ final class LeaseEvaluation {
     /// The deadlines of the expiring leases that the transaction has granted, by id.
     private final Map<Long, Long> deadlines = new HashMap<>();
 
-    /// The implicit leases that keys have left. After [#finish], only those of which it is still
-    /// open whether they hold others.
-    private final Set<Lease> left = new LinkedHashSet<>();
+    /// The implicit leases that keys have left, each with one of these keys. After [#finish], only
+    /// those of which it is still open whether they hold others.
+    private final Map<Lease, Key> left = new LinkedHashMap<>();
 
     /// The leases that the transaction revokes, wholly or in part.
     private final Set<Long> revoked = new HashSet<>();
@@ -113,7 +114,7 @@ final class LeaseEvaluation {
     /// The implicit leases that keys have left, and of which it is still open whether they hold
     /// others.
     Set<Lease> mayBeEmpty() {
-        return left;
+        return left.keySet();
     }
 
     /// The deadlines of the expiring leases that the transaction has granted, by id.
@@ -237,7 +238,7 @@ final class LeaseEvaluation {
 
     /// Notes that a version may no longer be the newest of its key.
     void replaced(KeyVersion version) {
-        implicitLeaseOf(version).ifPresent(left::add);
+        implicitLeaseOf(version).ifPresent(lease -> left.put(lease, version.key()));
     }
 
     /// Keeps the lease of a version although it is replaced, because the version may come back.
@@ -256,7 +257,7 @@ final class LeaseEvaluation {
     ///
     /// @param own the keys that the transaction has changed, with their new states
     void finish(KeyStates own) throws IOException {
-        for (Iterator<Lease> each = left.iterator(); each.hasNext() && looksLeft > 0; ) {
+        for (Iterator<Lease> each = left.keySet().iterator(); each.hasNext() && looksLeft > 0; ) {
             if (trySettle(each.next(), own)) {
                 each.remove();
             }
@@ -278,7 +279,9 @@ final class LeaseEvaluation {
         if (!effects.haveRoomFor(former.map(it -> List.of(it, ended)).orElse(List.of(ended)))) {
             return false;
         }
-        if (view.holdsAny(lease, key -> mayHold(lease, key, own))) {
+        if (view.hasHadOneKey(lease)
+                ? mayHold(lease, Objects.requireNonNull(left.get(lease)), own)
+                : view.holdsAny(lease, key -> mayHold(lease, key, own))) {
             return looksLeft >= 0;
         }
         former.ifPresent(effects::add);

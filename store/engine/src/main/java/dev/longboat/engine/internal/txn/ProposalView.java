@@ -288,6 +288,13 @@ public final class ProposalView {
         }
     }
 
+    /// Whether a lease has never had more than one key, in flight or before, as far as is known.
+    boolean hasHadOneKey(Lease lease) {
+        return lease.revision() > inFlight.baseRevision()
+                ? inFlight.attached(lease.id()).size() == 1
+                : !inFlight.touches(lease.id()) && leases.hasHadOneKey(lease.id());
+    }
+
     /// How many leases there are after what is in flight.
     int leaseCount() {
         return leases.count() + inFlight.leasesAdded();
