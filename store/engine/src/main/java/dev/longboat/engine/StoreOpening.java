@@ -406,7 +406,7 @@ final class StoreOpening implements FrameVisitor {
         CompactionTally compactions = new CompactionTally();
         DamagedFiles damaged = new DamagedFiles(manifest, writer, ports.clock());
         TablePreload preload = new TablePreload(state, blockCache);
-        Flush flush = new Flush(state, manifest, files, preload, space);
+        Flush flush = new Flush(state, manifest, files, preload, space, options.tableBytesMax());
         SegmentCollector collector = new SegmentCollector(
                 manifest, journal, pins, ports.clock(), options.collectBelowPercent(), options.extentBytes());
         EarlySeal seal = new EarlySeal(state, log, manifest, writer, ports.clock());
@@ -472,6 +472,7 @@ final class StoreOpening implements FrameVisitor {
         Optional<ExecutorService> readers = ports.threads() ? Optional.of(ReaderDriver.start()) : Optional.empty();
         Prefetcher prefetcher =
                 new Prefetcher(state, readers.<Executor>map(each -> each).orElse(_ -> {}));
+        readers.ifPresent(state::acceptHelp);
         readers.filter(_ -> !ports.isInMemory()).ifPresent(preload::runSoon);
         ReadPath reads = new ReadPath(state, values, space, replicator, damaged, new ClockCheck(state, commits));
         return new OpenStore(

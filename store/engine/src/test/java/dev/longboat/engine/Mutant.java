@@ -17,7 +17,7 @@ enum Mutant {
             StoreProof.CRASHES,
             Mutation.replaced("engine.internal.commit.MemtableLimit", "leaveBehind", "AppliedState.seal")),
     TABLE_IS_VISIBLE_WITHOUT_AN_EDIT(
-            StoreProof.CRASHES, Mutation.dropped("engine.internal.compaction.Flush", "flush", "Manifest.append")),
+            StoreProof.CRASHES, Mutation.dropped("engine.internal.compaction.Flush", "flush", "Manifest.addFlushed")),
     ENTRY_IS_REPLAYED_TWICE(
             StoreProof.CRASHES, Mutation.replaced("engine.internal.lsm.EntryLog", "commit", "AppliedState.apply")),
     DAMAGE_BELOW_THE_MARK_IS_CUT_OFF(
@@ -94,7 +94,7 @@ enum Mutant {
             StoreProof.PINS,
             Mutation.notLookedAt("engine.internal.lsm.EntryLog", "applied", "BooleanSupplier.getAsBoolean")),
     OLD_VALUES_ARE_NOT_KEPT(
-            StoreProof.PINS, Mutation.dropped("engine.internal.lsm.AppliedState$Application", "draft", "Set.forEach")),
+            StoreProof.PINS, Mutation.dropped("engine.internal.lsm.ValuePlaces", "referFrom", "Set.forEach")),
     FORGOTTEN_KEYS_ARE_DELETED(
             StoreProof.MODEL, Mutation.dropped("engine.internal.txn.Reversal", "look", "VersionReader.mayHaveLost")),
 

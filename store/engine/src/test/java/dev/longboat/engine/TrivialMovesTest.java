@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.api.CorruptionException;
 import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.RangeCursor;
@@ -13,6 +14,7 @@ import dev.longboat.api.Transaction;
 import dev.longboat.engine.internal.shared.StorePorts;
 import dev.longboat.manifest.ManifestState;
 import dev.longboat.table.Table;
+import dev.longboat.testkit.CallListener;
 import dev.longboat.testkit.CrashChoice;
 import dev.longboat.testkit.CrashMoment;
 import dev.longboat.testkit.SimClock;
@@ -58,6 +60,36 @@ final class TrivialMovesTest {
             StoreStatistics sorted = store.statistics();
             assertThat(sorted.compactionWrittenBytes()).isLessThan(scattered * 2 / 3);
             assertThat(contents(store)).isEqualTo(model);
+        }
+    }
+
+    @Test
+    void sortedLoadInLargeFlushes_isWrittenOnce_andSurvivesACrashDuringAFlush() {
+        StoreOptions options = OPTIONS.toBuilder()
+                .memtableRowsMax(6 * BATCH)
+                .tableBytesMax(2 << 20)
+                .build();
+        List<SimDisk> cuts = new ArrayList<>();
+        try (Store store = open(disk, options)) {
+            IntStream.range(0, 6).forEach(batch -> put(store, batch * BATCH, 1, "old"));
+            Map<String, String> first = new TreeMap<>(model);
+            try (Snapshot early = store.snapshot()) {
+                disk.onEveryCall(CallListener.everyNth(3, _ -> cuts.add(disk.crash(CrashChoice.keepAll()))));
+                put(store, 6 * BATCH, 1, "old");
+                disk.onEveryCall(_ -> {});
+                IntStream.range(7, 31).forEach(batch -> put(store, batch * BATCH, 1, "old"));
+                assertThat(early.count(KeyRange.all())).isEqualTo(first.size());
+                assertThat(early.get(Key.of("key/000007"))).isPresent();
+            }
+            assertThat(store.statistics().compactions()).isPositive();
+            assertThat(store.statistics().compactionWrittenBytes()).isLessThan(100_000);
+            assertThat(contents(store)).isEqualTo(model);
+            for (SimDisk cut : cuts) {
+                try (Store again = open(cut, options)) {
+                    assertThat(contents(again).entrySet().containsAll(first.entrySet()))
+                            .isTrue();
+                }
+            }
         }
     }
 

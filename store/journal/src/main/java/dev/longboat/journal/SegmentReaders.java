@@ -61,8 +61,15 @@ final class SegmentReaders implements Closeable {
 
     /// Like [#readCached] for each of the pointers. Neighbours are read together.
     List<byte[]> readAll(List<Pointer> pointers, Position durable) throws IOException {
+
         byte[][] found = new byte[pointers.size()][];
-        List<GatheredRead> reads = GatheredRead.plan(pointers);
+        List<GatheredRead> reads = pointers.size() < 2 ? List.of() : GatheredRead.plan(pointers);
+        if (reads.isEmpty() || reads.size() == pointers.size()) { // No two are neighbours.
+            for (int i = 0; i < found.length; i++) {
+                found[i] = readCached(pointers.get(i), durable);
+            }
+            return List.of(found);
+        }
         try (Arena arena = Arena.ofConfined()) {
             // The JDK would copy into a buffer on the heap through one of its own.
             ByteBuffer buffer = arena.allocate(

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A part of the cache may lie on the heap, and hold the [TableFilters] of whole tables. The roots
 /// of indexes may also be kept on the heap, where together they take at most a 64th of the cache's
-/// size in addition, or 256 KiB if that is more.
+/// size in addition, or 256 KiB if that is more. So may [Fences], in half as much as the filters.
 ///
 /// Lifetime: owns its memory; close it after the tables. Safe for concurrent use; see [SlabCache].
 public final class BlockCache implements Closeable {
@@ -35,6 +35,7 @@ public final class BlockCache implements Closeable {
     private final SlabCache borrowed;
     private final HeapShare roots;
     private final HeapShare filters;
+    private final HeapShare fences;
     private final AtomicLong owners = new AtomicLong();
     private final AtomicReferenceArray<@Nullable BlockScratch> scratches =
             new AtomicReferenceArray<>(SCRATCH_COUNT * SCRATCH_STRIDE);
@@ -61,6 +62,7 @@ public final class BlockCache implements Closeable {
         this.borrowed = lender.lend();
         this.roots = new HeapShare(Math.max(ROOTS_BYTES_MIN, bytesMax / 64));
         this.filters = new HeapShare(filterBytesMax);
+        this.fences = new HeapShare(filterBytesMax / 2);
     }
 
     /// The bytes in use include borrowed ones, and the most bytes do not.
@@ -96,6 +98,15 @@ public final class BlockCache implements Closeable {
                 || (!slabs.canGrow() && borrowed.isUsable() && borrowed.get(owner, offset, target, length));
     }
 
+    long warm(long owner, long offset) {
+        return slabs.warm(owner, offset) + (slabs.canGrow() ? 0 : borrowed.warm(owner, offset));
+    }
+
+    /// Whether a block can be added without evicting another.
+    boolean canGrow() {
+        return slabs.canGrow() || borrowed.canGrow();
+    }
+
     int askFilter(long owner, long offset, long keyHash) {
         return slabs.askFilter(owner, offset, keyHash);
     }
@@ -128,6 +139,11 @@ public final class BlockCache implements Closeable {
     /// The heap for [TableFilters].
     HeapShare filters() {
         return filters;
+    }
+
+    /// The heap for [Fences].
+    HeapShare fences() {
+        return fences;
     }
 
     /// Lends buffers for searching to one thread at a time, until they are returned by [#release].

@@ -16,6 +16,9 @@ final class BlockCursor {
     private static final ByteBuffer NO_VIEW = ByteBuffer.wrap(NOTHING).asReadOnlyBuffer();
     private static final int KEY_BYTES_KEPT = 4096;
 
+    /// Revision, ordinal and stamp.
+    private static final int CLOCKS = 3;
+
     private String file = "";
     private long offset = -1;
     private byte[] bytes = NOTHING;
@@ -135,10 +138,52 @@ final class BlockCursor {
             return;
         }
         valid = true;
-        decodeRestart(high);
-        do {
+        passKeysBefore(restart(high), target.key());
+        while (valid && isBefore(target)) {
             next();
-        } while (valid && isBefore(target));
+        }
+    }
+
+    /// Moves from a restart to the first row whose key is not before `wanted`. Of the rows on the
+    /// way no key is put together, and no clock is decoded.
+    private void passKeysBefore(int restart, byte[] wanted) throws DamagedFileException {
+        int matched = 0; // How many bytes the last key has in common with the wanted one.
+        int lastLength = 0;
+        for (int at = restart; at < rowsEnd; ) {
+            position = at;
+            int shared = count();
+            int unshared = count();
+            if (shared > lastLength || unshared > rowsEnd - position) {
+                throw damaged("the key of the row at " + at + " shares " + shared + " and adds " + unshared + " bytes");
+            }
+            if (shared <= matched) {
+                int same = Arrays.mismatch(bytes, position, position + unshared, wanted, shared, wanted.length);
+                matched = same < 0 ? wanted.length : shared + same;
+                if (matched == wanted.length
+                        || (same < unshared && Byte.compareUnsigned(bytes[position + same], wanted[matched]) > 0)) {
+                    decodeAfter(wanted, shared, at);
+                    return;
+                }
+            }
+            lastLength = shared + unshared;
+            position += unshared;
+            for (int clocks = 0; clocks < CLOCKS && position < rowsEnd; position++) {
+                clocks += bytes[position] >= 0 ? 1 : 0; // Only the last byte of a number is not negative.
+            }
+            at = payloadEnd(at);
+        }
+        valid = false;
+    }
+
+    /// Reads the row at `at`, whose key begins with the first `shared` bytes of another.
+    private void decodeAfter(byte[] other, int shared, int at) throws DamagedFileException {
+        if (keyBytes.length < shared) {
+            keyBytes = new byte[2 * shared];
+        }
+        System.arraycopy(other, 0, keyBytes, 0, shared);
+        keyLength = shared;
+        keyCurrent = false;
+        decode(at);
     }
 
     void next() throws DamagedFileException {
@@ -316,13 +361,18 @@ final class BlockCursor {
         revision = varint();
         ordinal = varint();
         stamp = varint();
+        rowEnd = payloadEnd(at);
+        payloadStart = position;
+        rowStart = at;
+    }
+
+    /// Reads the length of the payload of the row at `at`, and returns where the row ends.
+    private int payloadEnd(int at) throws DamagedFileException {
         int payloadBytes = count();
         if (payloadBytes > rowsEnd - position) {
             throw damaged("the payload of the row at " + at + " has " + payloadBytes + " bytes");
         }
-        payloadStart = position;
-        rowStart = at;
-        rowEnd = position + payloadBytes;
+        return position + payloadBytes;
     }
 
     private int count() throws DamagedFileException {

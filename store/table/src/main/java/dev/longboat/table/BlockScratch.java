@@ -2,6 +2,7 @@ package dev.longboat.table;
 
 import java.io.IOException;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /// The block cursors that lead to a row: one for each level of the index, from the root down, and
 /// one for the block of rows. Confined to one thread at a time.
@@ -47,6 +48,15 @@ final class BlockScratch {
             throw file.damaged(above.span(IndexLayout.BELOW), "the index promises rows that are not below it");
         }
         return node;
+    }
+
+    /// Reads the [Fences] of a partition from the index, and lets the table keep them.
+    ///
+    /// @param key one that belongs to the partition
+    @Nullable
+    Fences readFences(TableFile file, int partition, byte[] key) throws IOException {
+        BlockCursor blocks = seek(file, Target.at(key, Long.MAX_VALUE), file.partitionLevel());
+        return blocks.valid() ? file.keepFences(partition, blocks) : null;
     }
 
     /// Closes all blocks. Drops large arrays, and those that may be a root that the table keeps.

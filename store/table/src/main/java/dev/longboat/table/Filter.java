@@ -68,7 +68,7 @@ final class Filter {
     /// so that their cache misses overlap, and the first branch is nearly always predicted.
     static boolean mayContain(byte[] filter, long hash) {
         long bitCount = 8L * (filter.length - HEAD_BYTES);
-        int probes = filter[0];
+        int probes = probes(filter);
         long step = step(hash);
         long at = hash;
         int probe = 0;
@@ -86,6 +86,16 @@ final class Filter {
             rest &= bit(filter, at, bitCount);
         }
         return rest != 0;
+    }
+
+    /// How many bits a filter has set for each key.
+    static int probes(byte[] filter) {
+        return filter[0];
+    }
+
+    /// Returns one of the bits of a key. It is 1 if the filter may contain the key.
+    static int probe(byte[] filter, long hash, int probe) {
+        return bit(filter, hash + probe * step(hash), 8L * (filter.length - HEAD_BYTES));
     }
 
     private static int bit(byte[] filter, long at, long bitCount) {

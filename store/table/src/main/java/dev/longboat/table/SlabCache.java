@@ -55,6 +55,9 @@ public final class SlabCache implements Closeable {
     /// So few pages are not worth reading their entries again.
     private static final int KEPT_PAGES = 32;
 
+    /// It is a prime, so that the admissions do not keep step with reads that take turns.
+    static final int MISSES_PER_ADMISSION = 7;
+
     private final Object slabs = new Object();
     private final AtomicBoolean isOffering = new AtomicBoolean();
 
@@ -102,6 +105,9 @@ public final class SlabCache implements Closeable {
     /// The number of pages that the bytes put so far would fill. It is the cache's clock. Written
     /// under `slabs`.
     private volatile int turn;
+
+    /// Counts the offers to the full cache. It has no lock, because a lost count does no harm.
+    private int misses;
 
     /// @param bytesMax the most native memory to use; below 1 MiB nothing is cached
     public SlabCache(long bytesMax) {
@@ -171,12 +177,17 @@ public final class SlabCache implements Closeable {
         return put(owner, offset, MemorySegment.ofBuffer(value), value.remaining(), 0);
     }
 
-    /// Adds bytes that a reader has missed, unless another reader is adding some. To read them
-    /// again costs less than to wait for the lock.
+    /// Adds bytes that a reader has missed. A full cache admits only one miss in
+    /// [#MISSES_PER_ADMISSION]: an eviction costs about as much as the read, and what is asked for
+    /// often gets in all the same.
     public void offer(long owner, long offset, byte[] value) {
-        offer(owner, offset, value, value.length);
+        if (!isFull || ++misses % MISSES_PER_ADMISSION == 0) {
+            offer(owner, offset, value, value.length);
+        }
     }
 
+    /// Adds bytes unless another reader is adding some. To read them again costs less than to wait
+    /// for the lock.
     void offer(long owner, long offset, byte[] value, int length) {
         if (isOffering.compareAndSet(false, true)) {
             try {
@@ -274,6 +285,15 @@ public final class SlabCache implements Closeable {
             MemorySegment.copy(page.memory, ValueLayout.JAVA_BYTE, page.start(slot), target, 0, length);
             return true;
         }
+    }
+
+    /// Brings what a search for an entry reads first into the processor's cache. This takes no lock,
+    /// so the misses of several calls overlap.
+    ///
+    /// @return a number that means nothing, but must be used so that the reads take place
+    long warm(long owner, long offset) {
+        long hash = SlabStripe.hash(owner, offset);
+        return stripe(hash).warm(hash);
     }
 
     /// Asks the [Filter] that is cached under the key, without copying it.

@@ -54,6 +54,14 @@ final class SlabStripe {
         return NONE;
     }
 
+    /// Reads the first slot of a chain, without the lock. Whatever it finds may be out of date.
+    long warm(long hash) {
+        int[] all = buckets;
+        int handle = all[(int) hash & (all.length - 1)];
+        SlabPage page = handle == NONE || pageOf(handle) >= pages.length ? null : pages[pageOf(handle)];
+        return page == null || slotOf(handle) >= page.slotCount ? 0 : page.owner(slotOf(handle));
+    }
+
     /// Does the same as [#find], and also counts the hit or miss. A hit spares the entry when the
     /// [SlabCache] next needs room.
     ///

@@ -16,7 +16,15 @@ final class TableCursor implements RowCursor {
     private final IndexWalk index;
     private final BlockCursor block;
     private final @Nullable ReadAhead ahead;
+    private final Interest interest;
     private boolean closed;
+
+    /// While the cursor is in the partition to which its last seek has led, it may go by the fences,
+    /// and the index has no position. Otherwise this is null.
+    private @Nullable Fences fences;
+
+    /// The number of the open block among the fences.
+    private int fenced;
 
     /// Is told of the damaged blocks that are passed by; null if they are not.
     private @Nullable Consumer<DamagedFileException> passed;
@@ -30,6 +38,7 @@ final class TableCursor implements RowCursor {
         this.index = new IndexWalk(file, scratch, file.partitionLevel(), interest);
         this.block = scratch.block;
         this.ahead = ahead;
+        this.interest = interest;
     }
 
     /// Lets the cursor pass by damaged blocks of rows while it ascends.
@@ -40,7 +49,47 @@ final class TableCursor implements RowCursor {
 
     @Override
     public void seek(byte[] key, long revision) throws IOException {
-        seek(Target.at(key, revision));
+        begin();
+        if (ahead != null || passed != null || !trySeekByFences(key, revision)) {
+            seek(Target.at(key, revision));
+        }
+    }
+
+    private boolean trySeekByFences(byte[] key, long revision) throws IOException {
+        TableFilters filters = file.filters();
+        int partition = filters == null ? 0 : filters.partitionOf(key, 0);
+        if (filters == null || partition == filters.partitions()) {
+            return false;
+        }
+        Fences found = file.fences(partition);
+        if (found == null && interest.changedFrom() == Long.MIN_VALUE && file.hasFences()) {
+            found = scratch.readFences(file, partition, key);
+        }
+        if (found == null || !found.areAllIn(interest, file.footer())) {
+            return false;
+        }
+        fenced = found.blockOf(key, revision >= file.footer().revisionMax());
+        if (fenced == Fences.NONE) {
+            return false;
+        }
+        fences = found;
+        file.openBlock(found.span(fenced), block, true);
+        block.seek(Target.at(key, revision));
+        if (!block.valid()) {
+            nextBlock();
+        }
+        return true;
+    }
+
+    /// Gives the index its position at the open block, if the cursor has gone by the fences.
+    private void leaveFences() throws IOException {
+        if (fences != null) {
+            fences = null;
+            block.seekLast();
+            Target last = Target.at(block.key(), block.revision());
+            block.invalidate();
+            index.seek(last);
+        }
     }
 
     @Override
@@ -112,8 +161,14 @@ final class TableCursor implements RowCursor {
     }
 
     private void nextBlock() throws IOException {
-        index.next();
-        enterBlock();
+        if (fences != null && fenced + 1 < fences.blocks()) {
+            file.openBlock(fences.span(++fenced), block, true);
+            block.seekFirst();
+        } else {
+            leaveFences();
+            index.next();
+            enterBlock();
+        }
     }
 
     /// Moves to the first row of the block at the index, or of the next that is not passed by.
@@ -145,6 +200,7 @@ final class TableCursor implements RowCursor {
         requireValid();
         block.previous();
         if (!block.valid()) {
+            leaveFences();
             index.previous();
             if (index.valid()) {
                 openBlock();
@@ -158,6 +214,7 @@ final class TableCursor implements RowCursor {
             throw new IllegalStateException(file.name() + ": the cursor is closed");
         }
         block.invalidate();
+        fences = null;
     }
 
     private void openBlock() throws IOException {

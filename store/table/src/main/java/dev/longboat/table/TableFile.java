@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,7 @@ final class TableFile {
     private final long owner;
     private final HeapShare.Slot<byte[]> top;
     private final HeapShare.Slot<TableFilters> filters;
+    private final HeapShare.Slot<AtomicReferenceArray<@Nullable Fences>> fences;
     private final boolean memoryOnly;
 
     /// Where the file is opened again to read the device; null if `file` itself reads the device.
@@ -53,6 +55,7 @@ final class TableFile {
         this.owner = cache.nextOwner();
         this.top = cache.roots().new Slot<>();
         this.filters = cache.filters().new Slot<>();
+        this.fences = cache.fences().new Slot<>();
         this.memoryOnly = false;
     }
 
@@ -66,6 +69,7 @@ final class TableFile {
         this.owner = other.owner;
         this.top = other.top;
         this.filters = other.filters;
+        this.fences = other.fences;
         this.memoryOnly = true;
     }
 
@@ -133,10 +137,27 @@ final class TableFile {
     /// Opens the block of rows to which the index row at `above` points. `target` becomes its
     /// cursor.
     void openBlock(BlockCursor above, BlockCursor target) throws IOException {
-        if (!openCached(above.offsetBelow(), above.lengthBelow(), target)) {
-            Span span = above.span(IndexLayout.BELOW);
-            cache.offerBlock(owner, span, readInto(span, target));
+        openBlock(above.span(IndexLayout.BELOW), target, true);
+    }
+
+    /// Opens a block of rows in `target`.
+    ///
+    /// @param mayEvict whether a block from the disk enters the cache even if that is full
+    /// @return whether it was in memory
+    boolean openBlock(Span span, BlockCursor target, boolean mayEvict) throws IOException {
+        if (openCached(span.offset(), span.length(), target)) {
+            return true;
         }
+        byte[] bytes = readInto(span, target);
+        if (mayEvict || cache.canGrow()) {
+            cache.offerBlock(owner, span, bytes);
+        }
+        return false;
+    }
+
+    /// Does [SlabCache#warm] for a block of rows.
+    long warm(Span span) {
+        return cache.warm(owner, span.offset());
     }
 
     /// Opens the block of the index to which the index row at `above` points. `target` becomes its
@@ -235,6 +256,29 @@ final class TableFile {
         return filters.get();
     }
 
+    /// Whether fences can be kept: the filters are on the heap, and there is room for all fences.
+    boolean hasFences() {
+        TableFilters loaded = filters();
+        if (fences.get() == null && loaded != null && cache.fences().hasRoom(loaded.fenceBytes())) {
+            fences.keep(new AtomicReferenceArray<>(loaded.partitions()), loaded.fenceBytes());
+        }
+        return fences.get() != null;
+    }
+
+    /// Returns the fences of a partition; null if nobody has needed them yet, or they have no room.
+    @Nullable
+    Fences fences(int partition) {
+        AtomicReferenceArray<@Nullable Fences> all = fences.get();
+        return all == null ? null : all.get(partition);
+    }
+
+    /// Makes the fences of a partition from its index. The table must say that it [#hasFences].
+    Fences keepFences(int partition, BlockCursor index) throws DamagedFileException {
+        Fences made = Fences.of(index, Objects.requireNonNull(filters()).sharedBytes(partition));
+        Objects.requireNonNull(fences.get()).set(partition, made);
+        return made;
+    }
+
     /// Whether the heap has room for the filters, which take this many bytes.
     boolean hasRoomForFilters(long bytes) {
         return cache.filters().hasRoom(bytes);
@@ -299,6 +343,7 @@ final class TableFile {
     void close() throws IOException {
         top.release();
         filters.release();
+        fences.release();
         file.close();
         for (DiskFile former : replaced) {
             former.close();

@@ -20,7 +20,14 @@ final class TableFilters {
     private final long[] prefixes;
     private final byte[][] filters;
 
-    private TableFilters(List<byte[]> limits, List<byte[]> filters) {
+    /// The fewest bits that any of the filters has set for a key.
+    private final int probes;
+
+    private final long indexBytes;
+
+    private TableFilters(List<byte[]> limits, List<byte[]> filters, long indexBytes) {
+        this.probes = filters.stream().mapToInt(Filter::probes).min().orElse(0);
+        this.indexBytes = indexBytes;
         this.limits = limits.toArray(byte[][]::new);
         this.prefixes = limits.stream().mapToLong(KeyPrefix::of).toArray();
         this.filters = filters.toArray(byte[][]::new);
@@ -42,14 +49,32 @@ final class TableFilters {
             throws IOException {
         List<byte[]> limits = new ArrayList<>();
         List<byte[]> filters = new ArrayList<>();
+        long indexBytes = 0;
         for (partitions.seekFirst(); partitions.valid(); partitions.next()) {
             if (!wanted.getAsBoolean()) {
                 return Optional.empty();
             }
             limits.add(partitions.row().key());
+            indexBytes +=
+                    PARTITION_BYTES + (long) partitions.span(IndexLayout.BELOW).length();
             filters.add(file.readFilter(partitions.span(IndexLayout.FILTER)));
         }
-        return Optional.of(new TableFilters(limits, filters));
+        return Optional.of(new TableFilters(limits, filters, indexBytes));
+    }
+
+    int partitions() {
+        return limits.length;
+    }
+
+    /// The most heap that the [Fences] of all partitions take.
+    long fenceBytes() {
+        return indexBytes;
+    }
+
+    /// Returns how many bytes begin all keys of which [#partitionOf] says that they belong to a
+    /// partition.
+    int sharedBytes(int partition) {
+        return partition == 0 ? 0 : Math.max(0, Arrays.mismatch(limits[partition - 1], limits[partition]));
     }
 
     /// Returns the number of the partition that has the newest row of a key, if the table has one.
@@ -84,5 +109,49 @@ final class TableFilters {
     /// Whether the key with this hash may be in a partition.
     boolean mayContain(int partition, long hash) {
         return partition < filters.length && Filter.mayContain(filters[partition], hash);
+    }
+
+    /// Keeps those of some keys that may be in the table. It tests one bit of every key, then the
+    /// next bit of those that are left, and so on. No branch depends on a bit, so the processor
+    /// never waits for one.
+    ///
+    /// @param candidates begins with `count` numbers of keys, in ascending order of the keys. The
+    ///     numbers that are kept move to its front
+    /// @param partitions gets the partition of each number that is kept
+    /// @return how many are kept
+    int sift(byte[][] keys, long[] hashes, int[] candidates, int[] partitions, int count) {
+        int left = assign(keys, candidates, partitions, count);
+        for (int probe = 0; probe < probes && left > 0; probe++) {
+            left = siftOnce(hashes, candidates, partitions, left, probe);
+        }
+        return left;
+    }
+
+    /// Finds the partition of each candidate, and returns how many are not behind the table.
+    private int assign(byte[][] keys, int[] candidates, int[] partitions, int count) {
+        int partition = 0;
+        for (int i = 0; i < count; i++) {
+            byte[] key = keys[candidates[i]];
+            if (partition < limits.length && isBefore(partition, KeyPrefix.of(key), key)) {
+                partition = partitionOf(key, partition + 1);
+            }
+            if (partition == limits.length) {
+                return i;
+            }
+            partitions[i] = partition;
+        }
+        return count;
+    }
+
+    private int siftOnce(long[] hashes, int[] candidates, int[] partitions, int count, int probe) {
+        int kept = 0;
+        for (int i = 0; i < count; i++) {
+            int candidate = candidates[i];
+            int partition = partitions[i];
+            candidates[kept] = candidate;
+            partitions[kept] = partition;
+            kept += Filter.probe(filters[partition], hashes[candidate], probe);
+        }
+        return kept;
     }
 }

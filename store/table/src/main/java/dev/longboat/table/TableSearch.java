@@ -18,8 +18,8 @@ public final class TableSearch implements AutoCloseable {
 
     private Target last = Target.at(new byte[0], Long.MAX_VALUE);
 
-    /// The number of the partition whose filter on the heap was asked last.
-    private int partition;
+    /// The number of the partition whose filter on the heap was asked last; -1 if none was.
+    private int partition = -1;
     /// @param table pinned for this search
     TableSearch(Table table, TableFile file) {
         this.table = table;
@@ -37,14 +37,45 @@ public final class TableSearch implements AutoCloseable {
     /// @param hash the [#hash] of the key
     @SuppressWarnings("exports") // Only checkers read the annotation.
     public <T> @Nullable T find(byte[] key, long hash, long revision, RowDecoder<T> decoder) throws IOException {
-        return mayContain(key, hash) ? read(Target.at(key, revision), decoder) : null;
+        if (!mayContain(key, hash)) {
+            return null;
+        }
+        Span block = partition < 0 ? null : fenced(partition, key, revision);
+        if (block == null) {
+            return read(Target.at(key, revision), decoder);
+        }
+        open(block, true);
+        return readOpened(Target.at(key, revision), decoder);
+    }
+
+    /// Returns the only block that can have the newest row of a key up to a revision; null if the
+    /// [Fences] cannot tell, or the heap has no room for them.
+    ///
+    /// @param number that of the key's partition, by the filters on the heap
+    @Nullable
+    Span fenced(int number, byte[] key, long revision) throws IOException {
+        Fences fences = file.fences(number);
+        if (fences == null && file.hasFences()) {
+            above = null;
+            fences = scratch.readFences(file, number, key);
+        }
+        if (fences == null) {
+            return null;
+        }
+        int block = fences.blockOf(key, revision >= file.footer().revisionMax());
+        return block == Fences.NONE ? null : fences.span(block);
+    }
+
+    /// Opens a block for [#readOpened], as [TableFile#openBlock(Span, BlockCursor, boolean)] does.
+    boolean open(Span block, boolean mayEvict) throws IOException {
+        return file.openBlock(block, scratch.block, mayEvict);
     }
 
     /// Whether the filter of the partition with a key's newest row may contain the key.
     boolean mayContain(byte[] key, long hash) throws IOException {
         TableFilters filters = file.filters();
         if (filters != null) {
-            partition = filters.partitionOf(key, partition);
+            partition = filters.partitionOf(key, Math.max(0, partition));
             return filters.mayContain(partition, hash);
         }
         BlockCursor row = descend(Target.at(key, Long.MAX_VALUE));
@@ -56,8 +87,13 @@ public final class TableSearch implements AutoCloseable {
         if (!descend(target).valid()) {
             return null;
         }
+        file.openBlock(scratch.seekBelow(file, target, file.partitionLevel()), scratch.block);
+        return readOpened(target, decoder);
+    }
+
+    /// Does the same in the block that is open.
+    <T> @Nullable T readOpened(Target target, RowDecoder<T> decoder) throws IOException {
         BlockCursor block = scratch.block;
-        file.openBlock(scratch.seekBelow(file, target, file.partitionLevel()), block);
         block.seek(target);
         return block.valid() && block.compareKey(target.key()) == 0 ? block.decode(decoder) : null;
     }

@@ -4,8 +4,8 @@
 /// blocks whose lowest level consists of partitions with a [Filter] each, and a footer that proves
 /// the rest. A [RowCursor] walks along all rows, or those of an [Interest]. A [MergingCursor]
 /// combines many cursors into one. A [BlockCache] keeps blocks in native memory, and [TableFilters]
-/// on the heap. The [SlabCache] below it is also used by other modules, and takes its memory from
-/// [HugePages].
+/// and [Fences] on the heap. The [SlabCache] below it is also used by other modules, and takes its
+/// memory from [HugePages]. A [TableSearch] looks up single keys, and a [BatchSearch] many at once.
 ///
 /// **Files.** `tables/NNNNNNNN.tbl`, format in `docs/formats/table.md`, version 1.
 ///

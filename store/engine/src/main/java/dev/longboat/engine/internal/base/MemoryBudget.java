@@ -25,6 +25,10 @@ public record MemoryBudget(long totalBytes) {
     /// The most bytes of keys and values that a transaction may gather or compare.
     public static final long GATHERED_BYTES_MAX = Math.min(32 << 20, HEAP_BYTES / 4);
 
+    /// The longest entry that is decoded while it is synced. Its effects may take ten times as much
+    /// heap.
+    public static final long PREPARED_BYTES_MAX = HEAP_BYTES / 48;
+
     /// The most heap for writes whose callers do not wait.
     static final long QUEUED_BYTES_MAX = Math.min(64 << 20, HEAP_BYTES / 8);
 

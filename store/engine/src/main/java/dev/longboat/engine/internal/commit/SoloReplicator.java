@@ -1,6 +1,7 @@
 package dev.longboat.engine.internal.commit;
 
 import dev.longboat.engine.internal.lsm.EntryLog;
+import java.io.Closeable;
 import java.io.IOException;
 import java.util.OptionalLong;
 
@@ -16,8 +17,10 @@ public record SoloReplicator() implements Replicator {
 
     @Override
     public void commit(EntryLog log) throws IOException {
-        log.sync();
-        log.commit(log.lastIndex());
+        try (Closeable _ = log.prepareLast()) {
+            log.sync();
+            log.commit(log.lastIndex());
+        }
     }
 
     @Override

@@ -357,7 +357,8 @@ public final class Compactor implements WorkerDriver.Work {
             Set<Integer> victims,
             Pace pace)
             throws IOException {
-        TrivialMoves moves = new TrivialMoves(picked, victims, options.tableBytesMax());
+        TrivialMoves moves = new TrivialMoves(
+                picked, victims, options.tableBytesMax(), whole.tables().size());
         Compaction compaction = moves.rest();
         NavigableSet<byte[]> borders = new TreeSet<>(moves.borders());
         borders.addAll(unreadable.borders());

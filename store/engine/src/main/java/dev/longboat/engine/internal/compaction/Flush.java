@@ -7,22 +7,24 @@ import dev.longboat.engine.internal.base.WorkerDriver;
 import dev.longboat.engine.internal.lsm.AppliedState;
 import dev.longboat.engine.internal.lsm.LiveTable;
 import dev.longboat.engine.internal.lsm.Memtable;
+import dev.longboat.engine.internal.lsm.SortedRows;
+import dev.longboat.engine.internal.lsm.SortedRun;
 import dev.longboat.engine.internal.lsm.TableFiles;
 import dev.longboat.engine.internal.lsm.TableOutput;
 import dev.longboat.engine.internal.lsm.TablePreload;
 import dev.longboat.engine.internal.lsm.TableSet;
 import dev.longboat.engine.internal.space.SpaceGuard;
 import dev.longboat.manifest.Manifest;
-import dev.longboat.manifest.ManifestEdit;
 import dev.longboat.manifest.ManifestState;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.Reach;
-import dev.longboat.rows.VersionReader;
-import dev.longboat.table.RowCursor;
+import dev.longboat.rows.StoredKeys;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 
-/// Turns the oldest sealed memtable into a table.
+/// Turns the oldest sealed memtable into a table. In a sorted load, the store's own rows get a table
+/// of their own, so that merges can move the other one as it is; see [TrivialMoves].
 ///
 /// As E4 demands, the table's file and name are synced first, then the manifest edit, and only then
 /// do readers see the table. Confined to the store-flush thread.
@@ -32,8 +34,16 @@ public final class Flush implements WorkerDriver.Work {
     private final TableFiles files;
     private final TablePreload preload;
     private final SpaceGuard space;
+    private final long tableBytesMax;
 
-    public Flush(AppliedState state, Manifest manifest, TableFiles files, TablePreload preload, SpaceGuard space) {
+    public Flush(
+            AppliedState state,
+            Manifest manifest,
+            TableFiles files,
+            TablePreload preload,
+            SpaceGuard space,
+            long tableBytesMax) {
+        this.tableBytesMax = tableBytesMax;
         this.state = state;
         this.manifest = manifest;
         this.files = files;
@@ -69,31 +79,46 @@ public final class Flush implements WorkerDriver.Work {
             if (set.sealed().isEmpty()) {
                 return false;
             }
-            flush(set.sealed().getLast());
+            flush(set.sealed().getLast(), set.tables().size());
             return true;
         } finally {
             set.release();
         }
     }
 
-    private void flush(Memtable.Sealed memtable) throws IOException {
-        ManifestState.TableEntry entry = write(memtable, files);
-        LiveTable table = open(entry);
-        preload.loadNew(List.of(table));
+    private void flush(Memtable.Sealed memtable, int tablesInStore) throws IOException {
+        SortedRows rows = memtable.rows().sort();
+        boolean mayMove = TrivialMoves.isWorthDividing(memtable.rows().tableBytes(), tableBytesMax, tablesInStore)
+                && rows.cameInOrder();
+        List<LiveTable> tables = new ArrayList<>();
         try {
-            manifest.append(new ManifestEdit.Flushed(entry, memtable.applied()));
-        } catch (ExhaustedException e) {
-            table.delete();
-            throw e;
+            while (rows.valid()) {
+                boolean onlyOwn = mayMove && StoredKeys.isOwn(rows.key());
+                TableOutput output = tables.isEmpty()
+                        ? files.create()
+                        : files.create(tables.getFirst().entry().run());
+                tables.add(open(write(memtable, rows, onlyOwn, output)));
+            }
         } catch (IOException | RuntimeException e) {
-            table.letGo();
+            tables.forEach(LiveTable::delete);
             throw e;
         }
-        state.flushed(memtable, table);
+        preload.loadNew(tables);
+        try {
+            manifest.addFlushed(tables.stream().map(LiveTable::entry).toList(), memtable.applied());
+        } catch (ExhaustedException e) {
+            tables.forEach(LiveTable::delete);
+            throw e;
+        } catch (IOException | RuntimeException e) {
+            for (LiveTable table : tables) {
+                table.letGo();
+            }
+            throw e;
+        }
+        state.flushed(memtable, new SortedRun(tables.getFirst().entry().run(), tables));
     }
 
-    /// Opens the new table. If this fails, its file is deleted, because no manifest has named it
-    /// yet.
+    /// Opens a new table. If this fails, its file is deleted, because no manifest has named it yet.
     private LiveTable open(ManifestState.TableEntry entry) throws IOException {
         try {
             return UnreadableException.unlessDamaged(() -> files.open(entry));
@@ -105,14 +130,23 @@ public final class Flush implements WorkerDriver.Work {
 
     /// Writes a memtable to a durable table, which no manifest lists yet.
     public static ManifestState.TableEntry write(Memtable.Sealed memtable, TableFiles files) throws IOException {
+        return write(memtable, memtable.rows().sort(), false, files.create());
+    }
+
+    /// Writes the next rows to a table, and closes it.
+    ///
+    /// @param onlyOwn whether it ends behind the store's own rows, whose values all lie in them
+    private static ManifestState.TableEntry write(
+            Memtable.Sealed memtable, SortedRows rows, boolean onlyOwn, TableOutput output) throws IOException {
         Reach reach = memtable.applied().reach();
-        try (TableOutput output = files.create();
-                RowCursor rows = memtable.rows().cursor()) {
-            for (rows.seekFirst(); rows.valid(); rows.next()) {
-                Change change = VersionReader.changeAt(rows);
+        try (output) {
+            for (; rows.valid() && (!onlyOwn || StoredKeys.isOwn(rows.key())); rows.next()) {
+                Change change = rows.change();
                 output.add(rows.key(), change, change.at().previousRevision() != 0, reach);
             }
-            output.refer(memtable.rows().bytesPerSegment());
+            if (!rows.valid()) {
+                output.refer(memtable.rows().bytesPerSegment());
+            }
             return output.finish(0); // A flush leaves nothing out.
         }
     }

@@ -20,11 +20,17 @@ import java.util.TreeSet;
 ///
 /// The store's own rows sort first, so every flushed table spans those of the others. A large merge
 /// therefore gives these rows a table of their own. After that, the rows of a sorted load are not
-/// written again. Immutable.
+/// written again. While the store has few tables, the [Flush] of a sorted load does so already.
+/// Immutable.
 final class TrivialMoves {
     /// A table is large if it is at least one part in this many of a full one. Smaller ones are
     /// rewritten, or the store would have too many files.
     private static final int LARGE_SHARE = 4;
+
+    /// While a store has fewer tables than this, smaller ones count as large.
+    private static final int FEW_TABLES = 256;
+
+    private static final int LARGE_SHARE_AMONG_FEW = 16;
 
     /// Any table, even of one row, has two blocks.
     private static final long LARGE_BYTES_MIN = 3L * Disk.BLOCK_BYTES;
@@ -40,8 +46,9 @@ final class TrivialMoves {
     private final NavigableSet<byte[]> borders = new TreeSet<>(Arrays::compareUnsigned);
 
     /// @param victims the segments that values must leave
-    TrivialMoves(Compaction merge, Set<Integer> victims, long tableBytesMax) {
-        long largeBytes = Math.max(tableBytesMax / LARGE_SHARE, LARGE_BYTES_MIN);
+    /// @param tables how many the store has
+    TrivialMoves(Compaction merge, Set<Integer> victims, long tableBytesMax, int tables) {
+        long largeBytes = largeBytes(tableBytesMax, tables);
         // A merge within one run is meant to cut or change its table.
         boolean mayMove = merge.reason() == Compaction.Reason.FEWER_RUNS
                 && merge.inputs().stream()
@@ -65,6 +72,19 @@ final class TrivialMoves {
                 ? merge.run()
                 : OptionalLong.of(merge.inputs().getLast().entry().run());
         this.rest = new Compaction(rewritten, run, merge.bottom(), merge.reason(), merge.border());
+    }
+
+    /// Whether a flush of so many bytes is large enough to move, in a store with few tables.
+    static boolean isWorthDividing(long bytes, long tableBytesMax, int tables) {
+        return tables < FEW_TABLES && bytes >= Math.max(largeBytes(tableBytesMax, tables), DIVIDED_BYTES_MIN);
+    }
+
+    /// Returns the size from which a table may move in a store with so many tables.
+    private static long largeBytes(long tableBytesMax, int tables) {
+        long large = Math.max(tableBytesMax / LARGE_SHARE, LARGE_BYTES_MIN);
+        return tables < FEW_TABLES
+                ? Math.min(large, Math.max(tableBytesMax / LARGE_SHARE_AMONG_FEW, DIVIDED_BYTES_MIN))
+                : large;
     }
 
     private static boolean staysAsItIs(LiveTable table, Set<Integer> victims) {

@@ -12,6 +12,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The [KeySpan]s of the present, in order and within a budget. They do not overlap, and nothing is
 /// known of the gaps between them. Listed spans split and join like the leaves of a B-tree.
@@ -24,6 +25,10 @@ final class SpanMap {
     private final long bytesMax;
     private long keyBytes;
     private long ownBytes;
+
+    /// The span of the last change, unless any has been removed since. Keys that come in order need
+    /// no search.
+    private @Nullable KeySpan changed;
 
     SpanMap(long bytesMax) {
         this.bytesMax = bytesMax;
@@ -51,7 +56,13 @@ final class SpanMap {
     ///
     /// @return whether there was one
     boolean apply(KeyLog.Entry change) {
-        KeySpan span = containing(change.key()).orElse(null);
+        KeySpan span = changed;
+        if (span == null
+                || Arrays.compareUnsigned(change.key(), span.from()) < 0
+                || Arrays.compareUnsigned(change.key(), span.to()) >= 0) {
+            span = containing(change.key()).orElse(null);
+            changed = span;
+        }
         if (span != null) {
             apply(change, span);
         }
@@ -184,6 +195,7 @@ final class SpanMap {
     }
 
     private void remove(KeySpan span) {
+        changed = null;
         spans.remove(span.from());
         keyBytes -= span.keyBytes();
         ownBytes -= span.ownBytes();

@@ -8,7 +8,6 @@ import dev.longboat.engine.internal.base.Failures;
 import dev.longboat.engine.internal.base.MemoryBudget;
 import dev.longboat.engine.internal.index.LiveIndex;
 import dev.longboat.engine.internal.shared.Features;
-import dev.longboat.journal.Pointer;
 import dev.longboat.journal.Position;
 import dev.longboat.manifest.Applied;
 import dev.longboat.manifest.ManifestState;
@@ -18,22 +17,22 @@ import dev.longboat.manifest.Totals;
 import dev.longboat.rows.Author;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.DeadlineRows;
-import dev.longboat.rows.Draft;
 import dev.longboat.rows.Effect;
 import dev.longboat.rows.EntryCodec;
 import dev.longboat.rows.LeaseRows;
 import dev.longboat.rows.Reach;
-import dev.longboat.rows.Stored;
 import dev.longboat.rows.StoredKeys;
 import dev.longboat.rows.TrimState;
-import dev.longboat.rows.UploadMaps;
+import dev.longboat.table.TableSearch;
+import java.io.Closeable;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /// The state of the store after the committed entries. One thread applies the entries in order, and
 /// others write sealed memtables to tables and merge tables. Applying an entry depends on no table,
@@ -43,6 +42,9 @@ import java.util.Set;
 /// to the thread that opens the store), [#flushed] to store-flush and [#merged] to
 /// store-compaction. Any thread may call the other methods.
 public final class AppliedState {
+    /// To decode a shorter entry takes hardly longer than to wake a thread for it.
+    private static final int PREPARED_BYTES_MIN = 16 << 10;
+
     private final int inlineBytesMax;
     private final ValueReader values;
     private final SegmentPins pins;
@@ -94,6 +96,11 @@ public final class AppliedState {
     /// The revision of the last removal from data since the store was opened. It is set before
     /// [#revision].
     private volatile long lastRemoval;
+
+    private volatile Optional<Executor> helpers = Optional.empty();
+
+    /// What a helper prepares of the next entry. Only the thread that applies entries uses it.
+    private @Nullable PreparedEntry prepared;
 
     /// Set before [#current] is released for good, so that [#hold] stops trying.
     private volatile boolean closed;
@@ -258,6 +265,39 @@ public final class AppliedState {
         }
     }
 
+    /// Sets the threads that may take a share of the work of the store-journal thread.
+    public void acceptHelp(Executor threads) {
+        helpers = Optional.of(threads);
+    }
+
+    /// Returns where to offer a `SideJob`.
+    public Executor helpers() {
+        return helpers.orElse(_ -> {});
+    }
+
+    /// Has a helper prepare the next entry while that is synced, if it is large enough to gain from
+    /// this. A store without threads prepares every entry itself, so that simulations cover this way.
+    ///
+    /// @return must be closed when the entry has been applied, or has failed to be written
+    Closeable prepareAside(PlacedEntry entry) {
+        int bytes = entry.payload().remaining();
+        boolean pays = bytes >= PREPARED_BYTES_MIN && bytes <= MemoryBudget.PREPARED_BYTES_MAX;
+        if ((helpers.isPresent() && !pays) || EntryCodec.commitsDraft(entry.payload())) {
+            return () -> {};
+        }
+        PreparedEntry next = prepare(entry);
+        next.offer(helpers.orElse(Runnable::run));
+        prepared = next;
+        return () -> {
+            prepared = null;
+            next.close();
+        };
+    }
+
+    private PreparedEntry prepare(PlacedEntry entry) {
+        return new PreparedEntry(entry, current.active(), new ValuePlaces(entry, values, inlineBytesMax));
+    }
+
     /// Applies one committed entry. An entry that builds on another revision than the current one
     /// is void, and changes nothing in the store but its note.
     ///
@@ -267,7 +307,10 @@ public final class AppliedState {
         if (head.baseRevision() == revision) {
             Memtable memtable = current.active();
             Application application = new Application(memtable, entry, new ChangeTally(memtable, totals, head));
-            EntryCodec.decode(entry.payload(), application, application);
+            if (EntryCodec.commitsDraft(entry.payload())) {
+                leases.applyDraft(revision);
+            }
+            (prepared == null ? prepare(entry) : prepared).applyTo(application);
             if (head.transactions() > 0) {
                 if (head.commitTime() < totals.commitTime()) {
                     corrections = corrections.with(memtable, head, totals.commitTime());
@@ -300,7 +343,7 @@ public final class AppliedState {
     }
 
     /// Turns the effects of an entry into rows.
-    private final class Application implements EntryCodec.Places, EntryCodec.Sink {
+    private final class Application implements PreparedEntry.Sink {
         private final Memtable memtable;
         private final PlacedEntry entry;
         private final ChangeTally tally;
@@ -317,41 +360,16 @@ public final class AppliedState {
         }
 
         @Override
-        public Stored value(int offset, ByteBuffer bytes) {
-            if (bytes.remaining() <= inlineBytesMax) {
-                byte[] copy = new byte[bytes.remaining()];
-                bytes.get(bytes.position(), copy);
-                return new Stored.Inline(copy);
-            }
-            Pointer pointer = Pointer.to(entry.at().plus(offset), entry.generation(), bytes);
-            memtable.refer(pointer);
-            values.remember(pointer, bytes.duplicate());
-            return new Stored.Framed(pointer);
-        }
-
-        @Override
-        public Stored uploaded(long upload, long length) {
-            UploadMaps.Mapped mapped = entry.maps().of(upload, length);
-            memtable.refer(mapped.value().map());
-            mapped.pieces().forEach(piece -> memtable.refer(piece.pointer()));
-            return mapped.value();
-        }
-
-        @Override
-        public Draft draft(long id, long chunks) {
-            Draft draft = entry.draft().committed(id, chunks);
-            leases.applyDraft(revision);
-            // A draft does not say how many bytes of each segment it needs. The first merge counts
-            // them.
-            draft.segments().forEach(segment -> memtable.refer(segment, 0));
-            return draft;
-        }
-
-        @Override
         public void effect(Effect effect) {
             byte[] storedKey = effect.storedKey();
+            effect(effect, TableSearch.hash(storedKey), memtable.write(storedKey, effect.change()));
+        }
+
+        @Override
+        public void effect(Effect effect, long hash, long row) {
+            byte[] storedKey = effect.storedKey();
             Change change = effect.change();
-            memtable.add(storedKey, change);
+            memtable.add(storedKey, change, hash, row);
             liveIndex.apply(effect);
             if (change instanceof Change.Removal removal && StoredKeys.isData(storedKey)) {
                 lastRemoval = change.at().revision();
@@ -419,18 +437,18 @@ public final class AppliedState {
         return new Applied(position, index, revision, totals, reach.horizon(), settings, trimState, note);
     }
 
-    /// Replaces the oldest sealed memtable by a table that holds all of its rows. Reads that begin
-    /// from now on use the table, and so do reads that still hold the memtable.
-    public synchronized void flushed(Memtable.Sealed memtable, LiveTable table) throws IOException {
+    /// Replaces the oldest sealed memtable by a run that holds all of its rows. Reads that begin
+    /// from now on use the run, and so do reads that still hold the memtable.
+    public synchronized void flushed(Memtable.Sealed memtable, SortedRun run) throws IOException {
         TableSet set = current;
         List<Memtable.Sealed> sealed = new ArrayList<>(set.sealed());
         if (sealed.isEmpty() || sealed.removeLast().rows() != memtable.rows()) {
             throw new IllegalStateException("only the oldest sealed memtable is flushed");
         }
         List<SortedRun> runs = new ArrayList<>();
-        runs.add(new SortedRun(table.entry().run(), List.of(table)));
+        runs.add(run);
         runs.addAll(set.runs());
-        memtable.rows().flushedTo(table);
+        memtable.rows().flushedTo(run);
         replace(new TableSet(set.active(), sealed, runs));
     }
 

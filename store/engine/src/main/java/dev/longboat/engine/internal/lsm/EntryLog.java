@@ -14,6 +14,7 @@ import dev.longboat.rows.DraftChunk;
 import dev.longboat.rows.EntryCodec;
 import dev.longboat.rows.Stored;
 import dev.longboat.rows.UploadMaps;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -310,6 +311,13 @@ public final class EntryLog {
                 .forEach(value -> value.pieces()
                         .forEach(piece -> kept.cover(piece.pointer().segment())));
         last.draft().segments().forEach(kept::cover);
+    }
+
+    /// Lets another thread prepare the last entry, which must be the only one that is not committed.
+    ///
+    /// @return must be closed when the entry has been committed, or has failed to be written
+    public Closeable prepareLast() {
+        return state.prepareAside(last());
     }
 
     /// Makes durable what has been appended.

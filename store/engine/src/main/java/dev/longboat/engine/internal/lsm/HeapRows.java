@@ -2,16 +2,15 @@ package dev.longboat.engine.internal.lsm;
 
 import dev.longboat.rows.Change;
 import dev.longboat.rows.RowCodec;
-import dev.longboat.table.TableSearch;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /// The rows of a [Memtable] before its flush. They lie in a [RowArena] in the order of their
 /// arrival, and [NewestRows] finds them by key.
 ///
-/// The writer does not put the rows in order, because single keys need none. Whoever needs the
-/// order, a range or at last the flush, sorts the rows that have come since and adds them to a
-/// [SkipList]. For many rows at once this costs a fraction of as many single inserts.
+/// The writer does not put the rows in order, because single keys need none. A range that needs
+/// the order sorts the rows that have come since, and adds them to a [SkipList]. For many rows at
+/// once this costs a fraction of as many single inserts. The flush sorts all rows.
 ///
 /// Safe for concurrent use: one thread adds, and takes no lock. Only [#ordered] takes the lock.
 final class HeapRows implements Memtable.Place {
@@ -28,19 +27,36 @@ final class HeapRows implements Memtable.Place {
     /// How many rows are in the order. Written under the lock.
     private volatile int orderedCount;
 
-    /// Adds a row, unless its key has one of the same revision.
+    /// Keeps the compiler from dropping the reads of [#warm]. Any thread may write it.
+    @SuppressWarnings("unused")
+    private long warmed;
+
+    /// Writes a row that nobody finds yet, and returns its address.
+    long write(byte[] storedKey, Change change) {
+        return rows.write(storedKey, change);
+    }
+
+    /// Drops a row that was written and not added, and all after it.
+    void rewindTo(long address) {
+        rows.rewindTo(address);
+    }
+
+    /// Adds a row that was written, unless its key has one of the same revision.
     ///
+    /// @param hash that of the key
     /// @return how many bytes its payload has; 0 if it was not added
-    int add(byte[] storedKey, Change change) {
-        long hash = TableSearch.hash(storedKey);
+    int add(byte[] storedKey, long hash, long address) {
         int older = newest.get(storedKey, hash);
-        if (older > RowArena.NONE
-                && rows.revision(rows.address(older)) == change.at().revision()) {
+        if (older > RowArena.NONE && rows.revision(rows.address(older)) == rows.revision(address)) {
             return 0;
         }
-        int row = rows.append(storedKey, change, older);
-        newest.put(storedKey, hash, row);
-        return rows.payloadBytes(rows.address(row));
+        newest.put(storedKey, hash, rows.publish(address, older));
+        return rows.payloadBytes(address);
+    }
+
+    /// Speeds up the next look-ups or additions of the keys with some hashes.
+    void warm(long[] hashes, int from, int to) {
+        warmed = newest.warm(hashes, from, to);
     }
 
     /// Returns the change that a look-up asks for; null if there is none.
@@ -78,16 +94,25 @@ final class HeapRows implements Memtable.Place {
     }
 
     private synchronized void catchUp() {
-        int first = orderedCount + 1;
-        long[] prefixes = new long[rows.count() - orderedCount];
-        for (int i = 0; i < prefixes.length; i++) {
-            prefixes[i] = rows.keyPrefix(rows.address(first + i));
+        long[] added = sorted(orderedCount + 1);
+        for (long address : added) {
+            order.insert(address, rows.keyPrefix(address));
         }
-        for (int i :
-                KeySort.order(prefixes, (a, b) -> rows.compare(rows.address(first + a), rows.address(first + b)))) {
-            order.insert(rows.address(first + i), prefixes[i]);
-        }
-        orderedCount = first - 1 + prefixes.length;
+        orderedCount += added.length;
+    }
+
+    /// Returns the addresses of the rows from a number on, in order.
+    private long[] sorted(int first) {
+        long[] words = new long[rows.count() - first + 1];
+        Arrays.setAll(words, i -> rows.keyPrefix(rows.address(first + i)));
+        int[] places = KeySort.order(words, (a, b) -> rows.compare(rows.address(first + a), rows.address(first + b)));
+        Arrays.setAll(words, i -> rows.address(first + places[i]));
+        return words;
+    }
+
+    /// Sorts all rows. This builds no skip list, which only cursors need.
+    SortedRows sortAll() {
+        return new SortedRows(rows, sorted(1));
     }
 
     /// Returns a copy of a node's row.

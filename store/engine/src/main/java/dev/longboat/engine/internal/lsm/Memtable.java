@@ -1,13 +1,14 @@
 package dev.longboat.engine.internal.lsm;
 
-import dev.longboat.journal.Pointer;
 import dev.longboat.manifest.Applied;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.Moment;
+import dev.longboat.rows.StoredKeys;
 import dev.longboat.table.Interest;
 import dev.longboat.table.RowCursor;
 import dev.longboat.table.RowDecoder;
 import dev.longboat.table.Table;
+import dev.longboat.table.TableSearch;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -67,8 +68,8 @@ public final class Memtable {
 
     /// Where the rows are.
     public sealed interface Place permits HeapRows, Place.Flushed {
-        /// The rows are in a table that holds all of them and nothing else.
-        record Flushed(LiveTable table) implements Place {}
+        /// The rows are in a run that holds all of them and nothing else.
+        record Flushed(SortedRun run) implements Place {}
     }
 
     /// A copy of one row. Its arrays must not be changed.
@@ -78,12 +79,8 @@ public final class Memtable {
         }
     }
 
-    /// Notes that the next row refers to these bytes of the journal, and pins their segment.
-    void refer(Pointer pointer) {
-        refer(pointer.segment(), pointer.length());
-    }
-
-    /// Notes that the next rows refer to this many bytes of a segment, and pins it.
+    /// Notes that rows refer to this many bytes of a segment, and pins it. To be called before any
+    /// read can see them.
     void refer(int segment, long bytes) {
         segments.cover(segment);
         bytesPerSegment.merge(segment, bytes, Long::sum);
@@ -103,22 +100,27 @@ public final class Memtable {
         if (holders.decrementAndGet() == 0) {
             switch (place) {
                 case HeapRows _ -> segments.close();
-                case Place.Flushed(LiveTable table) -> table.release();
+                case Place.Flushed(SortedRun run) -> {
+                    for (LiveTable table : run.tables()) {
+                        table.release();
+                    }
+                }
             }
         }
     }
 
-    /// Replaces the rows by a table that holds the same ones and pins the segments to which they
+    /// Replaces the rows by a run that holds the same ones and pins the segments to which they
     /// refer. To be called once, while the memtable is held.
-    void flushedTo(LiveTable table) {
-        table.hold();
-        place = new Place.Flushed(table);
+    void flushedTo(SortedRun run) {
+        run.tables().forEach(LiveTable::hold);
+        place = new Place.Flushed(run);
         segments.close();
     }
 
     /// Whether its rows are in a table that a merge has replaced.
     boolean isRetired() {
-        return place instanceof Place.Flushed(LiveTable table) && table.isRetired();
+        return place instanceof Place.Flushed(SortedRun run)
+                && run.tables().stream().anyMatch(LiveTable::isRetired);
     }
 
     public Place place() {
@@ -128,11 +130,28 @@ public final class Memtable {
     /// Adds a row, which must not be older than any other of its key. Must not be called after the
     /// memtable has been sealed.
     public void add(byte[] storedKey, Change change) {
+        add(storedKey, change, TableSearch.hash(storedKey), write(storedKey, change));
+    }
+
+    /// Does the part of an addition that changes nothing for readers, and returns the row's address.
+    long write(byte[] storedKey, Change change) {
+        return heap().write(storedKey, change);
+    }
+
+    /// Drops a row that was written and not added, and all after it.
+    void rewindTo(long address) {
+        heap().rewindTo(address);
+    }
+
+    /// Adds a row that was written.
+    ///
+    /// @param hash that of the key
+    void add(byte[] storedKey, Change change, long hash, long address) {
         if (change instanceof Change.Removal) {
             removals = true;
         }
         Moment at = change.at();
-        int payloadBytes = heap().add(storedKey, change);
+        int payloadBytes = heap().add(storedKey, hash, address);
         if (payloadBytes > 0) {
             // Only one thread adds, so these need no atomic addition.
             bytes.setRelease(bytes.get() + storedKey.length + payloadBytes + HeapRows.ROW_OVERHEAD_BYTES);
@@ -165,7 +184,19 @@ public final class Memtable {
     @Nullable
     Change find(Probe probe) throws IOException {
         Place now = place;
-        return now instanceof Place.Flushed(LiveTable table) ? table.find(probe) : ((HeapRows) now).find(probe);
+        return now instanceof Place.Flushed(SortedRun run) ? run.find(probe) : ((HeapRows) now).find(probe);
+    }
+
+    /// Speeds up the next look-ups or additions of the keys with some hashes.
+    void warm(long[] hashes, int from, int to) {
+        if (place instanceof HeapRows heap) {
+            heap.warm(hashes, from, to);
+        }
+    }
+
+    /// Sorts the rows for the flush.
+    public SortedRows sort() {
+        return heap().sortAll();
     }
 
     public MemtableCursor cursor() {
@@ -209,8 +240,13 @@ public final class Memtable {
                 Spread spread = Spread.of(heap, from, to, interest);
                 yield spread.nodes().count() * spread.each();
             }
-            case Place.Flushed(LiveTable table) ->
-                table.table().summary(from, to).rows();
+            case Place.Flushed(SortedRun run) -> {
+                long rows = 0;
+                for (LiveTable table : run.tables()) {
+                    rows += table.table().summary(from, to).rows();
+                }
+                yield rows;
+            }
         };
     }
 
@@ -230,8 +266,12 @@ public final class Memtable {
                 }
                 yield cursor;
             }
-            case Place.Flushed(LiveTable live) -> {
-                Table table = live.table();
+            case Place.Flushed(SortedRun run) -> {
+                // No range has both the store's own rows and others, so one table has all of it.
+                Table table = (StoredKeys.isOwn(from)
+                                ? run.tables().getFirst()
+                                : run.tables().getLast())
+                        .table();
                 yield table.cursorAt(table.summary(from, to).before() + number);
             }
         };

@@ -47,8 +47,8 @@ public final class MemtableCursor implements RowCursor {
         }
         return switch (memtable.place()) {
             case HeapRows heap -> heap;
-            case Memtable.Place.Flushed(LiveTable live) -> {
-                RowCursor rows = live.table().cursor();
+            case Memtable.Place.Flushed(SortedRun run) -> {
+                RowCursor rows = run.cursor(Interest.ALL);
                 flushed = rows;
                 Memtable.Row at = current;
                 current = null;

@@ -47,6 +47,18 @@ final class NewestRows {
         return UNKNOWN;
     }
 
+    /// Reads the first slots of some hashes in one loop, so that their cache misses overlap.
+    ///
+    /// @return a number that means nothing, but must be used so that the reads take place
+    long warm(long[] hashes, int from, int to) {
+        long[] all = slots;
+        long sum = 0;
+        for (int i = from; i < to && all.length > 0; i++) {
+            sum += all[(int) hashes[i] & (all.length - 1)];
+        }
+        return sum;
+    }
+
     /// Makes a row the newest of its key.
     void put(byte[] key, long hash, int row) {
         long[] all = slots;

@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// +-----------+---------------+----------+---------+-------+-------+-- ... --+-- ... --+
 /// ```
 ///
-/// Safe for concurrent use: one thread appends, and rows never change. Other threads may read the
+/// Safe for concurrent use: one thread at a time writes, and published rows never change. Other threads may read the
 /// rows up to [#count], and those whose number or address was published to them safely.
 final class RowArena {
     /// Stands for no row.
@@ -31,6 +31,7 @@ final class RowArena {
     /// About how many bytes a row takes here besides its key and payload, with its address.
     static final int ROW_BYTES = 48;
 
+    private static final int CACHE_LINE_BYTES = 64;
     private static final int HEAD_BYTES = 36;
     private static final int PAYLOAD_BYTES_OFFSET = 4;
     private static final int REVISION_OFFSET = 8;
@@ -58,10 +59,8 @@ final class RowArena {
     /// How much of the last array is used. Only the thread that appends uses this.
     private int used;
 
-    /// Adds a row, and returns its number.
-    ///
-    /// @param older what [#older] is to return
-    int append(byte[] key, Change change, int older) {
+    /// Writes a row, and returns its address. No reader finds it before [#publish].
+    long write(byte[] key, Change change) {
         byte[][] all = withRoom(HEAD_BYTES + key.length + RowCodec.bytesMax(change));
         byte[] chunk = all[all.length - 1];
         int start = used;
@@ -74,12 +73,25 @@ final class RowArena {
         LONG.set(chunk, start + ORDINAL_OFFSET, at.ordinal());
         LONG.set(chunk, start + STAMP_OFFSET, at.stamp());
         System.arraycopy(key, 0, chunk, start + HEAD_BYTES, key.length);
-        INT.set(chunk, start + OLDER_OFFSET, older);
+        return (long) (all.length - 1) << Integer.SIZE | start;
+    }
+
+    /// Drops a row that was written, and all after it. None of them may have been published.
+    void rewindTo(long address) {
+        chunks = Arrays.copyOf(chunks, (int) (address >>> Integer.SIZE) + 1);
+        used = (int) address;
+    }
+
+    /// Gives a row that was written the next number, and returns that.
+    ///
+    /// @param older what [#older] is to return
+    int publish(long address, int older) {
+        INT.set(chunk(address), (int) address + OLDER_OFFSET, older);
         int row = count.getPlain() + 1;
         if (row == addresses.length) {
             addresses = Arrays.copyOf(addresses, 2 * row);
         }
-        addresses[row] = (long) (all.length - 1) << Integer.SIZE | start;
+        addresses[row] = address;
         count.setRelease(row);
         return row;
     }
@@ -112,6 +124,14 @@ final class RowArena {
 
     private byte[] chunk(long address) {
         return chunks[(int) (address >>> Integer.SIZE)];
+    }
+
+    /// Reads the first bytes of a row, to bring them into the processor's cache.
+    ///
+    /// @return a number that means nothing, but must be used so that the reads take place
+    int warm(long address) {
+        byte[] chunk = chunk(address);
+        return chunk[(int) address] + chunk[Math.min((int) address + 2 * CACHE_LINE_BYTES, chunk.length - 1)];
     }
 
     /// Compares the key of a row with another key.

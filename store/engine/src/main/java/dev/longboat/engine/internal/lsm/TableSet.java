@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -147,17 +148,12 @@ public final class TableSet implements RowSource {
     /// Does [#find] for many keys at once. It goes from run to run and not from key to key, so that
     /// the keys share the index and the filters of a table, as in RocksDB's `MultiGet`.
     ///
+    /// @param helpers may take some of the keys
     /// @param heartbeat is run for each look-up that may read the disk
     /// @return the change of each key, or null
-    public @Nullable Change[] findAll(List<Key> keys, long revision, Runnable heartbeat) throws IOException {
-        ProbeBatch batch = new ProbeBatch(keys, revision, heartbeat);
-        for (Memtable memtable : memtables) {
-            batch.search(memtable);
-        }
-        for (SortedRun run : runs) {
-            batch.search(run);
-        }
-        return batch.answers();
+    public @Nullable Change[] findAll(List<Key> keys, long revision, Executor helpers, Runnable heartbeat)
+            throws IOException {
+        return new ProbeBatch(this, keys, revision).findAll(helpers, heartbeat);
     }
 
     /// Returns a cursor over the rows of interest, and possibly some others. The cursor does not

@@ -282,6 +282,17 @@ public final class TransactionBudget implements CountedRows.Meter, RangeCost {
         return expected.rows <= rowsMax;
     }
 
+    /// Says that the transaction is about to write at least some bytes. If its limit has no room for
+    /// them, it is stopped before its keys are looked up in vain.
+    public void expectWrites(long bytes) {
+        Cost expected = new Cost();
+        expected.writtenBytes = cost.writtenBytes + bytes;
+        if (!limit.allows(expected)) {
+            neededMin = expected.needed();
+            throw new TakesLongException();
+        }
+    }
+
     /// Notes some work that is counted elsewhere, so that the heartbeat goes on.
     public void beat() {
         if (++costs % HEARTBEAT_COSTS == 0) {

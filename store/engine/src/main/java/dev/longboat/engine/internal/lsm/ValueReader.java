@@ -23,6 +23,8 @@ import dev.longboat.table.SlabCache;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -294,27 +296,25 @@ public final class ValueReader {
 
     private List<byte[]> gather(List<Pointer> pointers, boolean caches) throws IOException {
         byte[][] found = new byte[pointers.size()][];
-        List<Integer> cold = new ArrayList<>();
-        for (int i = 0; i < pointers.size(); i++) {
+        List<Pointer> cold = new ArrayList<>();
+        for (int i = 0; i < found.length; i++) {
             Optional<byte[]> hot = cached(pointers.get(i));
             if (hot.isPresent()) {
                 found[i] = hot.get();
             } else {
-                cold.add(i);
+                cold.add(replacements.placeOf(pointers.get(i)));
             }
         }
-        List<byte[]> read = journal()
-                .readAll(cold.stream()
-                        .map(pointers::get)
-                        .map(replacements::placeOf)
-                        .toList());
-        for (int i = 0; i < cold.size(); i++) {
-            found[cold.get(i)] = read.get(i);
-            if (caches) {
-                remember(pointers.get(cold.get(i)), ByteBuffer.wrap(read.get(i)));
+        Iterator<byte[]> read = journal().readAll(cold).iterator();
+        for (int i = 0; read.hasNext(); i++) {
+            if (found[i] == null) {
+                found[i] = read.next();
+                if (caches && found[i].length <= cachedBytesMax) {
+                    cache.offer(owner(pointers.get(i)), pointers.get(i).offset(), found[i]);
+                }
             }
         }
-        return List.of(found);
+        return Arrays.asList(found);
     }
 
     /// Refuses all reads that need the journal from now on, because the store is closed.
@@ -339,6 +339,11 @@ public final class ValueReader {
         if (pointer.length() <= cachedBytesMax) {
             cache.put(owner(pointer), pointer.offset(), bytes);
         }
+    }
+
+    /// Removes bytes from the cache that were not written after all. Their place is used again.
+    void forget(Pointer pointer) {
+        cache.remove(owner(pointer), pointer.offset());
     }
 
     /// Notes that bytes have been copied to another place. If they are in the cache, they stay

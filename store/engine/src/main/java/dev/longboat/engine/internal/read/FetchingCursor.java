@@ -23,6 +23,12 @@ public final class FetchingCursor implements KeyCursor {
     private static final int AHEAD_MAX = 256;
     private static final int AHEAD_BYTES_MAX = 1 << 20;
 
+    /// For so many values, the cursor stops running ahead if they lie apart. Whatever it read beyond
+    /// the end of a short look would only cost further reads.
+    private static final int SHORT_LOOK_VALUES = 32;
+
+    private static final int NEAR_BYTES = 64 << 10;
+
     /// Keys cannot be dropped like values, so fewer bytes of them are read ahead.
     private static final int AHEAD_KEY_BYTES_MAX = 64 << 10;
 
@@ -38,6 +44,7 @@ public final class FetchingCursor implements KeyCursor {
     private final Deque<Fetched> ahead = new ArrayDeque<>();
     private int bytesAhead;
     private long bytesFetched;
+    private long valuesFetched;
     private int aheadMax = AHEAD_MIN;
     private @Nullable KeyValue current;
 
@@ -137,7 +144,20 @@ public final class FetchingCursor implements KeyCursor {
             small.get(i).bytes = read.get(i);
             bytesAhead += read.get(i).length;
         }
-        aheadMax = Math.min(AHEAD_MAX, 2 * aheadMax);
+        valuesFetched += ahead.size();
+        aheadMax = valuesFetched < SHORT_LOOK_VALUES && areApart(pointers) ? 1 : Math.min(AHEAD_MAX, 2 * aheadMax);
+    }
+
+    /// Whether no value lies close to the one before it, so that each takes a read of its own.
+    private static boolean areApart(List<Pointer> pointers) {
+        for (int i = 1; i < pointers.size(); i++) {
+            Pointer before = pointers.get(i - 1);
+            Pointer next = pointers.get(i);
+            if (before.segment() == next.segment() && Math.abs(next.offset() - before.offset()) < NEAR_BYTES) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private boolean advance() {

@@ -142,6 +142,7 @@ final class Evaluation {
         this.marksPurges = marksPurges;
         List<Key> named = NamedKeys.of(steps);
         if (!named.isEmpty()) {
+            view.budget().expectWrites(NamedKeys.valueBytes(steps));
             view.foresee(named);
             own.expect(named.size());
         }

@@ -2,6 +2,7 @@ package dev.longboat.engine.internal.txn;
 
 import dev.longboat.api.Condition;
 import dev.longboat.api.Key;
+import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,5 +45,17 @@ final class NamedKeys {
             }
         }
         return keys;
+    }
+
+    /// Returns how many bytes of plain values some steps put.
+    static long valueBytes(List<Proposer.Step> steps) {
+        long bytes = 0;
+        for (Proposer.Step step : steps) {
+            if (step instanceof Proposer.Step.Single(Operation.Put put)
+                    && put.value() instanceof NewValue.Bytes value) {
+                bytes += value.size();
+            }
+        }
+        return bytes;
     }
 }

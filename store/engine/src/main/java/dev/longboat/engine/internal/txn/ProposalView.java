@@ -46,6 +46,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /// What a transaction sees before it does anything: the applied state, overlaid with what is in
@@ -58,6 +59,7 @@ public final class ProposalView {
 
     private final TransactionBudget budget;
     private final TableSet tables;
+    private final Executor helpers;
     private final RowSource set;
     private final VersionReader newest;
     private final VersionReader base;
@@ -92,6 +94,7 @@ public final class ProposalView {
         this.budget = budget;
         this.revocations = revocations;
         this.tables = set;
+        this.helpers = state.helpers();
         this.set = new CountedRows(set, budget);
         this.reach = state.reach();
         this.past = state.past();
@@ -166,7 +169,7 @@ public final class ProposalView {
                 wanted.add(key);
             }
         }
-        @Nullable Change[] found = tables.findAll(wanted, inFlight.baseRevision(), budget::beat);
+        @Nullable Change[] found = tables.findAll(wanted, inFlight.baseRevision(), helpers, budget::beat);
         for (int i = 0; i < found.length; i++) {
             foreseen.put(wanted.get(i), Optional.ofNullable(found[i]));
         }

@@ -123,7 +123,7 @@ final class MemtableModelTest {
             for (int known = 0; known < i; known++) {
                 assertThat(newest.get(numbered(known), 7)).isEqualTo(numbers.get(known));
             }
-            numbers.add(arena.append(numbered(i), put(1, 0), RowArena.NONE));
+            numbers.add(arena.publish(arena.write(numbered(i), put(1, 0)), RowArena.NONE));
             newest.put(numbered(i), 7, numbers.getLast());
         }
 
