@@ -5,12 +5,14 @@ import dev.longboat.api.StoreException;
 import dev.longboat.cli.classic.ClassicClient;
 import dev.longboat.cli.contexts.Connections;
 import dev.longboat.cli.contexts.ContextException;
+import dev.longboat.cli.contexts.Libraries;
 import dev.longboat.cli.contexts.Servers;
 import dev.longboat.cli.contexts.Target;
 import dev.longboat.cli.help.HelpPage;
 import dev.longboat.cli.help.HelpTexts;
 import dev.longboat.cli.help.HelpVerb;
 import dev.longboat.cli.help.SyntaxErrors;
+import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.language.Words;
 import dev.longboat.cli.output.ClassicReport;
 import dev.longboat.cli.output.ClassicWords;
@@ -32,11 +34,15 @@ import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.CommandChange;
 import dev.longboat.cli.run.Failure;
 import dev.longboat.cli.run.GlobalOptions;
+import dev.longboat.cli.run.RunState;
 import dev.longboat.cli.run.SweepStoppedException;
 import dev.longboat.cli.run.Verb;
+import dev.longboat.cli.shell.Lookahead;
 import dev.longboat.cli.shell.Shell;
 import dev.longboat.cli.shell.ShellVerb;
 import dev.longboat.cli.verbs.imports.ExportVerb;
+import dev.longboat.cli.verbs.keys.GetPrefixVerb;
+import dev.longboat.cli.verbs.keys.KeysVerb;
 import dev.longboat.cli.verbs.options.SkipOption;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
@@ -47,8 +53,10 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -95,18 +103,14 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "13:cluster status: the cluster has no leader; site status: the site is cut off"
         })
 public final class LbClient {
-    /// The name of a verb comes from its class: `get` is `GetVerb`.
     private static final List<Class<?>> VERBS = Verbs.all();
-
-    private static final String CLASS_OF_VERB = "Verb";
     private static final Set<String> HELP_OPTIONS = Set.of("-h", "--help", "-V", "--version");
 
     @Mixin
     private GlobalOptions options = new GlobalOptions();
 
-    private final ProcessEnvironment here;
-    private final Connections connections;
-    private final boolean inShell;
+    private final Runs runs;
+    private ProcessEnvironment here;
 
     /// The server of the present run. It is only needed to explain a failure.
     private Target target = Target.NONE;
@@ -114,23 +118,50 @@ public final class LbClient {
     /// What the present run writes. It is closed after a failure has been explained.
     private @Nullable CommandChange change;
 
-    /// This program as a [Shell] runs it: all commands share the connections.
-    public record InShell(Connections connections) implements Shell.Interpreter {
+    /// What the runs of one process share. Only a shell has more than one.
+    ///
+    /// @param parsers the parser of each verb that has run
+    private record Runs(
+            Connections connections,
+            boolean inShell,
+            GlobalOptions.Resolved resolved,
+            Map<List<Class<?>>, CommandLine> parsers) {
+        Runs(Connections connections, boolean inShell) {
+            this(connections, inShell, new GlobalOptions.Resolved(), new HashMap<>());
+        }
+    }
+
+    /// This program as a [Shell] runs it. Confined to the main thread.
+    public static final class InShell implements Shell.Interpreter {
+        private final Runs runs;
+
+        public InShell(Connections connections) {
+            this.runs = new Runs(connections, true);
+        }
+
         @Override
         public int run(List<String> arguments, ProcessEnvironment here) {
-            return LbClient.run(arguments, here, connections, true);
+            return LbClient.run(arguments, here, runs);
         }
 
         @Override
         public CommandSpec grammar(Words words) {
             return LbClient.grammar(words);
         }
+
+        @Override
+        public Lookahead lookahead() {
+            return new PlainLookahead((line, here) -> new LbClient(here, runs).execute(line));
+        }
+
+        int parserCount() {
+            return runs.parsers().size();
+        }
     }
 
-    private LbClient(ProcessEnvironment here, Connections connections, boolean inShell) {
+    private LbClient(ProcessEnvironment here, Runs runs) {
         this.here = here;
-        this.connections = connections;
-        this.inShell = inShell;
+        this.runs = runs;
     }
 
     /// Runs the program and ends the process.
@@ -139,14 +170,18 @@ public final class LbClient {
         System.setProperty("java.util.logging.SimpleFormatter.format", "lbclient: %4$s: %5$s%n");
         // SLF4J is there for the S3 library, and nothing takes its events. Netty must not start it.
         System.setProperty("slf4j.internal.verbosity", "ERROR");
+        // The parser would look for Groovy in every jar, and load converters that no option needs.
+        System.setProperty("picocli.disable.closures", "true");
+        System.setProperty("picocli.converters.excludes", "java\\.(sql|time)\\..*");
         InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
         Host.here().prepareLogging();
+        Libraries libraries = Libraries.inBackground();
         ProcessEnvironment here = ProcessEnvironment.ofProcess().speaking(List.of(args));
         int code;
         try {
             List<String> typed = Host.here().arguments(args);
             Host.here().warnOfQuotes(typed, here);
-            code = run(typed, here);
+            code = run(typed, here, libraries);
         } catch (UsageException e) {
             here.say(e.phrase());
             code = ExitCode.USAGE.number();
@@ -159,61 +194,49 @@ public final class LbClient {
 
     /// Runs the program and returns its exit code.
     public static int run(List<String> args, ProcessEnvironment here) {
-        try (Connections connections = new Connections()) {
-            if (!args.isEmpty() && args.getFirst().equals(ClassicClient.NAME)) {
-                return ClassicClient.run(args.subList(1, args.size()), here).number();
-            }
-            return run(args, here, connections, false);
+        return run(args, here, Libraries.onDemand());
+    }
+
+    private static int run(List<String> args, ProcessEnvironment here, Libraries libraries) {
+        if (!args.isEmpty() && args.getFirst().equals(ClassicClient.NAME)) {
+            libraries.await();
+            return ClassicClient.run(args.subList(1, args.size()), here).number();
+        }
+        try (Connections connections = new Connections(libraries)) {
+            return run(args, here, new Runs(connections, false));
         }
     }
 
-    /// Runs one command line over existing connections and returns its exit code.
-    ///
-    /// @param inShell whether it is one of the lines of a shell
-    static int run(List<String> typed, ProcessEnvironment here, Connections connections, boolean inShell) {
-        List<String> args = withVerbInLowerCase(typed);
-        List<Class<?>> named =
-                VERBS.stream().filter(verb -> args.contains(nameOf(verb))).toList();
-        boolean needsAll =
-                named.isEmpty() || named.contains(HelpVerb.class) || args.contains("--help") || args.contains("-h");
-        return run(args, here, connections, inShell, needsAll ? VERBS : named);
-    }
-
-    /// Returns a command line with its verb, the first word that belongs to no option, in lower
-    /// case. The parser's own setting for this would refuse `--context Stat`, for naming a verb.
-    private static List<String> withVerbInLowerCase(List<String> args) {
-        if (args.stream().noneMatch(LbClient::isVerbWithCapitals)) {
-            return args;
+    /// Runs one command line. Building the parser for all verbs takes longer than running most of
+    /// them, so only help and errors have that.
+    private static int run(List<String> typed, ProcessEnvironment someone, Runs runs) {
+        ProcessEnvironment here = someone.speaking(typed);
+        Optional<PlainLine> plain = PlainLine.of(typed);
+        if (plain.isPresent()) {
+            return new LbClient(here, runs).execute(plain.get());
         }
-        CommandSpec global = CommandSpec.forAnnotatedObject(new GlobalOptions());
+        List<String> args = new ArrayList<>(typed);
         int at = 0;
         while (at < args.size() && args.get(at).startsWith("-")) {
-            OptionSpec option = global.optionsMap().get(args.get(at));
-            at += 1 + (option == null ? 0 : option.arity().min());
+            at += GlobalOptions.takesValue(args.get(at)) ? 2 : 1;
         }
-        List<String> lowered = new ArrayList<>(args);
-        if (at < args.size() && isVerbWithCapitals(args.get(at))) {
-            lowered.set(at, args.get(at).toLowerCase(Locale.ROOT));
+        Class<?> verb = at < args.size() ? Verbs.named(args.get(at)).orElse(null) : null;
+        if (verb != null) { // The parser's own setting for the case would refuse `--context Stat`.
+            args.set(at, args.get(at).toLowerCase(Locale.ROOT));
         }
-        return lowered;
+        boolean needsAll = verb == null
+                ? !args.equals(List.of("--version")) && !args.equals(List.of("-V"))
+                : verb == HelpVerb.class || args.contains("--help") || args.contains("-h");
+        if (needsAll) {
+            return parseAndRun(parser(VERBS, here, runs), args, here);
+        }
+        List<Class<?>> verbs = verb == null ? List.of() : List.of(verb);
+        return parseAndRun(runs.parsers().computeIfAbsent(verbs, _ -> parser(verbs, here, runs)), args, here);
     }
 
-    private static boolean isVerbWithCapitals(String word) {
-        return VERBS.stream().map(LbClient::nameOf).anyMatch(name -> name.equalsIgnoreCase(word) && !name.equals(word));
-    }
-
-    /// Runs a command line with a parser that knows only these verbs. Building the parser for all
-    /// verbs takes longer than running most of them.
-    private static int run(
-            List<String> args,
-            ProcessEnvironment someone,
-            Connections connections,
-            boolean inShell,
-            List<Class<?>> verbs) {
-        ProcessEnvironment here = someone.speaking(args);
-        LbClient program = new LbClient(here, connections, inShell);
-        program.options.env(here.env());
-        CommandLine line = program.line(verbs)
+    private static CommandLine parser(List<Class<?>> verbs, ProcessEnvironment here, Runs runs) {
+        LbClient program = new LbClient(here, runs);
+        return program.line(verbs)
                 .setExpandAtFiles(false)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .registerConverter(Path.class, new PathConverter(here.env()))
@@ -221,17 +244,26 @@ public final class LbClient {
                 .setOut(new PrintWriter(here.out(), true, StandardCharsets.UTF_8))
                 .setErr(new PrintWriter(here.err(), true, StandardCharsets.UTF_8))
                 .setParameterExceptionHandler((wrong, given) -> verbs.size() < VERBS.size()
-                        ? run(args, here, connections, inShell, VERBS) // only the full parser can make suggestions
+                        // Only the full parser can make suggestions.
+                        ? parseAndRun(parser(VERBS, program.here, runs), List.of(given), program.here)
                         : program.usage(wrong, List.of(given)))
                 .setExecutionExceptionHandler(
                         (failure, _, _) -> program.failed(failure).number())
                 .setExecutionStrategy(program::execute);
-        return line.execute(args.toArray(String[]::new));
+    }
+
+    private static int parseAndRun(CommandLine parser, List<String> args, ProcessEnvironment here) {
+        LbClient program = parser.getCommand();
+        program.here = here;
+        program.target = Target.NONE;
+        program.change = null;
+        program.options.env(here.env(), program.runs.resolved());
+        return parser.execute(args.toArray(String[]::new));
     }
 
     /// Returns the grammar of the program for completion, with its texts translated.
     public static CommandSpec grammar(Words words) {
-        CommandLine line = new LbClient(ProcessEnvironment.ofProcess(), new Connections(), false).line(VERBS);
+        CommandLine line = new LbClient(ProcessEnvironment.ofProcess(), new Runs(new Connections(), false)).line(VERBS);
         HelpTexts.translate(line, words::translated);
         return line.getCommandSpec();
     }
@@ -242,15 +274,33 @@ public final class LbClient {
         return line;
     }
 
-    private static String nameOf(Class<?> verb) {
-        String name = verb.getSimpleName();
-        return name.substring(0, name.length() - CLASS_OF_VERB.length()).toLowerCase(Locale.ROOT);
+    private int execute(PlainLine line) {
+        options = line.options();
+        options.env(here.env(), runs.resolved());
+        Verb verb = line.verb();
+        try {
+            return run(verb).number();
+        } catch (UsageException e) {
+            return usage(e.phrase(), "lbclient " + Verbs.nameOf(verb.getClass()));
+        } catch (IOException | RuntimeException e) {
+            return failed(e, verb instanceof KeysVerb || verb instanceof GetPrefixVerb);
+        } finally {
+            closeChange();
+        }
+    }
+
+    private static void reset(CommandSpec spec) {
+        if (spec.userObject() instanceof RunState state) {
+            state.reset();
+        }
+        spec.mixins().values().forEach(LbClient::reset);
     }
 
     private int execute(ParseResult parsed) {
         ParseResult last = parsed;
         while (last.hasSubcommand()) {
             last = last.subcommand();
+            reset(last.commandSpec());
         }
         CommandLine line = last.commandSpec().commandLine();
         requireWholeWord(parsed, last);
@@ -263,35 +313,37 @@ public final class LbClient {
             return version;
         }
         try {
-            if (options.all() && !(last.commandSpec().userObject() instanceof Verb chosen && chosen.takesAll())) {
+            if (options.all() && !(last.commandSpec().userObject() instanceof Verb verb && verb.takesAll())) {
                 throw new UsageException("--all belongs to --help");
             }
-            return switch (last.commandSpec().userObject()) {
-                case Verb verb -> run(verb).number();
-                case ShellVerb shell -> shell(parsed, last, shell.keepsGoing());
-                case HelpVerb help -> help(named(parsed.commandSpec(), help.verb()));
-                default ->
-                    throw new UsageException(
-                            "a verb is missing: %s",
-                            parsed.commandSpec().subcommands().values().stream()
-                                    .map(CommandLine::getCommandName)
-                                    .distinct()
-                                    .collect(Collectors.joining(", ")));
-            };
+            Object chosen = last.commandSpec().userObject();
+            if (chosen instanceof Verb verb) {
+                return run(verb).number();
+            } else if (chosen instanceof ShellVerb shell) {
+                return shell(parsed, last, shell.keepsGoing());
+            } else if (chosen instanceof HelpVerb help) {
+                return help(named(parsed.commandSpec(), help.verb()));
+            }
+            throw new UsageException(
+                    "a verb is missing: %s",
+                    parsed.commandSpec().subcommands().values().stream()
+                            .map(CommandLine::getCommandName)
+                            .distinct()
+                            .collect(Collectors.joining(", ")));
         } catch (UsageException e) {
             return usage(new ParameterException(line, String.valueOf(e.getMessage()), e), List.of());
         } catch (IOException | SweepStoppedException | StoreException | ContextException e) {
-            ExitCode code = failed(e);
-            if (SkipOption.avoids(e)
-                    && last.commandSpec().findOption(SkipOption.NAME) != null
-                    && !last.hasMatchedOption(SkipOption.NAME)) {
-                here.say("--skip-forgotten leaves out the prefixes whose history does not reach back that far");
-            }
-            return code.number();
+            return failed(
+                    e,
+                    last.commandSpec().findOption(SkipOption.NAME) != null && !last.hasMatchedOption(SkipOption.NAME));
         } finally {
-            if (change != null) {
-                change.close();
-            }
+            closeChange();
+        }
+    }
+
+    private void closeChange() {
+        if (change != null) {
+            change.close();
         }
     }
 
@@ -346,13 +398,23 @@ public final class LbClient {
             throw new UsageException("%s needs %s", "--null", "-o raw");
         }
         Note note = verb.note();
-        StandardOutput stdout = new StandardOutput(here.out());
+        StandardOutput stdout = runs.inShell() ? StandardOutput.ofLine(here.out()) : new StandardOutput(here.out());
         target = verb.target(options);
-        LongboatClient client = connections.to(target.servers(), options.clientOptions(target));
+        LongboatClient client = runs.connections().to(target.servers(), options.clientOptions(target));
         Report report = report(stdout, format, words);
         change = new CommandChange(client, note);
         ExitStatus code = verb.run(new Call(
-                client, target, stdout, report, format, inShell, options, here, Optional.empty(), List.of(), change));
+                client,
+                target,
+                stdout,
+                report,
+                format,
+                runs.inShell(),
+                options,
+                here,
+                Optional.empty(),
+                List.of(),
+                change));
         stdout.flush();
         return code;
     }
@@ -369,7 +431,8 @@ public final class LbClient {
             }
         }
         given.removeIf(ShellVerb.KEEP_GOING::equals);
-        return new Shell(here, new InShell(connections), given).run(options.target(), keepsGoing);
+        runs.connections().awaitLibraries();
+        return new Shell(here, new InShell(runs.connections()), given).run(options.target(), keepsGoing);
     }
 
     private OutputFormat format(Verb verb) {
@@ -398,10 +461,24 @@ public final class LbClient {
     }
 
     private int usage(ParameterException wrong, List<String> given) {
-        CommandSpec spec = wrong.getCommandLine().getCommandSpec();
-        here.say(SyntaxErrors.of(wrong, given));
-        here.err().println(here.words().told("Try '%s --help'.", spec.qualifiedName()));
+        return usage(
+                SyntaxErrors.of(wrong, given),
+                wrong.getCommandLine().getCommandSpec().qualifiedName());
+    }
+
+    private int usage(Phrase wrong, String command) {
+        here.say(wrong);
+        here.err().println(here.words().told("Try '%s --help'.", command));
         return ExitCode.USAGE.number();
+    }
+
+    /// @param couldSkip whether the verb has `--skip-forgotten`, and was not given it
+    private int failed(Exception thrown, boolean couldSkip) {
+        ExitCode code = failed(thrown);
+        if (couldSkip && SkipOption.avoids(thrown)) {
+            here.say("--skip-forgotten leaves out the prefixes whose history does not reach back that far");
+        }
+        return code.number();
     }
 
     private ExitCode failed(Exception thrown) {

@@ -58,7 +58,11 @@ import dev.longboat.cli.verbs.retention.PurgeVerb;
 import dev.longboat.cli.verbs.retention.RetentionVerb;
 import dev.longboat.cli.verbs.retention.TrimVerb;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 
 /// The verbs of `lbclient`, grouped by task. The parser knows only the verbs of these groups, so
 /// the help cannot miss one. Immutable.
@@ -137,7 +141,44 @@ public final class Verbs {
                     Phrase.of("Use this program"),
                     List.of(ShellVerb.class, CompletionVerb.class, VersionVerb.class, HelpVerb.class)));
 
+    /// The verbs by their names and aliases. Reading these from the annotations would be slow.
+    private static final Map<String, Class<?>> NAMED = byNames();
+
     private Verbs() {}
+
+    private static Map<String, Class<?>> byNames() {
+        Map<String, Class<?>> named = new HashMap<>(Map.of(
+                "put",
+                SetVerb.class,
+                "delete",
+                DelVerb.class,
+                "rm",
+                DelVerb.class,
+                "ls",
+                KeysVerb.class,
+                "list",
+                KeysVerb.class,
+                "status",
+                StatVerb.class,
+                "backup-key",
+                BackupKeyVerb.class));
+        for (Class<?> verb : all()) {
+            named.put(nameOf(verb), verb);
+        }
+        return named;
+    }
+
+    /// Returns the verb that a word names, in any case.
+    static Optional<Class<?>> named(String word) {
+        return Optional.ofNullable(NAMED.get(word.toLowerCase(Locale.ROOT)));
+    }
+
+    /// The name of a verb comes from its class: `get` is `GetVerb`.
+    static String nameOf(Class<?> verb) {
+        String name = verb.getName();
+        return name.substring(name.lastIndexOf('.') + 1, name.length() - "Verb".length())
+                .toLowerCase(Locale.ROOT);
+    }
 
     static List<Class<?>> all() {
         List<Class<?>> all = new ArrayList<>();

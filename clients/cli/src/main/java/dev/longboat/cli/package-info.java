@@ -1,8 +1,8 @@
 /// The command line: `lbclient`, which makes one request and exits.
 ///
-/// **Nouns.** [LbClient] reads the arguments, and runs the `Verb` that they name. The verb makes
-/// its request, and a `Report` writes the reply. Each package imports only from those below it in
-/// this list, and the packages of verbs have no cycle among them:
+/// **Nouns.** [LbClient] reads the arguments, by the parser or as a [PlainLine], and runs the
+/// `Verb` that they name. The verb makes its request, and a `Report` writes the reply. Each package
+/// imports only from those below it in this list, and the packages of verbs have no cycle:
 ///
 /// - `verbs.keys`, `verbs.history`, `verbs.retention`, `verbs.leases`, `verbs.access`,
 ///   `verbs.admin`, `verbs.queues`, `verbs.imports`, `verbs.etcd`: the verbs by topic. They share
@@ -20,10 +20,10 @@
 /// Logins are in `contexts.yaml`, which only the user may read. `cert` writes
 /// certificates and keys.
 ///
-/// **Threads.** Only the main thread, besides the network threads of the client and one that
-/// commits a batch of an import. Ctrl-C interrupts the main thread in a shell, and any signal that
-/// ends the process does while a `ShutdownGuard` is open. With `import --follow`, `import-guard`
-/// watches the copy for changes by others.
+/// **Threads.** Only the main thread, besides the network threads of the client, two that load
+/// the `Libraries` at the start, and one that commits a batch of an import. Ctrl-C interrupts the
+/// main thread in a shell, and any signal that ends the process does while a `ShutdownGuard` is
+/// open. With `import --follow`, `import-guard` watches the copy for changes by others.
 ///
 /// **Invariants.**
 /// - L1. Standard output carries only data. All messages go to standard error.
@@ -37,6 +37,7 @@
 ///   fingerprint, by the user, by the CAs of the machine, or by an earlier login.
 /// - L8. A write that may have been applied is sent to no other of the `Servers`.
 /// - L9. Reading a backup leaves it as it was, and leaves no copy of it behind.
+/// - L10. No line of a script is applied unless all lines before it were, without `--keep-going`.
 @NullMarked
 package dev.longboat.cli;
 

@@ -191,6 +191,19 @@ final class ImportFileTest {
     }
 
     @Test
+    @Tag("ci")
+    void batchesThatAreSentAhead_areOneChange_andAreCountedAfterAFailure() {
+        served.fullAfter(LongboatGrpc.getTransactMethod(), 3);
+
+        assertThat(importing(lines(40_002))).isEqualTo(5);
+
+        assertThat(served.err()).contains("stopped after " + store.statistics().keys() + " of 40002 keys");
+        assertThat(store.statistics().keys()).isGreaterThan(10_000);
+        assertThat(served.lbclient("undo", "2")).describedAs(served.err()).isZero();
+        assertThat(store.statistics().keys()).isZero();
+    }
+
+    @Test
     void dryRun_listsAndChangesNothing() {
         assertThat(importing("{\"key\": 1, \"value\": 1.10}", "--format", "json-tree", "--dry-run", "-o", "json"))
                 .isZero();

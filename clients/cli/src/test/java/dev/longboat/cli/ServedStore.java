@@ -71,6 +71,7 @@ final class ServedStore {
     private final Map<String, AtomicInteger> callsLeft = new ConcurrentHashMap<>();
     private final AtomicReference<Runnable> afterTransaction = new AtomicReference<>(() -> {});
     private final Map<String, Runnable> beforeCalls = new ConcurrentHashMap<>();
+    private final Map<String, AtomicInteger> calls = new ConcurrentHashMap<>();
     private volatile Failure refusal = Failure.of(ErrorReason.DISK_FULL, "the disk is full");
     private volatile boolean omitsLeases;
     private String out = "";
@@ -160,6 +161,11 @@ final class ServedStore {
     }
 
     /// The port on the loopback, which also has the etcd API.
+    int callsOf(MethodDescriptor<?, ?> method) {
+        return calls.getOrDefault(method.getFullMethodName(), new AtomicInteger())
+                .get();
+    }
+
     int port() {
         return server.getPort();
     }
@@ -175,6 +181,7 @@ final class ServedStore {
         public <A, B> ServerCall.Listener<A> interceptCall(
                 ServerCall<A, B> call, Metadata headers, ServerCallHandler<A, B> next) {
             String method = call.getMethodDescriptor().getFullMethodName();
+            calls.computeIfAbsent(method, _ -> new AtomicInteger()).incrementAndGet();
             Runnable meanwhile = beforeCalls.remove(method);
             if (meanwhile != null) {
                 meanwhile.run();

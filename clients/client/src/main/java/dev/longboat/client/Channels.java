@@ -79,11 +79,8 @@ final class Channels {
             var unused = built.thenAccept(multiplexer::follow);
         }
         if (options.tls().isEncrypted()) {
-            ReloadingSslContext tls = new ReloadingSslContext(options.tls());
-            builder.sslContext(tls);
-            if (!options.tls().key().isEmpty()) {
-                builder.intercept(new CertificateRenewal(tls, () -> built.join().enterIdle()));
-            }
+            ReloadingSslContext.install(
+                    builder, options.tls(), () -> built.join().enterIdle());
         }
         built.complete(builder.intercept(bookmark).build()); // The last interceptor runs first.
         return built.join();

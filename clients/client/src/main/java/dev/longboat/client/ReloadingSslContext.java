@@ -1,5 +1,6 @@
 package dev.longboat.client;
 
+import io.grpc.netty.NettyChannelBuilder;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
@@ -31,6 +32,15 @@ final class ReloadingSslContext extends SslContext {
     private final TlsSettings given;
     private volatile Loaded loaded;
     private volatile String shown;
+
+    /// Gives a channel TLS. This is here so that a client without TLS loads none of its classes.
+    static void install(NettyChannelBuilder builder, TlsSettings settings, Runnable reconnect) {
+        ReloadingSslContext tls = new ReloadingSslContext(settings);
+        builder.sslContext(tls);
+        if (!settings.key().isEmpty()) {
+            builder.intercept(new CertificateRenewal(tls, reconnect));
+        }
+    }
 
     /// @throws IllegalArgumentException if a certificate or the key cannot be read
     ReloadingSslContext(TlsSettings given) {

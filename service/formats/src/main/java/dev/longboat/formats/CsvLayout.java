@@ -9,7 +9,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 
@@ -109,10 +108,12 @@ record CsvLayout(CSVFormat dialect, List<String> header, List<String> written, i
 
     /// Whether a row is the header once more, as in files that were joined.
     boolean isHeader(List<String> cells) {
-        return !written.isEmpty()
-                && cells.size() >= written.size()
-                && IntStream.range(0, written.size())
-                        .allMatch(i -> normalized(cells.get(i)).equals(written.get(i)));
+        int same = 0;
+        while (same < Math.min(cells.size(), written.size())
+                && normalized(cells.get(same)).equals(written.get(same))) {
+            same++;
+        }
+        return same > 0 && same == written.size();
     }
 
     static String normalized(String name) {

@@ -2,21 +2,34 @@ package dev.longboat.formats;
 
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
-import org.apache.commons.csv.CSVException;
-import org.apache.commons.csv.CSVParser;
-import org.apache.commons.csv.CSVRecord;
 
 /// Reads the rows of a table as spreadsheets save it. Confined to one thread.
 final class CsvPairs {
+    private static final int BUFFER_CHARS = 16 << 10;
+
     private final Input input;
     private final CsvLayout layout;
+    private final Column key;
+    private final Column value;
+    private final int escaped;
+    private final int expires;
+
+    /// The indexes of the cells that have a key or a value; -1 for one that the table lacks.
+    private record Column(int text, int base64) {
+        Column(List<String> header, String name) {
+            this(header.indexOf(name), header.indexOf(name + CsvLayout.BASE64));
+        }
+    }
 
     private CsvPairs(Input input, CsvLayout layout) {
         this.input = input;
         this.layout = layout;
+        this.key = new Column(layout.header(), CsvLayout.KEY);
+        this.value = new Column(layout.header(), CsvLayout.VALUE);
+        this.escaped = layout.header().indexOf(CsvLayout.ESCAPED);
+        this.expires = layout.header().indexOf(Pair.EXPIRES);
     }
 
     /// Returns the number of lines with text above the header.
@@ -38,16 +51,15 @@ final class CsvPairs {
         for (int i = 0; i < layout.linesBefore(); i++) {
             text.readLine();
         }
-        long line = layout.linesBefore() + 1L;
-        input.beginPair(line);
-        try (CSVParser parser = CSVParser.parse(text, layout.dialect())) {
-            for (CSVRecord row : parser) {
-                add(row.toList(), line);
-                line = layout.linesBefore() + parser.getCurrentLineNumber() + 1;
-                input.beginPair(line);
+        CsvRows rows = new CsvRows(text, layout.dialect(), layout.linesBefore() + 1L, BUFFER_CHARS);
+        while (true) {
+            long line = rows.line();
+            input.beginPair(line);
+            List<String> cells = rows.next();
+            if (cells.isEmpty()) {
+                return;
             }
-        } catch (UncheckedIOException e) {
-            throw e.getCause() instanceof CSVException ? new FormatException(line, Problem.QUOTE) : e.getCause();
+            add(cells, line);
         }
     }
 
@@ -55,40 +67,44 @@ final class CsvPairs {
         List<String> header = layout.header();
         if (isBlank(cells)) {
             return;
-        } else if (cells.size() <= Math.max(header.indexOf(CsvLayout.KEY), header.indexOf(CsvLayout.VALUE))) {
+        } else if (cells.size() <= Math.max(key.text(), value.text())) {
             throw new FormatException(line, Problem.CELL_MISSING);
         } else if (cells.size() > header.size() && !isBlank(cells.subList(header.size(), cells.size()))) {
             throw new FormatException(line, Problem.CELL_EXTRA, layout.dialect().getDelimiterString());
         } else if (layout.isHeader(cells)) {
             throw new FormatException(line, Problem.HEADER_TWICE);
         }
-        byte[] value = bytes(cells, CsvLayout.VALUE, line);
-        if (value.length == 0 && cell(cells, "value_bytes").matches("[1-9]\\d*")) {
+        byte[] stored = bytes(cells, value, line);
+        if (stored.length == 0 && cell(cells, header.indexOf("value_bytes")).matches("[1-9]\\d*")) {
             throw new FormatException(line, Problem.VALUE_OMITTED);
         }
-        input.add(bytes(cells, CsvLayout.KEY, line), value, line, Pair.expiry(unescaped(cells, Pair.EXPIRES), line));
+        input.add(bytes(cells, key, line), stored, line, Pair.expiry(unescaped(cells, expires), line));
     }
 
     private static boolean isBlank(List<String> cells) {
-        return cells.stream().allMatch(String::isBlank);
+        for (String cell : cells) {
+            if (!cell.isBlank()) {
+                return false;
+            }
+        }
+        return true;
     }
 
-    private byte[] bytes(List<String> cells, String column, long line) throws FormatException {
-        String text = unescaped(cells, column);
-        String encoded = unescaped(cells, column + CsvLayout.BASE64);
+    private byte[] bytes(List<String> cells, Column column, long line) throws FormatException {
+        String text = unescaped(cells, column.text());
+        String encoded = unescaped(cells, column.base64());
         if (!text.isEmpty() && !encoded.isEmpty()) {
             throw new FormatException(line, Problem.RECORD);
         }
         return encoded.isEmpty() ? Input.utf8(text, line) : Input.base64(encoded, line);
     }
 
-    private String unescaped(List<String> cells, String column) {
+    private String unescaped(List<String> cells, int column) {
         String cell = cell(cells, column);
-        return cell.startsWith("'") && cell(cells, CsvLayout.ESCAPED).equals("yes") ? cell.substring(1) : cell;
+        return cell.startsWith("'") && cell(cells, escaped).equals("yes") ? cell.substring(1) : cell;
     }
 
-    private String cell(List<String> cells, String column) {
-        int index = layout.header().indexOf(column);
+    private static String cell(List<String> cells, int index) {
         return index < 0 || index >= cells.size() ? "" : cells.get(index);
     }
 }

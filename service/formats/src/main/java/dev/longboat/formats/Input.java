@@ -103,8 +103,10 @@ final class Input extends Reader {
     }
 
     static byte[] utf8(String text, long line) throws FormatException {
-        if (text.codePoints().anyMatch(code -> Character.getType(code) == Character.SURROGATE)) {
-            throw new FormatException(line, Problem.SURROGATE);
+        for (int i = 0; i < text.length(); i++) {
+            if (Character.isSurrogate(text.charAt(i)) && Character.isBmpCodePoint(text.codePointAt(i++))) {
+                throw new FormatException(line, Problem.SURROGATE);
+            }
         }
         return text.getBytes(UTF_8);
     }

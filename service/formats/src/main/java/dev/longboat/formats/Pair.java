@@ -3,6 +3,7 @@ package dev.longboat.formats;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.Arrays;
+import java.util.regex.Pattern;
 
 /// A key and its value, with the line of the file in which they begin. The arrays are shared, and
 /// nobody changes them. Immutable.
@@ -30,6 +31,8 @@ public final class Pair {
 
     /// The field or column of a record's expiry.
     static final String EXPIRES = "expires_ms";
+
+    private static final Pattern EXPIRY = Pattern.compile("[1-9]\\d{0,13}");
 
     private final byte[] key;
     private final byte[] value;
@@ -80,7 +83,7 @@ public final class Pair {
 
     /// Reads the expiry of a record. No text stands for none.
     static long expiry(String text, long line) throws FormatException {
-        if (!text.matches("|[1-9]\\d{0,13}")) {
+        if (!text.isEmpty() && !EXPIRY.matcher(text).matches()) {
             throw new FormatException(line, Problem.EXPIRY, FormatException.shown(text.getBytes(UTF_8)));
         }
         return text.isEmpty() ? PERMANENT : Long.parseLong(text);

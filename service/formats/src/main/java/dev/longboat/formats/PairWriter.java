@@ -92,7 +92,12 @@ public abstract sealed class PairWriter permits JsonExport, CsvExport, Configura
     /// Returns bytes as text; empty if they need base64.
     static Optional<String> text(byte[] bytes) {
         String text = new String(bytes, UTF_8);
-        boolean isPlain = text.chars().noneMatch(c -> Character.isISOControl(c) && c != '\n' && c != '\t');
-        return isPlain && Arrays.equals(text.getBytes(UTF_8), bytes) ? Optional.of(text) : Optional.empty();
+        for (byte each : bytes) {
+            if (each < ' ' ? each != '\n' && each != '\t' : each == 0x7f) {
+                boolean isPlain = text.chars().noneMatch(c -> Character.isISOControl(c) && c != '\n' && c != '\t');
+                return isPlain && Arrays.equals(text.getBytes(UTF_8), bytes) ? Optional.of(text) : Optional.empty();
+            }
+        }
+        return Optional.of(text); // Printable ASCII.
     }
 }

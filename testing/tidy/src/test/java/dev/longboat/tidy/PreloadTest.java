@@ -48,7 +48,7 @@ final class PreloadTest {
     @Test
     void training_leavesACacheForServerNodeAndClient() throws Exception {
         assertThat(preload("", 300).output()).isEmpty();
-        assertThat(lib().resolve("lbclient.aot")).content().contains("get greeting");
+        assertThat(lib().resolve("lbclient.aot")).content().contains(" shell ");
         assertThat(lib().resolve("lbserver.aot")).content().doesNotContain("--node");
         assertThat(lib().resolve("lbnode.aot")).content().contains("--node n1", "--etcd-port");
     }

@@ -11,6 +11,8 @@ import dev.longboat.text.TextReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,6 +65,20 @@ public final class Contexts {
             throw new ContextException(Phrase.of("%s is not UTF-8; save it as UTF-8", e.place()));
         } catch (IOException e) {
             throw new ContextException(Phrase.of("%s cannot be read: %s", file, FileErrors.describe(e)));
+        }
+    }
+
+    /// Returns something that changes whenever the file of the contexts does.
+    public static List<?> stamp(Map<String, String> env) {
+        Path file = file(env);
+        if (file == null || !Files.exists(file)) {
+            return List.of();
+        }
+        try {
+            BasicFileAttributes now = Files.readAttributes(file, BasicFileAttributes.class);
+            return Arrays.asList(now.fileKey(), now.lastModifiedTime(), now.size());
+        } catch (IOException e) {
+            return List.of(e);
         }
     }
 

@@ -11,7 +11,16 @@ public final class StandardOutput {
     private final BufferedOutputStream out;
 
     public StandardOutput(OutputStream out) {
-        this.out = new BufferedOutputStream(out, 64 * 1024);
+        this(out, 64 * 1024);
+    }
+
+    private StandardOutput(OutputStream out, int bufferBytes) {
+        this.out = new BufferedOutputStream(out, bufferBytes);
+    }
+
+    /// Returns the output for one of the many lines of a shell, whose answers are mostly short.
+    public static StandardOutput ofLine(OutputStream out) {
+        return new StandardOutput(out, 4 * 1024);
     }
 
     public StandardOutput text(String text) throws IOException {

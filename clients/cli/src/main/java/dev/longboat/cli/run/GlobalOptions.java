@@ -25,8 +25,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -38,6 +41,9 @@ public final class GlobalOptions {
     /// Matches values that Kubernetes sets in every container for each service, for example
     /// `LB_PORT` for a service named `lb`. They are not meant for this program and are ignored.
     private static final Pattern SERVICE_LINK = Pattern.compile("(tcp|udp|sctp)://.*");
+
+    private static final Set<String> WITH_VALUES =
+            Set.of("--port", "--host", "--endpoint", "--url", "--context", "--timeout", "-o", "--output", "--lang");
 
     @Option(
             names = "--port",
@@ -132,8 +138,66 @@ public final class GlobalOptions {
 
     private Map<String, String> env = Map.of();
 
+    private Resolved resolved = new Resolved();
+
+    /// The target and the client's options that were last worked out, so that not every line of a
+    /// shell reads the contexts and certificates again. Confined to the main thread.
+    public static final class Resolved {
+        private List<?> from = List.of();
+        private Target target = Target.NONE;
+        private @Nullable ClientOptions client;
+    }
+
     public void env(Map<String, String> env) {
+        env(env, new Resolved());
+    }
+
+    /// @param shared is only for options with the same variables
+    public void env(Map<String, String> env, Resolved shared) {
         this.env = env;
+        this.resolved = shared;
+    }
+
+    /// Returns whether a word is an option whose value is the next word.
+    public static boolean takesValue(String word) {
+        return WITH_VALUES.contains(word);
+    }
+
+    /// Sets an option without the parser. Returns false if only the parser can judge it.
+    public boolean take(String name, String value) {
+        Object before;
+        try {
+            switch (name) {
+                case "--port" -> {
+                    before = port;
+                    port = Integer.valueOf(value);
+                }
+                case "--host" -> {
+                    before = host;
+                    host = value;
+                }
+                case "--endpoint" -> {
+                    before = endpoint;
+                    endpoint = value;
+                }
+                case "--url" -> {
+                    before = url;
+                    url = value;
+                }
+                case "--context" -> {
+                    before = context;
+                    context = value;
+                }
+                case "-o", "--output" -> {
+                    before = output;
+                    output = OutputFormat.valueOf(value);
+                }
+                default -> before = name;
+            }
+        } catch (IllegalArgumentException _) {
+            return false;
+        }
+        return before == null;
     }
 
     /// Returns whether `--all` was given: for the complete help, or for every key.
@@ -157,6 +221,16 @@ public final class GlobalOptions {
     /// Returns the server, and who the user is there. A context's token is only for the servers of
     /// that context, so that no other server ever gets it.
     public Target target() {
+        List<?> from = Arrays.asList(port, host, endpoint, url, context, timeout, Contexts.stamp(env));
+        if (!from.equals(resolved.from)) {
+            resolved.target = findTarget();
+            resolved.client = null;
+            resolved.from = from;
+        }
+        return resolved.target;
+    }
+
+    private Target findTarget() {
         if (context != null && isNamed()) {
             throw new UsageException(
                     "--context already says which server; leave --url, --endpoint, --host and --port out");
@@ -316,7 +390,17 @@ public final class GlobalOptions {
     /// the user is.
     ///
     /// @throws IOException if a file that a variable names cannot be used
+    @SuppressWarnings("ReferenceEquality") // Only the very object is known to come from these options.
     public ClientOptions clientOptions(Target target) throws IOException {
+        if (target == Target.NONE || target != resolved.target) {
+            return findClientOptions(target);
+        } else if (resolved.client == null) {
+            resolved.client = findClientOptions(target);
+        }
+        return resolved.client;
+    }
+
+    private ClientOptions findClientOptions(Target target) throws IOException {
         ClientOptions options = target.known(clientOptions());
         String authorities = env("LONGBOAT_CA");
         if (authorities != null && !target.authority().isEmpty() && Files.isRegularFile(path(authorities))) {

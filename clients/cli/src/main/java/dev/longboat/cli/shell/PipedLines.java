@@ -3,13 +3,14 @@ package dev.longboat.cli.shell;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.text.MalformedTextException;
 import dev.longboat.text.TextReader;
+import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
 import org.jline.reader.EOFError;
 import org.jspecify.annotations.Nullable;
 
 /// Reads lines from a file or a pipe. Its errors name their line. Confined to the main thread.
-public final class PipedLines implements ShellLines {
+public final class PipedLines implements Closeable {
     private final TextReader in;
     private String place;
 
@@ -26,7 +27,9 @@ public final class PipedLines implements ShellLines {
 
     /// A line that is not UTF-8 is refused, because its keys and values would become other ones. It
     /// is read to its end first, so that nothing between its quotes is taken for the next line.
-    @Override
+    ///
+    /// @return the words of the next line; null at the end of the input
+    /// @throws UsageException if the line cannot be split into words
     public @Nullable List<String> next() throws IOException {
         place = in.place();
         malformed = null;
@@ -101,14 +104,9 @@ public final class PipedLines implements ShellLines {
         }
     }
 
-    @Override
+    /// Returns where the last line began, such as `stdin:3`.
     public String place() {
         return place;
-    }
-
-    @Override
-    public void running(Runnable line) {
-        line.run();
     }
 
     @Override

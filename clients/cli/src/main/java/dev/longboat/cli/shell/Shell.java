@@ -5,11 +5,9 @@ import dev.longboat.cli.language.Words;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.ProcessEnvironment;
 import dev.longboat.cli.process.UsageException;
-import dev.longboat.text.TextReader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 import org.jspecify.annotations.Nullable;
@@ -21,8 +19,6 @@ public final class Shell {
     private final ProcessEnvironment here;
     private final Interpreter interpreter;
     private final List<String> options;
-    private boolean stopsAtFailure;
-    private int first;
 
     /// The program whose command lines a shell runs.
     public interface Interpreter {
@@ -31,6 +27,8 @@ public final class Shell {
 
         /// Returns the verbs and options for completion, with their texts translated.
         CommandSpec grammar(Words words);
+
+        Lookahead lookahead();
     }
 
     /// @param options are put in front of every line, such as `--port=50052`
@@ -47,11 +45,7 @@ public final class Shell {
     /// @return 0 if the input is a terminal, otherwise the exit code of the first line that failed
     public int run(Target target, boolean keepsGoing) throws IOException {
         if (!here.inIsTerminal()) {
-            stopsAtFailure = !keepsGoing;
-            try (ShellLines lines = new PipedLines(TextReader.of(here.in(), ProcessEnvironment.STANDARD_INPUT))) {
-                run(lines);
-            }
-            return first;
+            return new Script(this, interpreter, here, keepsGoing).run();
         }
         here.err().println(here.words().told("help shows the verbs, Tab completes, Ctrl-D ends the shell."));
         try (ShellKeys keys = new ShellKeys(target);
@@ -74,7 +68,7 @@ public final class Shell {
                 .build();
     }
 
-    /// Runs lines from any source until they end or a line says `exit`.
+    /// Runs the lines of a terminal until they end or a line says `exit`.
     void run(ShellLines lines) throws IOException {
         while (true) {
             List<String> words = words(lines);
@@ -82,11 +76,7 @@ public final class Shell {
                 return;
             }
             if (!words.isEmpty()) {
-                lines.running(() -> note(one(words, here.inShell(lines.place()))));
-            }
-            if (stopsAtFailure && first != 0) {
-                here.say("the script ends at %s, which has failed; --keep-going runs the rest", lines.place());
-                return;
+                lines.running(() -> one(words, here.inShell("")));
             }
         }
     }
@@ -96,36 +86,29 @@ public final class Shell {
             return lines.next();
         } catch (UsageException e) {
             here.say(e.phrase());
-            note(ExitCode.USAGE.number());
             return List.of();
         }
     }
 
-    private static boolean isEnd(List<String> words) {
+    static boolean isEnd(List<String> words) {
         return words.size() == 1
                 && (words.getFirst().equalsIgnoreCase("exit")
                         || words.getFirst().equalsIgnoreCase("quit"));
     }
 
-    private int one(List<String> words, ProcessEnvironment ofLine) {
-        List<String> arguments = new ArrayList<>(options);
-        switch (words.getFirst().toLowerCase(Locale.ROOT)) {
-            case "?" -> {
-                arguments.add("help");
-                arguments.addAll(words.subList(1, words.size()));
-            }
-            case "shell" -> {
-                ofLine.say("this is the shell already");
-                return ExitCode.USAGE.number();
-            }
-            default -> arguments.addAll(words);
+    int one(List<String> words, ProcessEnvironment ofLine) {
+        if (words.getFirst().equalsIgnoreCase("shell")) {
+            ofLine.say("this is the shell already");
+            return ExitCode.USAGE.number();
         }
-        return interpreter.run(arguments, ofLine);
+        return interpreter.run(arguments(words), ofLine);
     }
 
-    private void note(int code) {
-        if (first == 0) {
-            first = code;
-        }
+    /// Returns the command line that the words of a line stand for.
+    List<String> arguments(List<String> words) {
+        List<String> arguments = new ArrayList<>(options);
+        arguments.add(words.getFirst().equals("?") ? "help" : words.getFirst());
+        arguments.addAll(words.subList(1, words.size()));
+        return arguments;
     }
 }

@@ -1,7 +1,7 @@
 /// The shell: many commands over one connection, typed or read from a script.
 ///
-/// A [Shell] takes its commands from [ShellLines], which are [TerminalLines] or [PipedLines]. The
-/// [ShellParser] splits them into words.
+/// A [Shell] takes typed commands from [TerminalLines], and leaves [PipedLines] to a [Script]. The
+/// [ShellParser] splits lines into words.
 @NullMarked
 package dev.longboat.cli.shell;
 

@@ -11,6 +11,7 @@ import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.LocalVerb;
+import dev.longboat.cli.run.RunState;
 import dev.longboat.cli.verbs.options.BucketOptions;
 import dev.longboat.cli.verbs.options.PastTime;
 import dev.longboat.cli.verbs.options.SkipOption;
@@ -52,7 +53,7 @@ import picocli.CommandLine.Option;
             "  lbclient restore --from s3://bucket/prefix --data /var/lib/longboat --as-of 14:03",
             "  lbserver --data /var/lib/longboat"
         })
-public final class RestoreVerb implements LocalVerb {
+public final class RestoreVerb implements LocalVerb, RunState {
     @Option(
             names = "--from",
             paramLabel = "DIR",
@@ -97,6 +98,11 @@ public final class RestoreVerb implements LocalVerb {
 
     /// The files with known damage in the backup that was tried last.
     private List<String> damaged = List.of();
+
+    @Override
+    public void reset() {
+        damaged = List.of();
+    }
 
     @Override
     public ExitCode run(Call call) throws IOException {

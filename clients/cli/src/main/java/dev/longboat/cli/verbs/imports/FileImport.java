@@ -196,8 +196,7 @@ final class FileImport {
         try (StatusLine status = new StatusLine(call.here())) {
             BatchWriter writer = new BatchWriter(call, spool.count(), keys -> status.progress(keys, spool.count()));
             try {
-                spool.replay(spool.count(), writer);
-                writer.flush();
+                writer.store(spool);
             } catch (LongboatException e) {
                 if (writer.keysStored() == 0) {
                     throw e;

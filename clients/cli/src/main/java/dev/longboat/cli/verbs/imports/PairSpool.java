@@ -19,6 +19,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /// Keeps pairs so that they can be read several times: in memory while they are few, and then in a
@@ -110,9 +112,13 @@ final class PairSpool implements PairSink, AutoCloseable {
     }
 
     /// Refuses a key that comes twice. Keys in ascending order, as exports have them, are distinct.
-    /// Others are compared in parts that fit into memory, by their hash codes.
+    /// So are keys with distinct fingerprints. Others are compared in parts that fit into memory,
+    /// by their hash codes.
     void requireDistinctKeys() throws IOException {
-        long parts = isAscending ? 0 : Math.ceilDiv(keyBytes + count * DistinctKeys.OVERHEAD_BYTES, checkedBytesMax);
+        if (isAscending || hasDistinctFingerprints()) {
+            return;
+        }
+        long parts = Math.ceilDiv(keyBytes + count * DistinctKeys.OVERHEAD_BYTES, checkedBytesMax);
         for (long i = 0; i < parts; i++) {
             long part = i;
             DistinctKeys keys = new DistinctKeys();
@@ -122,6 +128,30 @@ final class PairSpool implements PairSink, AutoCloseable {
                 }
             });
         }
+    }
+
+    private boolean hasDistinctFingerprints() throws IOException {
+        long parts = Math.ceilDiv(count * 2 * Long.BYTES, checkedBytesMax);
+        CRC32C checksum = new CRC32C();
+        for (long i = 0; i < parts; i++) {
+            long part = i;
+            LongStream.Builder prints = LongStream.builder();
+            replay(count, pair -> {
+                checksum.reset();
+                checksum.update(pair.key());
+                if (checksum.getValue() % parts == part) {
+                    prints.add((long) Arrays.hashCode(pair.key()) << Integer.SIZE | checksum.getValue());
+                }
+            });
+            long[] sorted = prints.build().toArray();
+            Arrays.sort(sorted);
+            for (int at = 1; at < sorted.length; at++) {
+                if (sorted[at] == sorted[at - 1]) {
+                    return false;
+                }
+            }
+        }
+        return true;
     }
 
     private static void write(DataOutputStream out, byte[] bytes) throws IOException {

@@ -59,6 +59,11 @@ public final class DelVerb implements Verb {
     @Mixin
     private NoteOptions note = new NoteOptions();
 
+    DelVerb with(List<String> keys) {
+        this.keys = keys;
+        return this;
+    }
+
     @Override
     public Note note() {
         return note.note();

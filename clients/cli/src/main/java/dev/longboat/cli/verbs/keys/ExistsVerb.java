@@ -29,6 +29,11 @@ public final class ExistsVerb implements Verb {
     @Mixin
     private FreshnessOption fresh = new FreshnessOption();
 
+    ExistsVerb with(List<String> keys) {
+        this.keys = keys;
+        return this;
+    }
+
     @Override
     public ExitCode run(Call call) {
         View view = past.view(call);

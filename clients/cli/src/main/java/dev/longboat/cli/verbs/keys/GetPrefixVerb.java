@@ -32,6 +32,11 @@ public final class GetPrefixVerb implements Verb {
     @Mixin
     private ListOptions list = new ListOptions();
 
+    GetPrefixVerb with(String prefix) {
+        this.prefix = prefix;
+        return this;
+    }
+
     @Override
     public Target target(GlobalOptions options) {
         return list.target(options);

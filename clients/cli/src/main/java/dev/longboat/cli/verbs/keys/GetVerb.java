@@ -76,6 +76,22 @@ public final class GetVerb implements Verb {
     @Option(names = "--out", paramLabel = "FILE", description = "Write the value to a file.")
     private @Nullable Path file;
 
+    /// Reads ahead for this line of a script. The parser never sets it.
+    private @Nullable GetBatch batch;
+
+    List<String> keys() {
+        return keys;
+    }
+
+    void join(GetBatch batch) {
+        this.batch = batch;
+    }
+
+    GetVerb with(List<String> keys) {
+        this.keys = keys;
+        return this;
+    }
+
     @Override
     public boolean isRawForPipes() {
         return true;
@@ -147,8 +163,14 @@ public final class GetVerb implements Verb {
         if (file != null) {
             return download(call, asked, view, file).isPresent() ? ExitCode.OK : call.notFound(asked);
         }
+        Optional<KeyValue> found = batch == null ? Optional.empty() : batch.read(call);
         if (call.format() == OutputFormat.raw) {
-            if (stream(call, asked, view, call.stdout().stream()).isEmpty()) {
+            if (found.isEmpty() && call.inShell() && call.backup().isEmpty()) { // A stream costs more.
+                found = call.client().get(asked, view).filter(it -> it.value().isLoaded());
+            }
+            if (found.isPresent()) {
+                found.get().value().writeTo(call.stdout().stream());
+            } else if (stream(call, asked, view, call.stdout().stream()).isEmpty()) {
                 return call.notFound(asked);
             }
             if (call.linesFollow()) {
@@ -156,7 +178,7 @@ public final class GetVerb implements Verb {
             }
             return ExitCode.OK;
         }
-        Optional<KeyValue> found = call.source().get(asked, view);
+        found = found.or(() -> call.source().get(asked, view));
         if (found.isPresent()) {
             call.report().found(found.get());
             return ExitCode.OK;

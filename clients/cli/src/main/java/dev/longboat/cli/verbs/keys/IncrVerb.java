@@ -40,6 +40,11 @@ public final class IncrVerb implements Verb {
     @Mixin
     private NoteOptions note = new NoteOptions();
 
+    IncrVerb with(String key) {
+        this.key = key;
+        return this;
+    }
+
     @Override
     public Note note() {
         return note.note();

@@ -34,6 +34,11 @@ public final class KeysVerb implements Verb {
     @Mixin
     private ListOptions list = new ListOptions();
 
+    KeysVerb with(String prefix) {
+        this.prefix = prefix;
+        return this;
+    }
+
     @Override
     public boolean isRawForPipes() {
         return true;

@@ -7,6 +7,7 @@ import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Lifetime;
 import dev.longboat.api.Note;
 import dev.longboat.api.Operation;
+import dev.longboat.api.StoreException;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.Value;
 import dev.longboat.cli.process.ExitCode;
@@ -22,6 +23,7 @@ import java.io.SequenceInputStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -77,6 +79,32 @@ public final class SetVerb implements Verb {
 
     @Mixin
     private NoteOptions note = new NoteOptions();
+
+    /// What a script has sent for this line ahead of its turn. The parser never sets it.
+    private SetChain.@Nullable Link link;
+
+    SetVerb with(String key, String value, @Nullable String ttl) {
+        this.key = key;
+        this.value = value;
+        this.lifetime = LifetimeOptions.ofTtl(ttl);
+        return this;
+    }
+
+    void follow(SetChain.Link link) {
+        this.link = link;
+    }
+
+    /// Returns the put of a line from [#with]; null if it is wrong, or if key and value are longer.
+    Operation.@Nullable Put plainPut(Call call, int sizeMax) {
+        try {
+            Value stored = call.value(Objects.requireNonNull(value));
+            return key.isEmpty() || key.length() + stored.size() > sizeMax
+                    ? null
+                    : Operation.put(call.key(key), stored).living(lifetime.lifetime());
+        } catch (UsageException | StoreException _) {
+            return null;
+        }
+    }
 
     @Override
     public Note note() {
@@ -151,7 +179,7 @@ public final class SetVerb implements Verb {
         Operation.Put set = Operation.put(to, stored).living(lifetime.lifetime());
         Optional<Condition> condition = condition(to);
         return condition.isEmpty()
-                ? Optional.of(call.client().put(set).written())
+                ? Optional.of(link == null ? call.client().put(set).written() : link.write(call, set))
                 : SwapResult.of(
                         call.client().commit(Transaction.when(condition.get()).then(set)));
     }

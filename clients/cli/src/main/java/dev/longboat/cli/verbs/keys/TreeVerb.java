@@ -11,6 +11,7 @@ import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.GlobalOptions;
+import dev.longboat.cli.run.RunState;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.options.BackupOptions;
 import dev.longboat.cli.verbs.options.SkipOption;
@@ -41,7 +42,7 @@ import picocli.CommandLine.Parameters;
             "  lbclient tree config/ --depth 3",
             "  lbclient tree config/ --as-of yesterday  (what was there)"
         })
-public final class TreeVerb implements Verb {
+public final class TreeVerb implements Verb, RunState {
     private static final String INDENT = "  ";
 
     @Parameters(
@@ -71,6 +72,11 @@ public final class TreeVerb implements Verb {
 
     /// Whether a folder had more in it than was shown.
     private boolean isCut;
+
+    @Override
+    public void reset() {
+        isCut = false;
+    }
 
     @Override
     public Target target(GlobalOptions options) {

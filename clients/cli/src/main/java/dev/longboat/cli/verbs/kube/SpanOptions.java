@@ -2,6 +2,7 @@ package dev.longboat.cli.verbs.kube;
 
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
+import dev.longboat.cli.run.RunState;
 import dev.longboat.cli.verbs.options.PastTime;
 import dev.longboat.kube.Gaps;
 import dev.longboat.kube.KubeException;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /// The options that say which changes are meant. Confined to the main thread.
-final class SpanOptions {
+final class SpanOptions implements RunState {
     @Option(
             names = "--since",
             paramLabel = "TIME",
@@ -49,6 +50,11 @@ final class SpanOptions {
 
     /// What each time meant when it was first needed, so that it stays that of its revision.
     private final Map<String, Instant> times = new HashMap<>();
+
+    @Override
+    public void reset() {
+        times.clear();
+    }
 
     /// Fails if the options contradict each other, or name no start where one is needed.
     void check(boolean needsStart) {

@@ -18,6 +18,13 @@ public final class LifetimeOptions {
     @Option(names = "--lease", paramLabel = "ID", description = "The key ends with this lease; see lbclient lease.")
     private @Nullable Long lease;
 
+    /// Returns the options as the parser sets them for `--ttl`, or for none.
+    public static LifetimeOptions ofTtl(@Nullable String ttl) {
+        LifetimeOptions options = new LifetimeOptions();
+        options.ttl = ttl;
+        return options;
+    }
+
     public Lifetime lifetime() {
         if (ttl == null) {
             return lease == null ? Lifetime.UNLIMITED : ofLease(lease);

@@ -4,6 +4,7 @@ import dev.longboat.api.PointInTime;
 import dev.longboat.api.View;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
+import dev.longboat.cli.run.RunState;
 import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.Optional;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /// The options that let a read see the past, by revision or by time. Confined to the main thread.
-public final class ViewOptions {
+public final class ViewOptions implements RunState {
     @Option(
             names = {"--rev", "--at-rev"},
             paramLabel = "N",
@@ -32,6 +33,15 @@ public final class ViewOptions {
     private boolean isTimeChecked;
     private boolean isCoarseNoted;
     private boolean mustBeExact;
+
+    @Override
+    public void reset() {
+        time = null;
+        isChecked = false;
+        isTimeChecked = false;
+        isCoarseNoted = false;
+        mustBeExact = false;
+    }
 
     /// Returns whether one of the options was given.
     public boolean isGiven() {
