@@ -1,4 +1,4 @@
-// Logs in, puts, gets and watches: go run . [HOST:PORT]. See docs/languages.md.
+// Logs in, puts, gets and watches: go run . [HOST:PORT]. See docs/api.md.
 package main
 
 import (

@@ -1,4 +1,4 @@
-// Logs in, puts, gets and watches: node first.js [HOST:PORT]. See docs/languages.md.
+// Logs in, puts, gets and watches: node first.js [HOST:PORT]. See docs/api.md.
 /** @import { ProtoGrpcType as Store } from './types/longboat.js' */
 /** @import { ProtoGrpcType as Access } from './types/access.js' */
 import { readFileSync } from 'node:fs';

@@ -1,4 +1,4 @@
-"""Logs in, puts, gets and watches: python3 first.py [HOST:PORT]. See docs/languages.md."""
+"""Logs in, puts, gets and watches: python3 first.py [HOST:PORT]. See docs/api.md."""
 
 import os
 import sys

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Builds the first programs in other languages as `docs/languages.md` says, checks them with the
+/// Builds the first programs in other languages as `docs/api.md` says, checks them with the
 /// usual tools of their language, and runs them against a plain and a secure server.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // The servers are started before the first test.

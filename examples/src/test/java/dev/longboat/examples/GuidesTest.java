@@ -3,8 +3,6 @@ package dev.longboat.examples;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.longboat.api.KeyRange;
-import dev.longboat.api.Sweep;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.concurrent.TypedStore;
 import dev.longboat.engine.Store;
@@ -26,9 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// The Java examples of the guides print what their pages show, embedded and through the client.
 @Tag("ci")
 final class GuidesTest {
-    /// Each example of these pages stands alone. Those of bulk.md build on each other.
-    private static final List<String> RECIPE_PAGES =
-            List.of("recipes.md", "locks.md", "queues.md", "undo.md", "reference/java-api.md");
+    /// Each example of these pages stands alone.
+    private static final List<String> PAGES = List.of("java.md", "locks.md", "queues.md");
 
     /// A block of statements, and perhaps the block with what they print.
     private static final Pattern EXAMPLE = Pattern.compile("```java\n(?!import)([^`]*)```(?:\n\n```text\n([^`]*)```)?");
@@ -39,38 +36,29 @@ final class GuidesTest {
     @Test
     void guides_runEmbedded() throws Exception {
         try (Store store = Store.inMemory()) {
-            follow(Store.class, store, RECIPE_PAGES, "{%s}");
-        }
-        try (Store store = Store.inMemory()) {
-            follow(TypedStore.class, store, List.of("bulk.md"), "%s");
+            follow(Store.class, store);
         }
     }
 
     @Test
     void guides_runThroughTheClient() throws Exception {
-        try (ServedStore server = ServedStore.start(directory.resolve("served"))) {
-            try (LongboatClient client = LongboatClient.connect(server.endpoint(), ClientContract.PATIENT)) {
-                follow(TypedStore.class, client, RECIPE_PAGES, "{%s}");
-                client.sweep(KeyRange.between("a", "z"), new Sweep.Delete());
-            }
-            try (LongboatClient client = LongboatClient.connect(server.endpoint(), ClientContract.PATIENT)) {
-                follow(TypedStore.class, client, List.of("bulk.md"), "%s");
-            }
+        try (ServedStore server = ServedStore.start(directory.resolve("served"));
+                LongboatClient client = LongboatClient.connect(server.endpoint(), ClientContract.PATIENT)) {
+            follow(TypedStore.class, client);
         }
     }
 
-    /// Compiles and runs the examples of some pages.
+    /// Compiles and runs the examples of the pages.
     ///
     /// @param type the type of the variable `store` in the examples
-    /// @param scope the text around each example
-    private <T> void follow(Class<T> type, T store, List<String> pages, String scope) throws Exception {
+    private <T> void follow(Class<T> type, T store) throws Exception {
         StringBuilder code = new StringBuilder();
         StringBuilder shown = new StringBuilder();
-        for (String page : pages) {
+        for (String page : PAGES) {
             Matcher example = EXAMPLE.matcher(Files.readString(Path.of("../docs", page)));
             while (example.find()) {
                 if (type == Store.class || !example.group(1).contains("needs an embedded store")) {
-                    code.append(scope.replace("%s", example.group(1).replace("System.out", "out")));
+                    code.append("{" + example.group(1).replace("System.out", "out") + "}");
                     shown.append(Objects.requireNonNullElse(example.group(2), ""));
                 }
             }

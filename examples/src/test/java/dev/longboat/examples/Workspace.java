@@ -37,9 +37,9 @@ record Workspace(Path directory, Map<String, String> variables) {
                 Map.of("PROTO", ROOT.resolve("service/proto/src/main/protobuf").toString()));
     }
 
-    /// Returns the commands of `docs/languages.md` that have one of these beginnings.
+    /// Returns the commands of `docs/api.md` that have one of these beginnings.
     static String documented(String... beginnings) throws IOException {
-        List<String> commands = Files.readString(ROOT.resolve("docs/languages.md"))
+        List<String> commands = Files.readString(ROOT.resolve("docs/api.md"))
                 .replace("\\\n", "")
                 .lines()
                 .filter(line -> Stream.of(beginnings).anyMatch(line::startsWith))

@@ -23,17 +23,22 @@ public final class Site {
         Path checkout = Path.of(arguments[0]);
         Path target = Path.of(arguments[1]);
         Manual.ofSite(checkout).copyTo(target.resolve("pages"));
-        Files.writeString(
-                target.resolve("pages/docs/commands.md"),
-                Reference.ofVerbs(LbClient.grammar(Words.ENGLISH), Verbs.GROUPS));
-        Files.writeString(target.resolve("pages/docs/settings.md"), Reference.ofSettings(LbServer.grammar()));
+        String verbs = Reference.ofVerbs(LbClient.grammar(Words.ENGLISH), Verbs.GROUPS);
+        String settings = Reference.ofSettings(LbServer.grammar());
         Files.writeString(
                 target.resolve("mkdocs.yml"),
                 Files.readString(checkout.resolve("packaging/site/mkdocs.yml"))
                         + "\ndocs_dir: pages\nnav:\n"
                         + sidebar(Files.readString(target.resolve("pages/docs/README.md")))
-                        + "- Commands of lbclient: docs/commands.md\n- Settings of lbserver: docs/settings.md\n"
+                        + addPage(target, "Commands of lbclient", "commands.md", verbs)
+                        + addPage(target, "Settings of lbserver", "settings.md", settings)
                         + "- All pages: docs/README.md\n- Javadoc: javadoc/index.html\n");
+    }
+
+    /// Writes a page that the checkout does not have, and returns its line in the sidebar.
+    private static String addPage(Path target, String title, String name, String text) throws IOException {
+        Files.writeString(target.resolve("pages/docs").resolve(name), text);
+        return item(0, title) + " docs/" + name + "\n";
     }
 
     /// Returns the sidebar in YAML. Each heading of the index becomes a section, and each row of a

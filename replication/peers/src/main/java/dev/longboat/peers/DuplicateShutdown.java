@@ -59,7 +59,7 @@ final class DuplicateShutdown {
     private static EntranceException refusal(String reason) {
         return new EntranceException(reason + " This copy cannot be a node: use an empty directory, and for a new node"
                 + " the command from lbclient cluster add. To move a node, stop it before you copy its directory."
-                + " If this is the original, keep its directory: docs/reference/cluster.md says when the file " + NAME
+                + " If this is the original, keep its directory: docs/cluster.md says when the file " + NAME
                 + " in it may be removed");
     }
 }

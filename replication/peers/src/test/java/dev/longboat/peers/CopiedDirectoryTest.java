@@ -108,8 +108,7 @@ final class CopiedDirectoryTest extends MemberFixture {
         awaitVerdict(three.get(1), HEALTHY);
         Member original = listed("n3", "n3", false);
         assertTurnedAway(original, clone);
-        assertThat(original.ended().exceptionNow())
-                .hasMessageContainingAll("file DUPLICATE", "docs/reference/cluster.md");
+        assertThat(original.ended().exceptionNow()).hasMessageContainingAll("file DUPLICATE", "docs/cluster.md");
         original.close();
 
         clone.close();

@@ -57,7 +57,7 @@ final class FaultMatrixTest {
         STAND_IN
     }
 
-    /// Why two connected nodes may refuse writes, in the words of limits.md.
+    /// Why two connected nodes may refuse writes, in the words of cluster.md.
     enum Limit {
         NO_SPACE("has no space for the entry, or for the snapshot that it needs"),
         UNSOUND_LEADER("needs a snapshot, and the leader has a damaged table or differs"),
@@ -154,7 +154,7 @@ final class FaultMatrixTest {
         if (faults.leader() != LeaderDamage.DIFFERS) {
             assertThat(damage.get(leader, KEYS - 2)).isEqualTo(Damage.value(KEYS - 2));
         }
-        assertThat(Files.readString(Path.of("../../docs/limits.md")))
+        assertThat(Files.readString(Path.of("../../docs/cluster.md")))
                 .contains(faults.limit().orElseThrow().words);
     }
 

@@ -115,7 +115,7 @@ record Liveness(Simulation simulation, World world, Nemesis nemesis) {
     }
 
     /// Whether the core has an unsound store, a broken large value that is not committed, or no
-    /// leader and a node without a vote. These are the causes in limits.md.
+    /// leader and a node without a vote. These are the causes in cluster.md.
     private static boolean isExcused(List<Machine> core) {
         boolean hasLeader = core.stream().anyMatch(Machine::leads);
         return core.stream()

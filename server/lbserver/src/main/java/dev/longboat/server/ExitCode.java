@@ -1,6 +1,6 @@
 package dev.longboat.server;
 
-/// Says how the process ended. `docs/reference/lbserver.md` lists the codes; they do not change.
+/// Says how the process ended. `docs/server.md` lists the codes; they do not change.
 /// Immutable.
 enum ExitCode {
     /// A signal stopped the server, or a command that starts none has succeeded.

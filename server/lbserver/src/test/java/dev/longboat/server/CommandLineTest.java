@@ -350,7 +350,7 @@ final class CommandLineTest {
 
     @Test
     void variables_areNamedAfterOptions_andTheManualHasEveryExitCode() throws IOException {
-        String page = Files.readString(Path.of("../..", "docs", "reference", "lbserver.md"));
+        String page = Files.readString(Path.of("../..", "docs", "server.md"));
         for (Setting setting : Setting.values()) {
             assertThat(setting.variable().replace('_', '-'))
                     .isEqualToIgnoringCase("LB" + setting.option().substring(1));

@@ -24,7 +24,7 @@ final class ClusterRecipesTest {
 
     @Test
     void setting_isChangedByOneNode_andOutlastsARestartWithTheOldOption() throws IOException {
-        follow("docs/cluster-settings.md", "Change a setting", "Find the nodes that still have the old value");
+        follow("docs/cluster.md", "Change a setting");
     }
 
     private void follow(String page, String... headings) throws IOException {

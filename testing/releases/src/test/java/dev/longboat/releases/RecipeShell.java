@@ -79,9 +79,9 @@ final class RecipeShell implements Closeable {
         }
     }
 
-    /// Runs the recipe under a heading of `docs/cluster-setup.md`.
+    /// Runs the recipe under a heading of `docs/cluster.md`.
     void follow(String heading) throws IOException {
-        follow("docs/cluster-setup.md", heading);
+        follow("docs/cluster.md", heading);
     }
 
     void follow(String page, String heading) throws IOException {

@@ -62,7 +62,7 @@ final class RotationRecipeTest {
     }
 
     private void found() throws IOException {
-        for (Recipe.Step step : recipe("docs/cluster-setup.md", "One configuration for all nodes")) {
+        for (Recipe.Step step : recipe("docs/cluster.md", "A cluster with TLS")) {
             if (step.command().startsWith("kill")) {
                 break;
             }

@@ -16,7 +16,7 @@ final class SecureStartRecipeTest {
     void clusterFromOneFile_keepsItsKeysLoginsAndAuthority_whenEachNodeIsWipedInTurn(@TempDir Path directory)
             throws IOException {
         try (RecipeShell shell = new RecipeShell(directory)) {
-            shell.follow("One configuration for all nodes");
+            shell.follow("A cluster with TLS");
             for (int node = 2; node <= 3; node++) {
                 shell.run("kill $n%1$d; wait $n%1$d; rm -r data/n%1$d".formatted(node));
                 shell.run("bin/lbserver --config node.yaml --node n%1$d --port 5005%1$d &".formatted(node));

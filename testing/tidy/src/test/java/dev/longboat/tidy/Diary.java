@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 /// issues, and figures of earlier releases. Immutable.
 final class Diary {
     /// The one page that names the releases by their commits.
-    private static final String RELEASES = "docs/compatibility.md";
+    private static final String RELEASES = "testing/testdata/releases/README.md";
 
     private static final Pattern FENCED = Pattern.compile("(?s)```.*?```");
     private static final Pattern HASH =

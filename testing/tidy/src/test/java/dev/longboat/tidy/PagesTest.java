@@ -96,7 +96,7 @@ final class PagesTest {
     void checksumsAndReleases_areNoMarksOfADiary() {
         String text = "It is defaced at 1234567, 0xa1b2c3d4 or 63cbe1e4-5932.\n```\ncrc32c 8d794944\n```\n";
         assertThat(Diary.marks(new Source("docs/a.md", text))).isEmpty();
-        assertThat(Diary.marks(new Source("docs/compatibility.md", "Release 1a2b3c4.\n")))
+        assertThat(Diary.marks(new Source("testing/testdata/releases/README.md", "Release 1a2b3c4.\n")))
                 .isEmpty();
     }
 }

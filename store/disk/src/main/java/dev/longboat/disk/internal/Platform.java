@@ -10,7 +10,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
 
-/// What the operating systems do differently with files. `docs/platforms.md` gives the reasons.
+/// What the operating systems do differently with files. `docs/durability.md` gives the reasons.
 ///
 /// | system | a durable write | a sync of a file or directory |
 /// |---|---|---|

@@ -12,9 +12,9 @@ enum Reason {
     DAMAGED_VALUE("damage.md", "damage gives an error and never a wrong value"),
     NO_IMPORT_AT_A_SITE("migration.md", "refuses to copy keys from etcd"),
     TIME_IN_AN_OUTAGE("etcd-undo.md", "a revert to a time within an outage is refused"),
-    GAP("reference/live-copy.md", "The history then lacks the versions in between"),
-    NO_SCHEDULE_IN_AN_EMBEDDED_CLUSTER("limits.md", "A node of an embedded cluster cannot have a schedule"),
-    NO_IMPORT_WITHOUT_A_SERVER("limits.md", "An embedded store cannot follow an etcd or import from it");
+    GAP("etcd-undo.md", "The history then lacks the versions in between"),
+    NO_SCHEDULE_IN_AN_EMBEDDED_CLUSTER("backup.md", "A node of an embedded cluster cannot have a schedule"),
+    NO_IMPORT_WITHOUT_A_SERVER("java.md", "An embedded store cannot follow an etcd or import from it");
 
     private final String page;
     private final String words;
