@@ -7,7 +7,7 @@ ARGS ?=
 ROUNDS ?= 100
 SEED ?=
 OUT ?= target/bench
-rounds = --rounds $(ROUNDS) $(if $(SEED),--seed $(SEED)) $(if $(AGAINST),--against $(AGAINST)) $(if $(FS),--fs $(FS)) \
+rounds = --rounds $(ROUNDS) $(if $(SEED),--seed $(SEED)) $(if $(FS),--fs $(FS)) \
 	$(if $(MINUTES),--minutes $(MINUTES)) $(if $(FAULTS),--faults $(FAULTS))
 pages = --page docs/report.md --page docs/performance.md --page README.md
 # Installs etcd 3.5.16 and Redis where that is possible. Elsewhere lbbench takes those on the path.
@@ -19,7 +19,7 @@ history = ROOM=server TEST=ServerHistoryTest COUNT='$(ROUNDS)' SEED='$(SEED)' BA
 # What the runnable files are made from. Directories are among them, so that a deletion counts too.
 sources := $(shell find pom.xml .mvn */*/pom.xml */*/src/main examples/pom.xml examples/src/main scripts/build/compile -not -name '.*.sw?' 2>/dev/null)
 
-.PHONY: build run test test-ci test-docs lint test-long release-check test-etcd console-test bench report jmh sim mutants museum fuzz demo demo-cluster demo-sites demo-kubernetes bench-etcd check lab races stress golden fmt dist site test-packages test-containers test-hosts test-windows install uninstall artifacts install-maven clean help
+.PHONY: build run test test-ci test-docs lint test-long release-check test-etcd console-test bench report sim mutants museum fuzz demo demo-cluster demo-sites demo-kubernetes check lab races stress golden fmt dist site test-packages test-containers test-hosts test-windows install uninstall artifacts install-maven clean help
 .DEFAULT_GOAL := build
 
 ##@ Start
@@ -56,10 +56,10 @@ demo: build ## start a server and ten clients, check every answer, print the tot
 	@bin/lbbench demo $(ARGS)
 
 demo-cluster: build ## start three nodes, write, kill the leader, go on, compare all three
-	@bin/lbbench demo-cluster $(ARGS)
+	@bin/lbbench demo cluster $(ARGS)
 
 demo-sites: build ## start a broker and three sites, cut one off, write on both sides, heal, show the conflict
-	@bin/lbbench demo-sites $(ARGS)
+	@bin/lbbench demo sites $(ARGS)
 
 demo-kubernetes: target/built-server ## run Kubernetes on lbserver, delete a namespace with kubectl, bring it back with lbclient
 	@scripts/test/demo-kubernetes
@@ -72,14 +72,8 @@ check: build ## many clients at once on every API, with every reply checked; mak
 bench: build ## the three experiments beside the peers, briefly: minutes; figures, plots and a page in OUT=target/bench
 	@$(peers) bin/lbbench all --out $(OUT) $(ARGS)
 
-bench-etcd: build ## measure the etcd API beside etcd 3.5.16 with etcd's own benchmark, which it installs; some minutes and 5 GB of disk
-	@bin/lbbench etcd-api --etcd "$$(scripts/etcd-tool etcd)/etcd" --benchmark "$$(scripts/etcd-tool etcd-tests)/benchmark" $(ARGS)
-
 report: build ## measure the marked figures of the docs and fill them in, in one to two hours; ended, it goes on where it was; ARGS=--full is longer
 	@$(peers) bin/lbbench all --report --out $(or $(REPORT),target/report) $(pages) $(ARGS)
-
-jmh: build ## the microbenchmarks; make jmh ARGS=TableBench
-	@scripts/test/jmh $(ARGS)
 
 ##@ Change the code
 
@@ -101,7 +95,7 @@ golden: ## rewrite what the golden scripts expect, for you to read as a diff
 ##@ Search for bugs
 
 lab: build ## a fault test: make lab KIND=crash ROUNDS=100 SEED=...; power-cut, tiny-disk, bad-disk, interrupt, low-memory, hostile, secure-line, history, cluster, damage, sites, soak
-	@$(if $(filter history,$(KIND)),$(history),$(if $(filter soak,$(KIND)),MINUTES='$(MINUTES)' scripts/test/soak,bin/lbbench $(or $(KIND),hostile) $(rounds))) $(ARGS)
+	@$(if $(filter history,$(KIND)),$(history),$(if $(filter soak,$(KIND)),MINUTES='$(MINUTES)' scripts/test/soak,bin/lbbench lab $(or $(KIND),hostile) $(rounds))) $(ARGS)
 
 sim: ## run the engine's simulations with many seeds; make sim COUNT=1000, make sim SEED=42, make sim TEST=cluster
 	@SEED='$(SEED)' COUNT='$(COUNT)' BASE='$(BASE)' THREADS='$(THREADS)' TEST='$(TEST)' scripts/test/sim

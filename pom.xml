@@ -71,7 +71,6 @@
     <module>server/lbserver</module>
     <module>clients/cli</module>
     <module>testing/rig</module>
-    <module>testing/labs</module>
     <module>testing/bench</module>
     <module>examples</module>
     <module>testing/browser</module>
@@ -103,7 +102,6 @@
     <guava.version>33.8.0-jre</guava.version>
     <netty.version>4.2.22.Final</netty.version>
     <aws.version>2.61.10</aws.version>
-    <jmh.version>1.37</jmh.version>
     <picocli.version>4.7.7</picocli.version>
     <longboat.test.jit>4</longboat.test.jit>
     <!-- The test JVMs of a module that all others wait for. make test-ci and test-long set 2. -->
@@ -204,8 +202,6 @@
       <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-gfm-tables</artifactId><version>0.33.0</version></dependency>
       <dependency><groupId>io.github.openhtmltopdf</groupId><artifactId>openhtmltopdf-pdfbox</artifactId><version>1.1.65</version></dependency>
       <dependency><groupId>org.knowm.xchart</groupId><artifactId>xchart</artifactId><version>4.0.4</version></dependency>
-      <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${jmh.version}</version></dependency>
-      <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><version>${jmh.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-disk</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-testkit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-journal</artifactId><version>${project.version}</version></dependency>
@@ -243,7 +239,6 @@
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-server</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-rig</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.longboat</groupId><artifactId>longboat-labs</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-bench</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-examples</artifactId><version>${project.version}</version></dependency>
     </dependencies>

@@ -10,25 +10,22 @@
   </parent>
   <artifactId>longboat-bench</artifactId>
   <name>Longboat bench</name>
-  <description>lbbench: experiments beside the peers, the report, JMH.</description>
+  <description>lbbench: the demos, the fault tests, experiments beside the peers, and the report.</description>
 
   <dependencies>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-rig</artifactId></dependency>
-    <dependency><groupId>dev.longboat</groupId><artifactId>longboat-labs</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-disk</artifactId></dependency>
-    <dependency><groupId>dev.longboat</groupId><artifactId>longboat-journal</artifactId></dependency>
-    <dependency><groupId>dev.longboat</groupId><artifactId>longboat-table</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-engine</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-client</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-proto</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-etcdproto</artifactId></dependency>
+    <dependency><groupId>dev.longboat</groupId><artifactId>longboat-testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-junit</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-picocli</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-netty</artifactId></dependency>
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId></dependency>
     <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
-    <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId></dependency>
     <!-- The report: its plots, and itself as HTML and PDF. -->
     <dependency><groupId>org.knowm.xchart</groupId><artifactId>xchart</artifactId></dependency>
     <dependency><groupId>org.commonmark</groupId><artifactId>commonmark</artifactId></dependency>
@@ -43,15 +40,6 @@
   <build>
     <plugins>
       <plugin>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <proc>full</proc>
-          <annotationProcessorPaths>
-            <path><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><version>${jmh.version}</version></path>
-          </annotationProcessorPaths>
-        </configuration>
-      </plugin>
-      <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <archive><manifest><addClasspath>true</addClasspath><mainClass>dev.longboat.bench.LbBench</mainClass></manifest></archive>
@@ -62,4 +50,15 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- The server in memory. A build that skips the tests makes no jar of them. -->
+      <id>with-tests</id>
+      <activation><property><name>!maven.test.skip</name></property></activation>
+      <dependencies>
+        <dependency><groupId>dev.longboat</groupId><artifactId>longboat-client</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

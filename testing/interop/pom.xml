@@ -15,7 +15,6 @@
   <dependencies>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-rig</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.longboat</groupId><artifactId>longboat-labs</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-etcdproto</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-netty</artifactId><scope>test</scope></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>test</scope></dependency>

@@ -13,6 +13,7 @@
   <description>Starts and ends servers, ours and peers, and talks to each in one way.</description>
 
   <dependencies>
+    <dependency><groupId>dev.longboat</groupId><artifactId>longboat-disk</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-engine</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-client</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-proto</artifactId></dependency>

@@ -52,7 +52,6 @@
         <dependency><groupId>dev.longboat</groupId><artifactId>longboat-cli</artifactId><scope>test</scope></dependency>
         <dependency><groupId>dev.longboat</groupId><artifactId>longboat-server</artifactId><scope>test</scope></dependency>
         <dependency><groupId>dev.longboat</groupId><artifactId>longboat-rig</artifactId><scope>test</scope></dependency>
-        <dependency><groupId>dev.longboat</groupId><artifactId>longboat-labs</artifactId><scope>test</scope></dependency>
         <dependency><groupId>dev.longboat</groupId><artifactId>longboat-bench</artifactId><scope>test</scope></dependency>
         <dependency><groupId>dev.longboat</groupId><artifactId>longboat-examples</artifactId><scope>test</scope></dependency>
         <dependency><groupId>dev.longboat</groupId><artifactId>longboat-dist</artifactId><version>${project.version}</version><scope>test</scope></dependency>

@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// When a server asks for a collection. `lbbench burst` measures what that gains.
+/// When a server asks for a collection.
 final class HeapTrimTest {
     private final HeapTrim trim = new HeapTrim();
 

@@ -1,23 +1,23 @@
 package dev.longboat.bench;
 
+import dev.longboat.bench.checking.Tally;
+import dev.longboat.bench.checking.Trial;
+import dev.longboat.bench.crash.CrashLab;
+import dev.longboat.bench.crash.Fault;
+import dev.longboat.bench.demo.Check;
+import dev.longboat.bench.demo.ServerDemo;
 import dev.longboat.bench.results.Grid;
 import dev.longboat.bench.results.ResultOptions;
 import dev.longboat.bench.results.Results;
 import dev.longboat.bench.results.Row;
 import dev.longboat.bench.results.Rows;
 import dev.longboat.bench.results.Sheet;
-import dev.longboat.labs.checking.Workload;
-import dev.longboat.labs.crash.CrashLab;
-import dev.longboat.labs.crash.Fault;
-import dev.longboat.labs.demo.Check;
-import dev.longboat.labs.demo.Demo;
-import dev.longboat.labs.run.Findings;
-import dev.longboat.labs.run.LongboatSubject;
-import dev.longboat.labs.run.Plan;
-import dev.longboat.labs.volumes.PlainVolume;
-import dev.longboat.labs.volumes.Volume;
+import dev.longboat.rig.PlainVolume;
+import dev.longboat.rig.Scratch;
+import dev.longboat.rig.Volume;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -26,10 +26,7 @@ import picocli.CommandLine.Option;
 
 /// Runs the crash test and the two concurrency tests, and keeps what they have counted for the
 /// report. Confined to the main thread.
-@Command(
-        name = CorrectnessCommand.NAME,
-        description =
-                "Runs crash, demo and check, and keeps their counts for the report. With --resume, a failed one stays failed.")
+@Command(name = CorrectnessCommand.NAME, description = "Runs lab crash, demo and check, and keeps their counts.")
 final class CorrectnessCommand implements Callable<Integer> {
     static final String NAME = "correctness";
 
@@ -70,24 +67,29 @@ final class CorrectnessCommand implements Callable<Integer> {
     }
 
     private List<Row> crash() throws Exception {
-        Plan plan = new Plan();
-        plan.rounds = rounds;
-        System.out.println("SIGKILL under load, seed " + plan.seed);
+        Trial trial = new Trial();
+        trial.rounds = rounds;
+        Tally tally = trial.findings.tally();
         try (Volume volume = new PlainVolume()) {
-            Findings found = new CrashLab(LongboatSubject.USUAL, volume, Fault.KILL, plan, Workload::usual).run();
-            found.tally().violations().forEach(System.out::println);
-            return List.of(
-                    count("kills of a loaded server", found.rounds()),
-                    count("acknowledged writes", found.tally().writes()),
-                    count(VIOLATIONS, found.tally().violations().size()));
+            trial.run("SIGKILL under load", Optional.empty(), new CrashLab(volume, Fault.KILL, trial)::run);
+            trial.keepIfWanted(volume::keep, volume.data());
         }
+        return List.of(
+                count("kills of a loaded server", trial.findings.rounds()),
+                count("acknowledged writes", tally.writes()),
+                count(VIOLATIONS, tally.violations().size()));
     }
 
     private List<Row> demo() throws Exception {
-        Demo demo = CommandLine.populateCommand(new Demo(), "--clients=10", "--operations=" + operations);
-        demo.call();
+        Tally tally = new Tally();
+        ServerDemo demo = new ServerDemo(10, operations, 1, tally);
+        try (Scratch scratch = new Scratch()) {
+            demo.run(scratch.directory());
+        }
+        tally.printViolations();
         return List.of(
-                count("checked calls of ten concurrent clients", demo.done()), count(VIOLATIONS, demo.violations()));
+                count("checked calls of ten concurrent clients", demo.done()),
+                count(VIOLATIONS, tally.violations().size()));
     }
 
     private List<Row> check() throws Exception {

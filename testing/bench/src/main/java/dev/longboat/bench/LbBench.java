@@ -1,5 +1,6 @@
 package dev.longboat.bench;
 
+import dev.longboat.bench.calls.CallsExperiment;
 import dev.longboat.bench.cluster.FailoverExperiment;
 import dev.longboat.bench.compare.ClusterExperiment;
 import dev.longboat.bench.compare.EngineExperiment;
@@ -9,15 +10,12 @@ import dev.longboat.bench.compare.PrefixExperiment;
 import dev.longboat.bench.compare.RegressionExperiment;
 import dev.longboat.bench.compare.RestartExperiment;
 import dev.longboat.bench.compare.ScaleExperiment;
+import dev.longboat.bench.demo.Check;
+import dev.longboat.bench.demo.Demo;
 import dev.longboat.bench.etcd.AgedExperiment;
-import dev.longboat.bench.etcd.BurstExperiment;
-import dev.longboat.bench.etcd.EtcdApiExperiment;
+import dev.longboat.bench.etcd.KubernetesExperiment;
 import dev.longboat.bench.etcd.QuietExperiment;
-import dev.longboat.bench.growth.GrowthExperiment;
-import dev.longboat.bench.growth.MemoryExperiment;
-import dev.longboat.bench.kubernetes.KubernetesExperiment;
 import dev.longboat.bench.systems.EchoServer;
-import dev.longboat.labs.Labs;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -34,25 +32,25 @@ import picocli.CommandLine.Spec;
         scope = ScopeType.INHERIT,
         description = "Shows and measures what Longboat claims. Figures go to stdout, progress to stderr.",
         subcommands = {
+            Demo.class,
+            Check.class,
+            LabCommand.class,
+            AllExperiments.class,
+            ReportCommand.class,
+            CallsExperiment.class,
             LatencyExperiment.class,
             RestartExperiment.class,
             ScaleExperiment.class,
-            OverwriteExperiment.class,
             PrefixExperiment.class,
+            CorrectnessCommand.class,
             EngineExperiment.class,
+            OverwriteExperiment.class,
             ClusterExperiment.class,
-            GrowthExperiment.class,
-            MemoryExperiment.class,
-            BurstExperiment.class,
             FailoverExperiment.class,
-            EtcdApiExperiment.class,
-            AgedExperiment.class,
             QuietExperiment.class,
+            AgedExperiment.class,
             KubernetesExperiment.class,
             RegressionExperiment.class,
-            CorrectnessCommand.class,
-            AllExperiments.class,
-            ReportCommand.class,
             EchoServer.class
         })
 public final class LbBench implements Runnable {
@@ -67,12 +65,11 @@ public final class LbBench implements Runnable {
         System.exit(program().execute(arguments));
     }
 
-    /// Returns the program with all its commands, including those of the laboratories. Wrong usage
-    /// that a command detects is reported in the same way as that detected by picocli.
+    /// Returns the program. Wrong usage that a command detects is reported in the same way as that
+    /// detected by picocli.
     public static CommandLine program() {
         CommandLine program = new CommandLine(new LbBench());
-        Labs.commands().forEach(program::addSubcommand);
-        CommandGroups.install(program);
+
         return program.setCaseInsensitiveEnumValuesAllowed(true).setExecutionExceptionHandler((failure, command, _) -> {
             if (failure instanceof IllegalArgumentException) {
                 return command.getParameterExceptionHandler()

@@ -27,7 +27,6 @@ final class Plan {
         /// Returns this part with so little data and time that it only shows whether it runs.
         Part trial() {
             String tiny = command.replaceAll("--pairs=(\\d+)000\\b", "--pairs=$1")
-                    .replaceAll("--changes=\\S+", "--changes=1000,10000 --puts=200 --wait=0")
                     .replaceAll("--data-bytes=\\S+", "--data-bytes=64k")
                     .replaceAll("--(slices|rounds|runs)=\\S+", "--$1=1")
                     .replaceAll("--(seconds|traffic)=\\S+", "--$1=0.05")
@@ -106,9 +105,8 @@ final class Plan {
                     60),
             new Part(BATCHES + " --pairs=2000000 --runs=3", 200),
             new Part(BATCHES + " --pairs=10000000 --runs=1", 400, 10),
-            new Part("quiet --seconds=60 --days=1 --warm-up=15", 590),
+            new Part("quiet --seconds=60 --warm-up=15", 150),
             new Part("kubernetes --nodes=5000 --seconds=30 --warm-up=30 --scenes=filled,list,list,list,kill", 600, 5),
-            new Part("growth --changes=100000,1000000", 170),
             new Part("aged --days=1 --seconds=4 --warm-up=3 --ignore-aims", 530, 6));
 
     private Plan() {}

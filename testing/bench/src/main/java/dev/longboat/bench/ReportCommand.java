@@ -3,11 +3,8 @@ package dev.longboat.bench;
 import com.google.gson.GsonBuilder;
 import dev.longboat.bench.batches.BatchTable;
 import dev.longboat.bench.etcd.AgedExperiment;
-import dev.longboat.bench.etcd.AgedReport;
+import dev.longboat.bench.etcd.KubernetesExperiment;
 import dev.longboat.bench.etcd.QuietExperiment;
-import dev.longboat.bench.etcd.QuietReport;
-import dev.longboat.bench.growth.GrowthExperiment;
-import dev.longboat.bench.kubernetes.KubernetesExperiment;
 import dev.longboat.bench.results.Charts;
 import dev.longboat.bench.results.ExperimentNames;
 import dev.longboat.bench.results.Facts;
@@ -99,11 +96,11 @@ final class ReportCommand implements Callable<Integer> {
         tables.put(
                 "small pairs",
                 BatchTable.summary(results.rows(Sheet.BATCHES).where("experiment", ExperimentNames.BATCHES)));
-        tables.put(GrowthExperiment.NAME, GrowthExperiment.table(results.rows(Sheet.GROWTH)));
-        tables.put(AgedExperiment.NAME, AgedReport.warmTable(results.rows(Sheet.AGED)));
-        tables.put(AgedExperiment.NAME + ": restarted", AgedReport.restartedTable(results.rows(Sheet.AGED)));
+
+        tables.put(AgedExperiment.NAME, AgedExperiment.warmTable(results.rows(Sheet.AGED)));
+        tables.put(AgedExperiment.NAME + ": restarted", AgedExperiment.restartedTable(results.rows(Sheet.AGED)));
         tables.put(CorrectnessCommand.NAME, CorrectnessCommand.table(results.rows(Sheet.CORRECTNESS)));
-        tables.put(QuietExperiment.NAME, QuietReport.table(results.rows(Sheet.QUIET)));
+        tables.put(QuietExperiment.NAME, QuietExperiment.table(results.rows(Sheet.QUIET)));
         tables.put(KubernetesExperiment.NAME, KubernetesExperiment.table(results.rows(Sheet.KUBERNETES)));
         tables.put("headline", Headline.of(tables));
         tables.values().removeIf(table -> table.rows().isEmpty());

@@ -37,8 +37,7 @@ final class ReportCommandTest {
         for (int clients : new int[] {1, 8}) {
             Histogram reads = new Histogram(3);
             reads.recordValueWithCount(200_000, 1000L * clients);
-            Measured measured =
-                    new Measured(1000L * clients, 1, reads, new Histogram(3), List.of(), Usage.NONE, Usage.NONE);
+            Measured measured = new Measured(1000L * clients, 1, reads, new Histogram(3), Usage.NONE, Usage.NONE);
             Workload workload = Workload.of(10, 4096).withClients(clients);
             results.add(Results.cell(ExperimentNames.SCALE, "longboat", workload), List.of(measured));
         }

@@ -10,7 +10,7 @@ import dev.longboat.cli.LbClient;
 import dev.longboat.cli.language.Words;
 import dev.longboat.cli.process.ProcessEnvironment;
 import dev.longboat.client.LongboatClient;
-import dev.longboat.rig.EtcdApi;
+import dev.longboat.rig.Peer;
 import dev.longboat.rig.ServerProcess;
 import dev.longboat.rig.Tool;
 import dev.longboat.testkit.HangTimeout;
@@ -52,7 +52,7 @@ final class FollowingServer implements AutoCloseable {
                 .getLast());
         this.directory = directory;
         Files.writeString(directory.resolve("password"), PASSWORD);
-        etcd = EtcdApi.launchEtcd(tools.resolve("etcd"), Files.createDirectory(directory.resolve("etcd")));
+        etcd = Peer.ETCD.launch(directory.resolve("etcd"), directory.resolve("etcd.log"));
         try {
             await().ignoreExceptions()
                     .until(() -> etcdctl("put", "/app/first", "first").equals("OK"));

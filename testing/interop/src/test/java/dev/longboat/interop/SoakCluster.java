@@ -7,7 +7,7 @@ import com.google.protobuf.ByteString;
 import dev.longboat.etcdproto.KVGrpc;
 import dev.longboat.etcdproto.KeyValue;
 import dev.longboat.etcdproto.RangeRequest;
-import dev.longboat.labs.volumes.LoopDisk;
+import dev.longboat.rig.LoopDisk;
 import dev.longboat.rig.Ports;
 import dev.longboat.testkit.Installed;
 import dev.longboat.testkit.SeaweedFs;

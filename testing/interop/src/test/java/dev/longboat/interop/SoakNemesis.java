@@ -2,8 +2,8 @@ package dev.longboat.interop;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.longboat.labs.damage.FileDamage;
-import dev.longboat.labs.volumes.LoopDisk;
+import dev.longboat.rig.FileDamage;
+import dev.longboat.rig.LoopDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.longboat.etcdproto.KeyValue;
-import dev.longboat.labs.volumes.LoopDisk;
 import dev.longboat.rig.ExitCleanup;
+import dev.longboat.rig.LoopDisk;
 import dev.longboat.testkit.SeaweedFs;
 import java.io.IOException;
 import java.nio.file.Path;

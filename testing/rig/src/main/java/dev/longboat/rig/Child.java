@@ -9,16 +9,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// A process that this program started and will end, at the latest when the program itself ends.
 /// Safe for concurrent use.
 public final class Child implements Closeable {
     private static final Duration STOP_MAX = Duration.ofMinutes(2);
+    private static final Duration POLL = Duration.ofMillis(20);
     private static final int LOG_LINES = 20;
     private static final int FREEZE_MILLIS = 5;
 
     private final String name;
+    private final List<String> command;
+    private final Map<String, String> environment;
     private final Path log;
     private final long startedNanos = System.nanoTime();
     private final Process process;
@@ -34,6 +40,8 @@ public final class Child implements Closeable {
     /// Starts a program that messages call by another name than its own.
     Child(String name, List<String> command, Map<String, String> environment, Path log) throws IOException {
         this.name = name;
+        this.command = List.copyOf(command);
+        this.environment = Map.copyOf(environment);
         this.log = log;
         ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
@@ -41,6 +49,46 @@ public final class Child implements Closeable {
         builder.environment().putAll(environment);
         this.process = ExitCleanup.open(builder::start, started -> () -> kill(started));
         process.getOutputStream().close();
+    }
+
+    /// Kills the process if it still runs, and starts the same program again.
+    public Child again() throws IOException {
+        close();
+        return new Child(name, command, environment, log);
+    }
+
+    /// Something that becomes true while a process runs.
+    public interface Goal {
+        boolean isReached() throws IOException;
+    }
+
+    /// Waits for a goal, for as long as a server may take to start.
+    ///
+    /// @param otherwise what is wrong with the process if the goal is not reached
+    /// @throws IOException when the process ends first, or the time is up
+    public void await(String otherwise, Goal goal) throws IOException {
+        await(otherwise, ServerProcess.START_MAX, POLL, goal);
+    }
+
+    void await(String otherwise, Duration most, Duration poll, Goal goal) throws IOException {
+        long end = System.nanoTime() + most.toNanos();
+        while (!goal.isReached()) {
+            if (!isAlive()
+                    || System.nanoTime() - end > 0
+                    || Thread.currentThread().isInterrupted()) {
+                throw failure(otherwise + (isAlive() ? " within " + most.toSeconds() + " s" : ", and ended"));
+            }
+            LockSupport.parkNanos(poll.toNanos());
+        }
+    }
+
+    /// Waits until the log has a match of a regular expression, and returns that match.
+    public MatchResult awaitLog(String regex) throws IOException {
+        Pattern pattern = Pattern.compile(regex);
+        await(
+                "did not say '" + regex + "'",
+                () -> pattern.matcher(Files.readString(log)).find());
+        return pattern.matcher(Files.readString(log)).results().findFirst().orElseThrow();
     }
 
     public long pid() {

@@ -8,36 +8,35 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Three [Node]s of ours that hold one store. As a [Target], it connects clients to its leader.
-/// Safe for concurrent use, if only one thread starts and ends nodes.
-public final class Cluster implements Target {
+/// Three [Node]s that hold one store. As a [Target], it connects clients to its leader. Safe for
+/// concurrent use, if only one thread starts and ends nodes.
+public sealed class Cluster implements Target permits EtcdCluster {
     /// How many nodes a cluster has.
     public static final int NODES = 3;
 
     private static final Duration POLL = Duration.ofMillis(50);
 
-    private final List<Node> nodes;
-    private final Path directory;
-    private volatile Duration startup = Duration.ZERO;
-
-    private Cluster(List<Node.Seat> seats, Path directory) {
-        String members = IntStream.range(0, seats.size())
-                .mapToObj(i ->
-                        name(i) + "=" + seats.get(i).host() + ":" + seats.get(i).peerPort())
-                .collect(Collectors.joining(","));
-        this.nodes = IntStream.range(0, seats.size())
-                .mapToObj(i -> new Node(name(i), seats.get(i), members))
-                .toList();
-        this.directory = directory;
+    /// Starts the node with an index.
+    interface Founder {
+        Node start(int index) throws IOException;
     }
 
-    private static String name(int index) {
-        return "n" + (index + 1);
+    private final List<Node> nodes = new CopyOnWriteArrayList<>();
+    private final Path directory;
+    private final int stopped;
+    private volatile Duration startup = Duration.ZERO;
+
+    /// @param stopped the exit code of a node after SIGTERM
+    Cluster(Path directory, int stopped) {
+        this.directory = directory;
+        this.stopped = stopped;
     }
 
     /// Founds a cluster on free ports of the loopback interface, and waits until it is whole.
@@ -50,13 +49,9 @@ public final class Cluster implements Target {
 
     /// Like [#found(Path, Path)], with other settings than the usual ones.
     public static Cluster found(Path directory, UnaryOperator<ServerSettings> changing) throws IOException {
-        List<Integer> ports = Ports.free(2 * NODES);
         List<Node.Seat> seats = new ArrayList<>();
         for (int i = 0; i < NODES; i++) {
-            ServerSettings settings =
-                    changing.apply(ServerSettings.below(Files.createDirectories(directory.resolve(name(i)))));
-            seats.add(
-                    new Node.Seat("127.0.0.1", ports.get(i), ports.get(NODES + i), settings, UnaryOperator.identity()));
+            seats.add(Node.Seat.onLoopback(changing.apply(settings(directory, i))));
         }
         return found(directory, seats);
     }
@@ -65,21 +60,40 @@ public final class Cluster implements Target {
     ///
     /// @param directory the directory below which the data of all nodes lie
     public static Cluster found(Path directory, List<Node.Seat> seats) throws IOException {
-        Cluster cluster = new Cluster(seats, directory);
+        String members = members(i -> seats.get(i).host() + ":" + seats.get(i).peerPort());
+        return new Cluster(directory, 0)
+                .begin(i -> seats.get(i).start(name(i), "--node=" + name(i), "--cluster=" + members));
+    }
+
+    static String name(int index) {
+        return "n" + (index + 1);
+    }
+
+    static ServerSettings settings(Path directory, int index) throws IOException {
+        return ServerSettings.below(Files.createDirectories(directory.resolve(name(index))));
+    }
+
+    static String members(IntFunction<String> address) {
+        return IntStream.range(0, NODES)
+                .mapToObj(i -> name(i) + "=" + address.apply(i))
+                .collect(Collectors.joining(","));
+    }
+
+    final Cluster begin(Founder founder) throws IOException {
         try {
-            for (Node node : cluster.nodes) {
-                node.start();
+            for (int i = 0; i < NODES; i++) {
+                nodes.add(founder.start(i));
             }
-            cluster.startup = cluster.awaitWhole().process().sinceStart();
-            return cluster;
+            startup = awaitWhole().process().sinceStart();
+            return this;
         } catch (IOException e) {
-            cluster.close();
+            close();
             throw e;
         }
     }
 
     public List<Node> nodes() {
-        return nodes;
+        return List.copyOf(nodes);
     }
 
     /// Returns all nodes except one.
@@ -107,8 +121,8 @@ public final class Cluster implements Target {
     public Node awaitWhole(Duration most) throws IOException {
         long end = System.nanoTime() + most.toNanos();
         while (true) {
-            List<NodeState> states = nodes.stream().map(Node::state).toList();
-            for (int i = 0; i < nodes.size(); i++) {
+            List<NodeState> states = nodes.stream().map(this::state).toList();
+            for (int i = 0; i < NODES; i++) {
                 if (!nodes.get(i).process().isAlive()) {
                     throw nodes.get(i).process().failure("ended");
                 }
@@ -117,10 +131,14 @@ public final class Cluster implements Target {
                 }
             }
             if (System.nanoTime() - end > 0) {
-                throw new IOException("the cluster is not whole after " + most.toSeconds() + " s: " + words(states));
+                throw new IOException("the cluster is not whole after " + most.toSeconds() + " s: " + states);
             }
             LockSupport.parkNanos(POLL.toNanos());
         }
+    }
+
+    NodeState state(Node node) {
+        return node.state();
     }
 
     private static boolean isWholeUnder(NodeState leader, List<NodeState> states) {
@@ -130,19 +148,6 @@ public final class Cluster implements Target {
                                 && state.getVoter()
                                 && state.getTerm() == leader.getTerm()
                                 && state.getLeader().equals(leader.getName()));
-    }
-
-    private String words(List<NodeState> states) {
-        return IntStream.range(0, nodes.size())
-                .mapToObj(i -> "%s is %s in term %d (%s)"
-                        .formatted(
-                                nodes.get(i),
-                                states.get(i).getRole(),
-                                states.get(i).getTerm(),
-                                states.get(i).getReady()
-                                        ? "ready"
-                                        : states.get(i).getTrouble()))
-                .collect(Collectors.joining("; "));
     }
 
     /// Stops all nodes at the same moment with SIGSTOP.
@@ -172,14 +177,18 @@ public final class Cluster implements Target {
 
     @Override
     public Connection connect(String door, int window) throws IOException {
-        return (door.isEmpty() ? Door.NATIVE : Door.named(door))
-                .open(awaitWhole().endpoint(), window);
+        return Door.named(door).open(awaitWhole().endpoint(), window);
+    }
+
+    /// Stops one node in order.
+    public void stop(Node node) throws IOException {
+        node.process().stop(stopped);
     }
 
     @Override
     public void stop() throws IOException {
         for (Node node : nodes) {
-            node.process().stop(0);
+            stop(node);
         }
     }
 

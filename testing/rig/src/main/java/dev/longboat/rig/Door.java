@@ -24,12 +24,12 @@ public enum Door {
     /// The text protocol, on a port of its own.
     TEXT;
 
-    /// Returns the door with this name.
+    /// Returns the door with this name, or the usual one for an empty name.
     ///
     /// @throws IllegalArgumentException when there is none; the message lists all doors
     public static Door named(String name) {
         return Arrays.stream(values())
-                .filter(door -> door.toString().equals(name))
+                .filter(door -> name.isEmpty() || door.toString().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
                         "no API is named '" + name + "'; there are " + Arrays.toString(values())));

@@ -13,13 +13,11 @@ import io.grpc.protobuf.lite.ProtoLiteUtils;
 import io.grpc.stub.ClientCalls;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.ConnectException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
-import java.util.regex.Pattern;
 
 /// A client of etcd's `etcdserverpb.KV` that makes one call after the other. Confined to one thread
 /// at a time.
@@ -31,13 +29,12 @@ import java.util.regex.Pattern;
 /// Put          key 1, value 2                              answer: header 1
 /// DeleteRange  key 1                                       answer: header 1
 /// Txn          steps 2, each a Put 2 or a DeleteRange 3    answer: header 1
-/// Range        key 1, end 2, revision 4, only keys 8       answer: header 1, pairs 2
+/// Range        key 1, end 2                                answer: header 1, pairs 2
 /// Status       (of the service Maintenance)                answer: header 1, leader 4
 /// header       member 2, revision 3
 /// pair         key 1, revision 3, value 5
 /// ```
 final class EtcdConnection extends StubConnection {
-    private static final Pattern REFUSAL = Pattern.compile("space exceeded|too large|too many");
 
     EtcdConnection(String endpoint) {
         super(endpoint);
@@ -52,16 +49,8 @@ final class EtcdConnection extends StubConnection {
                     : call("Txn", transaction(changes));
             return CompletableFuture.completedFuture(new Answer.Done(revision(answer)));
         } catch (StatusRuntimeException e) {
-            return CompletableFuture.completedFuture(failed(e));
+            return CompletableFuture.completedFuture(new Answer.Unknown(e.toString()));
         }
-    }
-
-    private static Answer failed(StatusRuntimeException failure) {
-        String why = String.valueOf(failure.getMessage());
-        if (failure.getCause() instanceof ConnectException) {
-            return new Answer.Unreached(why);
-        }
-        return REFUSAL.matcher(why).find() ? new Answer.Refused(why) : new Answer.Unknown(why);
     }
 
     private static UnknownFieldSet.Builder request(Change change) {
@@ -84,15 +73,9 @@ final class EtcdConnection extends StubConnection {
 
     @Override
     public CompletableFuture<Optional<Held>> read(String key) {
-        return readPast(key, 0);
-    }
-
-    @Override
-    public CompletableFuture<Optional<Held>> readPast(String key, long revision) {
         try {
-            return CompletableFuture.completedFuture(pairs(of(key).addField(4, number(revision))).stream()
-                    .findFirst()
-                    .map(pair -> new Held(value(pair), number(pair, 3))));
+            return CompletableFuture.completedFuture(
+                    pairs(of(key)).stream().findFirst().map(pair -> new Held(value(pair), number(pair, 3))));
         } catch (StatusRuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -101,18 +84,6 @@ final class EtcdConnection extends StubConnection {
     @Override
     public void scan(String prefix, BiConsumer<String, Value> pairs) {
         pairs(below(prefix)).forEach(pair -> pairs.accept(key(pair), value(pair)));
-    }
-
-    @Override
-    public List<String> keys(String prefix) {
-        return pairs(below(prefix).addField(8, number(1))).stream()
-                .map(EtcdConnection::key)
-                .toList();
-    }
-
-    @Override
-    public long revision() {
-        return revision(call("Range", of("any")));
     }
 
     /// Returns whether the node at the other end leads its cluster.
@@ -155,10 +126,6 @@ final class EtcdConnection extends StubConnection {
 
     private static Field bytes(ByteString bytes) {
         return Field.newBuilder().addLengthDelimited(bytes).build();
-    }
-
-    private static Field number(long number) {
-        return Field.newBuilder().addVarint(number).build();
     }
 
     private static UnknownFieldSet message(ByteString bytes) {

@@ -1,21 +1,19 @@
 package dev.longboat.rig;
 
+import dev.longboat.proto.v1.OtherSite;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.UnaryOperator;
 
-/// A [Mosquitto] and the [SiteServer]s around it, which know each other through a folder of keys.
-/// Confined to one thread.
+/// A [Mosquitto] and the sites around it, which know each other through a folder of keys. Confined
+/// to one thread.
 public final class Fleet implements Closeable {
-    private static final String LOOPBACK = "127.0.0.1";
-
     private final Path directory;
     private final Mosquitto broker;
-    private final List<SiteServer> sites = new ArrayList<>();
+    private final List<Node> sites = new ArrayList<>();
 
     /// Makes a fleet without sites, which owns the broker from now on.
     ///
@@ -25,67 +23,53 @@ public final class Fleet implements Closeable {
         this.broker = broker;
     }
 
-    /// Makes a fleet without sites, whose broker has a free port of the loopback interface.
-    public static Fleet onLoopback(Path directory) throws IOException {
-        return new Fleet(directory, Mosquitto.onLoopback(directory));
-    }
-
     /// Returns the usual settings for a site with this name.
     public ServerSettings settings(String name) throws IOException {
         return ServerSettings.below(Files.createDirectories(directory.resolve(name)));
     }
 
-    /// Starts a site on a free port of the loopback interface, and does not wait for it.
-    public SiteServer add(String name) throws IOException {
-        return add(name, onLoopback(name), broker.url());
-    }
-
-    /// Like [#add(String)], for a site that reaches the broker through a relay.
-    public SiteServer add(String name, Relay line) throws IOException {
-        return add(name, onLoopback(name), "mqtt://" + LOOPBACK + ":" + line.port());
-    }
-
-    private Node.Seat onLoopback(String name) throws IOException {
-        return new Node.Seat(LOOPBACK, Ports.free(), 0, settings(name), UnaryOperator.identity());
+    /// Starts a site on the loopback interface, and does not wait for it.
+    ///
+    /// @param brokerPort the port of the broker, or of a [Relay] to it
+    public Node add(String name, int brokerPort) throws IOException {
+        return add(name, Node.Seat.onLoopback(settings(name)), "mqtt://127.0.0.1:" + brokerPort);
     }
 
     /// Starts a site on a seat, and does not wait for it.
-    public SiteServer add(String name, Node.Seat seat, String brokerUrl) throws IOException {
-        ServerSettings settings = seat.settings();
-        List<String> words = new ArrayList<>(settings.command(seat.port()));
-        words.addAll(List.of("--listen=" + seat.host(), "--http-port=off"));
-        words.addAll(List.of("--site=" + name, "--mqtt=" + brokerUrl, "--site-keys=" + directory.resolve("keys")));
-        List<String> command = seat.machine().apply(words);
+    public Node add(String name, Node.Seat seat, String brokerUrl) throws IOException {
         return add(
-                name, seat.host(), seat.port(), new SiteServer.Launch(command, settings.environment(), settings.log()));
+                seat.start(name, "--site=" + name, "--mqtt=" + brokerUrl, "--site-keys=" + directory.resolve("keys")));
     }
 
-    /// Starts a site by a command of the caller's, and does not wait for it.
-    public SiteServer add(String name, String host, int port, SiteServer.Launch launch) throws IOException {
-        sites.add(new SiteServer(name, host, port, launch));
-        return sites.getLast();
+    /// Adds a site that the caller has started.
+    public Node add(Node site) {
+        sites.add(site);
+        return site;
     }
 
     public Mosquitto broker() {
         return broker;
     }
 
-    public List<SiteServer> sites() {
+    public List<Node> sites() {
         return List.copyOf(sites);
     }
 
     /// Waits until each site says that it is in step with all others.
-    ///
-    /// @throws IOException when a site has ended, or takes longer than a server may take to start
     public void awaitInStep() throws IOException {
-        for (SiteServer site : sites) {
-            site.awaitInStep(sites.size() - 1);
+        for (Node site : sites) {
+            site.awaitSite(
+                    "was not in step",
+                    status -> status.getSitesList().stream()
+                                    .filter(other -> other.getState() == OtherSite.State.IN_STEP)
+                                    .count()
+                            == sites.size() - 1);
         }
     }
 
     @Override
     public void close() {
-        sites.forEach(SiteServer::close);
+        sites.forEach(Node::close);
         broker.close();
     }
 }

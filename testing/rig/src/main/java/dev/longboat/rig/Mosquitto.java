@@ -8,22 +8,18 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 
 /// The MQTT broker Mosquitto, as Debian packages it. It lets everybody in and keeps nothing on
 /// disk, so a kill makes it forget all that it has acknowledged. Confined to one thread at a time.
 public final class Mosquitto implements Closeable {
     private static final String PROGRAM = "mosquitto";
-    private static final Duration POLL = Duration.ofMillis(10);
     // The states of a socket, as Linux lists them.
     private static final String ESTABLISHED = "01";
     private static final String LISTENING = "0A";
 
     private final String host;
     private final int port;
-    private final List<String> command;
-    private final Path log;
     private Child child;
 
     /// Starts a broker, and waits until it listens.
@@ -41,9 +37,8 @@ public final class Mosquitto implements Closeable {
                         "user " + System.getProperty("user.name")));
         this.host = host;
         this.port = port;
-        this.command = machine.apply(List.of(program.toString(), "-c", settings.toString()));
-        this.log = directory.resolve("mosquitto.log");
-        this.child = launch(command, log, port);
+        List<String> command = machine.apply(List.of(program.toString(), "-c", settings.toString()));
+        this.child = listening(new Child(PROGRAM, command, Map.of(), directory.resolve("mosquitto.log")), port);
     }
 
     /// Starts a broker on a free port of the loopback interface, and waits until it listens.
@@ -57,16 +52,14 @@ public final class Mosquitto implements Closeable {
                 .map(_ -> "the broker Mosquitto is not installed (Debian: apt-get install mosquitto)");
     }
 
-    private static Child launch(List<String> command, Path log, int port) throws IOException {
-        Child started = new Child(PROGRAM, command, Map.of(), log);
-        while (sockets(started, port, LISTENING) == 0) {
-            if (!started.isAlive() || started.sinceStart().compareTo(ServerProcess.START_MAX) > 0) {
-                started.close();
-                throw started.failure("has not begun to listen");
-            }
-            LockSupport.parkNanos(POLL.toNanos());
+    private static Child listening(Child started, int port) throws IOException {
+        try {
+            started.await("has not begun to listen", () -> sockets(started, port, LISTENING) > 0);
+            return started;
+        } catch (IOException e) {
+            started.close();
+            throw e;
         }
-        return started;
     }
 
     /// Counts the sockets that have a port and a state, in the network of a process.
@@ -100,7 +93,7 @@ public final class Mosquitto implements Closeable {
     public void crash(Duration pause) throws IOException, InterruptedException {
         child.kill();
         Thread.sleep(pause);
-        child = launch(command, log, port);
+        child = listening(child.again(), port);
     }
 
     @Override

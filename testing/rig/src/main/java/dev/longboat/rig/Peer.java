@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// A server of another project that we run beside ours. Immutable.
 public enum Peer {
@@ -62,7 +63,9 @@ public enum Peer {
 
     private final String program;
     private final String debianPackage;
-    private final int stopped;
+
+    /// The exit code after SIGTERM.
+    final int stopped;
 
     Peer(String program, String debianPackage, int stopped) {
         this.program = program;
@@ -136,7 +139,8 @@ public enum Peer {
     /// Like [#launch(Path, Path)], for a server that is written in transactions of `batch` pairs.
     public ServerProcess launchForBatches(int batch, Path data, Path log) throws IOException {
         int port = Ports.free();
-        return launch(optionsForBatches(batch, port, data), port, data, log);
+        Child child = start(optionsForBatches(batch, port, data), log);
+        return new ServerProcess(child, data, port, stopped, "", (_, _) -> connect(port));
     }
 
     /// etcd counts transactions between its snapshots, and a start reads the log since the last
@@ -149,10 +153,9 @@ public enum Peer {
         return options;
     }
 
-    ServerProcess launch(List<String> options, int port, Path data, Path log) throws IOException {
-        List<String> command = new ArrayList<>(List.of(executable()));
-        command.addAll(options);
-        return new ServerProcess(new Child(command, Map.of(), log), data, port, stopped, "", (_, _) -> connect(port));
+    Child start(List<String> options, Path log) throws IOException {
+        return new Child(
+                Stream.concat(Stream.of(executable()), options.stream()).toList(), Map.of(), log);
     }
 
     /// Returns the name of the server, such as `etcd`.

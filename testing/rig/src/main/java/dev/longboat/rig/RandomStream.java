@@ -6,7 +6,7 @@ import java.util.SplittableRandom;
 
 /// A stream of any number of random bytes, made from one block so that they take little memory.
 /// Confined to the thread that reads.
-public final class RandomStream extends InputStream {
+public class RandomStream extends InputStream {
     private static final int BLOCK_BYTES = (1 << 20) + 8191;
 
     private final byte[] block = new byte[BLOCK_BYTES];

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import redis.clients.jedis.AbstractTransaction;
 import redis.clients.jedis.Jedis;
-import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /// A client of Redis. Confined to one thread at a time.
@@ -27,45 +26,21 @@ final class RedisConnection implements BlockingConnection {
 
     @Override
     public boolean apply(Change change) {
-        if (change.isDelete()) {
-            return jedis.del(change.key()) > 0;
-        }
         jedis.set(bytes(change.key()), change.value().orElseThrow().bytes());
         return true;
     }
 
     @Override
     public CompletableFuture<Answer> write(List<Change> changes) {
-        Answer answer = new Answer.Done(0);
-        try {
-            if (changes.size() == 1) {
-                apply(changes.getFirst());
-            } else {
-                applyTogether(changes);
-            }
-        } catch (JedisDataException e) {
-            answer = new Answer.Refused(String.valueOf(e.getMessage()));
-        } catch (JedisException e) {
-            answer = new Answer.Unknown(String.valueOf(e.getMessage()));
+        if (changes.size() == 1) {
+            return BlockingConnection.super.write(changes);
         }
-        return CompletableFuture.completedFuture(answer);
-    }
-
-    private void applyTogether(List<Change> changes) {
         try (AbstractTransaction transaction = jedis.multi()) {
-            for (Change change : changes) {
-                change.value()
-                        .ifPresentOrElse(
-                                value -> transaction.set(bytes(change.key()), value.bytes()),
-                                () -> transaction.del(change.key()));
-            }
+            changes.forEach(change -> transaction.set(
+                    bytes(change.key()), change.value().orElseThrow().bytes()));
             transaction.exec();
         }
-    }
-
-    @Override
-    public List<String> keys(String prefix) {
-        return jedis.keys(prefix + "*").stream().sorted().toList();
+        return CompletableFuture.completedFuture(new Answer.Done(0));
     }
 
     private static byte[] bytes(String key) {

@@ -20,6 +20,7 @@ public final class Relay implements Closeable {
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final int target;
     private volatile boolean isCut;
+    private volatile boolean isSilent;
     private volatile OutputStream capture = OutputStream.nullOutputStream();
 
     private Relay(int target) throws IOException {
@@ -31,6 +32,10 @@ public final class Relay implements Closeable {
         Relay relay = new Relay(port);
         Thread.ofPlatform().daemon().name("relay").start(relay::accept);
         return relay;
+    }
+
+    public String endpoint() {
+        return "localhost:" + port();
     }
 
     public int port() {
@@ -48,6 +53,11 @@ public final class Relay implements Closeable {
     public void cut() {
         isCut = true;
         sockets.forEach(this::end);
+    }
+
+    /// Carries nothing from now on, but ends no connection, as when a cable is pulled.
+    public void silence() {
+        isSilent = true;
     }
 
     public void heal() {
@@ -86,15 +96,17 @@ public final class Relay implements Closeable {
         try {
             to.setTcpNoDelay(true);
             int count;
-            while ((count = from.getInputStream().read(buffer)) >= 0) {
+            while ((count = from.getInputStream().read(buffer)) >= 0 && !isSilent) {
                 capture.write(buffer, 0, count);
                 to.getOutputStream().write(buffer, 0, count);
             }
         } catch (IOException _) {
             // One end is gone, so the other one is ended too.
         }
-        end(from);
-        end(to);
+        if (!isSilent) {
+            end(from);
+            end(to);
+        }
     }
 
     private void end(Socket socket) {

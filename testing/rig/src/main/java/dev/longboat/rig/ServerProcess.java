@@ -15,7 +15,7 @@ public final class ServerProcess implements Target {
     public static final Duration START_MAX = Duration.ofSeconds(60);
 
     private static final Key ANY = Key.of("first read");
-    private static final int POLL_MILLIS = 2;
+    private static final Duration POLL = Duration.ofMillis(2);
 
     /// Connects clients to the server.
     public interface Entry {
@@ -51,6 +51,20 @@ public final class ServerProcess implements Target {
         return launch(settings).awaited(key, START_MAX);
     }
 
+    /// Starts an `lbserver` and waits until it has served a read.
+    public static ServerProcess start(ServerSettings settings) throws IOException {
+        return start(settings, ANY);
+    }
+
+    /// Starts an `lbserver` with the etcd API and a console, and does not wait for it. Its port and
+    /// its connections are those of that API.
+    public static ServerProcess launchEtcdApi(ServerSettings given) throws IOException {
+        int port = Ports.free();
+        ServerSettings settings = given.arguments("--etcd-port=" + port, "--http-port=0");
+        Child child = new Child(settings.command(0), settings.environment(), settings.log());
+        return new ServerProcess(child, settings.data(), port, 0, "", (_, _) -> Peer.ETCD.connect(port));
+    }
+
     /// Starts an `lbserver` and does not wait for it.
     public static ServerProcess launch(ServerSettings settings) throws IOException {
         if (!Files.isExecutable(settings.launcher())) {
@@ -58,10 +72,13 @@ public final class ServerProcess implements Target {
         }
         int port = Ports.free();
         Child child = new Child(settings.command(port), settings.environment(), settings.log());
-        return new ServerProcess(child, settings.data(), port, 0, settings.summary(), (door, window) -> {
-            Door opened = door.isEmpty() ? Door.NATIVE : Door.named(door);
-            return opened.open("localhost:" + port, window);
-        });
+        return new ServerProcess(
+                child,
+                settings.data(),
+                port,
+                0,
+                settings.summary(),
+                (door, window) -> Door.named(door).open("localhost:" + port, window));
     }
 
     /// Waits until the server has served a read, and returns the server. If that fails, the server
@@ -87,20 +104,7 @@ public final class ServerProcess implements Target {
     }
 
     private void awaitRead(Key key, Duration most) throws IOException {
-        while (!(Ports.isOpen(port) && serves(key))) {
-            if (!child.isAlive()) {
-                throw child.failure("ended");
-            }
-            if (child.sinceStart().compareTo(most) > 0) {
-                throw child.failure("did not answer within " + most.toSeconds() + " s");
-            }
-            try {
-                Thread.sleep(POLL_MILLIS);
-            } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
-                throw new IOException("interrupted while a server started");
-            }
-        }
+        child.await("did not answer", most, POLL, () -> Ports.isOpen(port) && serves(key));
         startup = child.sinceStart();
     }
 
@@ -124,6 +128,10 @@ public final class ServerProcess implements Target {
 
     public String summary() {
         return summary;
+    }
+
+    public Child process() {
+        return child;
     }
 
     public boolean isAlive() {
@@ -155,12 +163,6 @@ public final class ServerProcess implements Target {
     /// @return its exit code; empty when it still runs after `most`
     public OptionalInt awaitEnd(Duration most) throws InterruptedException {
         return child.awaitEnd(most);
-    }
-
-    /// Stops the server for good with SIGSTOP. Answers that it has already sent still arrive, but
-    /// no others follow.
-    public void freeze() throws IOException, InterruptedException {
-        child.freeze();
     }
 
     @Override

@@ -1,35 +1,33 @@
 package dev.longboat.rig;
 
+import dev.longboat.api.Key;
 import dev.longboat.api.Value;
 import dev.longboat.engine.Store;
-import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /// A connection to a Longboat store in this process. Closing it closes the store. Safe for
 /// concurrent use.
-public record StoreConnection(StoreBytes store) implements BlockingConnection {
-    /// Connects to a store of this build.
-    public StoreConnection(Store store) {
-        this(new StoreBytes.Linked(store));
-    }
-
+public record StoreConnection(Store store) implements BlockingConnection {
     @Override
     public Optional<Value> get(String key) {
-        return store.get(key).map(Value::wrap);
+        return store.get(Key.of(key)).map(found -> Value.wrap(found.value().bytes()));
     }
 
     @Override
     public boolean apply(Change change) {
         if (change.isDelete()) {
-            return store.delete(change.key());
+            return store.delete(Key.of(change.key()));
         }
-        store.put(change.key(), change.value().orElseThrow().bytes());
+        store.put(Key.of(change.key()), change.value().orElseThrow().bytes());
         return true;
     }
 
     @Override
-    public List<String> keys(String prefix) {
-        return store.keys(prefix);
+    public void scan(String prefix, BiConsumer<String, Value> pairs) {
+        try (var found = store.prefix(prefix)) {
+            found.forEachRemaining(pair -> pairs.accept(pair.key().text(), pair.value()));
+        }
     }
 
     @Override

@@ -44,7 +44,6 @@ final class ModulesTest {
             "server",
             "cli",
             "rig",
-            "labs",
             "bench",
             "examples",
             "dist");

@@ -23,7 +23,7 @@ record Repository(Path root, List<String> directories) {
 
     /// The modules that assemble a program. They may write to the terminal, and read configuration,
     /// clocks and files.
-    static final Set<String> COMPOSERS = Set.of("server", "cli", "labs", "bench", "examples");
+    static final Set<String> COMPOSERS = Set.of("server", "cli", "bench", "examples");
 
     private static final Pattern MODULE = Pattern.compile("<module>([\\w/]+)</module>");
     /// Modules that only collect or compile the work of others, and have no source code of their

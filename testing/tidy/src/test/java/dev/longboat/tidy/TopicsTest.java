@@ -25,13 +25,13 @@ final class TopicsTest {
     private static final long TYPES_MAX = 25;
 
     @ParameterizedTest
-    @ValueSource(strings = {"bench", "cli", "labs", "server"})
+    @ValueSource(strings = {"bench", "cli", "server"})
     void packages_haveNoCycle(String module) {
         requireNoCycle(compiled(module), JavaClass::getPackageName);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"bench", "cli", "labs", "server"})
+    @ValueSource(strings = {"bench", "cli", "server"})
     void packages_areSmall(String module) {
         Map<String, Long> types = compiled(module).stream()
                 .filter(JavaClass::isTopLevelClass)

@@ -1,36 +1,37 @@
 package dev.longboat.bench.cluster;
 
+import com.google.protobuf.ByteString;
+import dev.longboat.bench.checking.Trial;
+import dev.longboat.bench.etcd.EtcdClient;
 import dev.longboat.bench.results.Grid;
-import dev.longboat.labs.Labs;
-import dev.longboat.labs.volumes.LoopDisk;
+import dev.longboat.client.ClientOptions;
+import dev.longboat.client.LongboatClient;
 import dev.longboat.rig.Cluster;
 import dev.longboat.rig.EtcdCluster;
+import dev.longboat.rig.LoopDisk;
+import dev.longboat.rig.Node;
 import dev.longboat.rig.Peer;
 import dev.longboat.rig.Scratch;
 import dev.longboat.rig.ServerSettings;
 import dev.longboat.rig.Tool;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
-import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /// Measures how much time clients lose when the leader fails in four ways, beside etcd. Each node
 /// has a file system of its own, which can be frozen. Confined to the main thread.
-@Command(
-        name = "failover",
-        description =
-                "The time that clients lose to a stop, a kill, a hung disk and a slow disk of the leader, beside etcd. Needs root.")
+@Command(name = "failover", description = "The time that clients lose when the leader fails, beside etcd. Needs root.")
 public final class FailoverExperiment implements Callable<Integer> {
     private static final long DISK_BYTES = 2L << 30;
     private static final Duration WARM_UP = Duration.ofSeconds(2);
@@ -56,23 +57,13 @@ public final class FailoverExperiment implements Callable<Integer> {
         }
     }
 
-    @Option(
-            names = "--faults",
-            paramLabel = "KIND",
-            split = ",",
-            description = "Some of ${COMPLETION-CANDIDATES} (default: all).")
+    @Option(names = "--faults", paramLabel = "KIND", split = ",", description = "Some of ${COMPLETION-CANDIDATES}.")
     private List<Fault> faults = List.of(Fault.values());
 
-    @Option(
-            names = "--rounds",
-            paramLabel = "N",
-            description = "How often each fault strikes (default ${DEFAULT-VALUE}).")
+    @Option(names = "--rounds", paramLabel = "N", description = "How often each strikes (default ${DEFAULT-VALUE}).")
     private int rounds = 3;
 
-    @Option(
-            names = "--traffic",
-            paramLabel = "S",
-            description = "How long each cluster works before the first fault (default ${DEFAULT-VALUE}).")
+    @Option(names = "--traffic", paramLabel = "S", description = "Work before the first (default ${DEFAULT-VALUE}).")
     private int trafficSeconds = 30;
 
     private final List<List<String>> rows = new ArrayList<>();
@@ -84,29 +75,26 @@ public final class FailoverExperiment implements Callable<Integer> {
         }
         Optional<String> missing = LoopDisk.missing(LoopDisk.FileSystem.EXT4).or(() -> Tool.missing("fsfreeze"));
         if (missing.isPresent()) {
-            System.out.println("not run: " + missing.get());
-            return Labs.NOT_RUN;
+            return Trial.notRun(missing.get());
         }
         try (Scratch scratch = new Scratch();
                 LoopDisk first = newDisk();
                 LoopDisk second = newDisk();
                 LoopDisk third = newDisk()) {
             List<LoopDisk> disks = List.of(first, second, third);
-            measureLongboat(scratch.directory().resolve("longboat"), disks);
-            measureEtcd(scratch.directory().resolve("etcd"), disks);
+            try (Cluster cluster = Cluster.found(scratch.directory().resolve("longboat"), onEmptied(disks))) {
+                measure("longboat", cluster, disks);
+            }
+            missing = Peer.ETCD.missing();
+            System.out.println("etcd: " + missing.map(why -> "not run: " + why).orElseGet(Peer.ETCD::settings));
+            if (missing.isEmpty()) {
+                try (Cluster cluster = EtcdCluster.foundEtcd(scratch.directory().resolve("etcd"), onEmptied(disks))) {
+                    measure("etcd", cluster, disks);
+                }
+            }
         }
         rows.sort(Comparator.comparing(List::getFirst));
-        new Grid(
-                        List.of(
-                                "fault of the leader",
-                                "lasts s",
-                                "mean lost s",
-                                "most lost s",
-                                "longest pause s",
-                                "failed puts",
-                                "new leader"),
-                        rows)
-                .print();
+        new Grid(List.of("the leader", "mean lost s", "longest pause s", "failed puts"), rows).print();
         return 0;
     }
 
@@ -114,78 +102,60 @@ public final class FailoverExperiment implements Callable<Integer> {
         return new LoopDisk(LoopDisk.FileSystem.EXT4, DISK_BYTES, LoopDisk.Layer.NONE);
     }
 
-    private static List<Path> emptied(List<LoopDisk> disks) throws IOException {
+    /// Returns the change of settings that gives each node the next of these disks.
+    private static UnaryOperator<ServerSettings> onEmptied(List<LoopDisk> disks) throws IOException {
         for (LoopDisk disk : disks) {
             disk.renew();
         }
-        return disks.stream().map(LoopDisk::data).toList();
+        Iterator<LoopDisk> unused = disks.iterator();
+        return usual -> new ServerSettings(unused.next().data(), usual.log(), Map.of(), List.of());
     }
 
-    private void measureLongboat(Path directory, List<LoopDisk> disks) throws IOException, InterruptedException {
-        Iterator<Path> places = emptied(disks).iterator();
-        try (Cluster cluster = Cluster.found(
-                directory,
-                (ServerSettings usual) -> new ServerSettings(places.next(), usual.log(), Map.of(), List.of()))) {
-            measure("longboat", new FailoverCluster.Longboat(cluster), disks);
-        }
-    }
-
-    private void measureEtcd(Path directory, List<LoopDisk> disks) throws IOException, InterruptedException {
-        Optional<String> missing = Peer.ETCD.missing();
-        System.out.println("etcd: " + missing.map(why -> "not run: " + why).orElseGet(Peer.ETCD::settings));
-        if (missing.isEmpty()) {
-            try (EtcdCluster cluster = EtcdCluster.found(directory, emptied(disks), List.of())) {
-                measure("etcd", new FailoverCluster.Etcd(cluster), disks);
-            }
-        }
-    }
-
-    private void measure(String system, FailoverCluster cluster, List<LoopDisk> disks)
+    private void measure(String system, Cluster cluster, List<LoopDisk> disks)
             throws IOException, InterruptedException {
-        try (FailoverCluster.Client client = cluster.connect(cluster.awaitLeader());
-                WriteProbe _ = new WriteProbe(client.put())) {
+        try (WriteProbe _ = probe(cluster, cluster.awaitWhole())) {
             Thread.sleep(Duration.ofSeconds(trafficSeconds));
         }
         for (Fault fault : faults) {
-            List<WriteProbe.Loss> losses = new ArrayList<>();
-            int moves = 0;
+            WriteProbe.Loss sum = new WriteProbe.Loss(0, 0, 0);
             for (int round = 1; round <= rounds; round++) {
-                int leader = cluster.awaitLeader();
-                losses.add(strike(fault, cluster, leader, disks.get(leader)));
-                System.err.println(system + ", " + fault + " " + round + ": "
-                        + seconds(losses.getLast().lostNanos()) + " s lost");
-                if (fault == Fault.STOP || fault == Fault.KILL) {
-                    cluster.restart(leader);
+                System.err.println(system + ", " + fault + " " + round);
+                Node leader = cluster.awaitWhole();
+                sum = sum.and(
+                        strike(fault, cluster, leader, disks.get(cluster.nodes().indexOf(leader))));
+                if (!leader.process().isAlive()) {
+                    leader.start();
                 }
-                moves += cluster.awaitLeader() == leader ? 0 : 1;
             }
-            LongSummaryStatistics lost =
-                    losses.stream().mapToLong(WriteProbe.Loss::lostNanos).summaryStatistics();
             rows.add(List.of(
                     fault + ", " + system,
-                    Long.toString(fault.time.toSeconds()),
-                    seconds(lost.getSum() / rounds),
-                    seconds(lost.getMax()),
-                    seconds(losses.stream()
-                            .mapToLong(WriteProbe.Loss::longestNanos)
-                            .max()
-                            .orElseThrow()),
-                    Long.toString(
-                            losses.stream().mapToLong(WriteProbe.Loss::failed).sum()),
-                    moves + " of " + rounds));
+                    seconds(sum.lostNanos() / rounds),
+                    seconds(sum.longestNanos()),
+                    "" + sum.failed()));
         }
     }
 
-    private static WriteProbe.Loss strike(Fault fault, FailoverCluster cluster, int leader, LoopDisk disk)
+    /// Our client knows all nodes. That of etcd is at a follower, and so need not find another.
+    private static WriteProbe probe(Cluster cluster, Node leader) {
+        if (cluster instanceof EtcdCluster) {
+            EtcdClient client =
+                    new EtcdClient(cluster.others(leader).getFirst().port(), ClientOptions.DEFAULTS.deadline());
+            return new WriteProbe(
+                    key -> client.put(ByteString.copyFromUtf8(key), ByteString.copyFromUtf8(key)), client::close);
+        }
+        LongboatClient client = LongboatClient.connect(cluster.endpoints());
+        return new WriteProbe(key -> client.put(key, key), client::close);
+    }
+
+    private static WriteProbe.Loss strike(Fault fault, Cluster cluster, Node leader, LoopDisk disk)
             throws IOException, InterruptedException {
-        try (FailoverCluster.Client client = cluster.connect(leader);
-                WriteProbe probe = new WriteProbe(client.put())) {
+        try (WriteProbe probe = probe(cluster, leader)) {
             Thread.sleep(WARM_UP);
             long begun = System.nanoTime();
             long end = begun + fault.time.toNanos();
             switch (fault) {
                 case STOP -> cluster.stop(leader);
-                case KILL -> cluster.kill(leader);
+                case KILL -> leader.process().kill();
                 case HUNG_DISK -> disk.stall(fault.time);
                 case SLOW_DISK -> {
                     while (System.nanoTime() - end < 0) {

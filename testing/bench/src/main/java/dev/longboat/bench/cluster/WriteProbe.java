@@ -28,6 +28,7 @@ final class WriteProbe implements AutoCloseable {
     private final ScheduledExecutorService pace = Executors.newSingleThreadScheduledExecutor();
     private final ExecutorService calls = Executors.newVirtualThreadPerTaskExecutor();
     private final Queue<Long> acknowledgedNanos = new ConcurrentLinkedQueue<>();
+    private final Runnable closing;
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private final AtomicLong begun = new AtomicLong();
     private final Queue<FailedPut> failed = new ConcurrentLinkedQueue<>();
@@ -39,6 +40,11 @@ final class WriteProbe implements AutoCloseable {
     /// @param lostNanos the sum of the pauses
     /// @param failed how many puts have ended with an error
     record Loss(long lostNanos, long longestNanos, long failed) {
+        Loss and(Loss other) {
+            return new Loss(
+                    lostNanos + other.lostNanos, Math.max(longestNanos, other.longestNanos), failed + other.failed);
+        }
+
         /// Finds the pauses between two moments. One that lasts until the end counts too.
         static Loss of(Collection<Long> acknowledgedNanos, long fromNanos, long toNanos, long failed) {
             long[] moments = LongStream.concat(
@@ -58,7 +64,9 @@ final class WriteProbe implements AutoCloseable {
         }
     }
 
-    WriteProbe(Consumer<String> put) {
+    /// @param closing closes the client
+    WriteProbe(Consumer<String> put, Runnable closing) {
+        this.closing = closing;
         var _ = pace.scheduleAtFixedRate(() -> calls.execute(() -> run(put)), 0, EVERY_MILLIS, TimeUnit.MILLISECONDS);
     }
 
@@ -100,6 +108,7 @@ final class WriteProbe implements AutoCloseable {
         pace.close();
         calls.close();
         if (!isClosed.getAndSet(true)) {
+            closing.run();
             failures().ifPresent(System.err::println);
         }
     }

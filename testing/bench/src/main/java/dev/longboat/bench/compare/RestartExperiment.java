@@ -21,7 +21,6 @@ import dev.longboat.rig.Connection;
 import dev.longboat.rig.Scratch;
 import dev.longboat.rig.Target;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -40,7 +39,6 @@ import picocli.CommandLine.Option;
         name = ExperimentNames.RESTART,
         description = "Experiment 2: loads many pairs, stops and kills the server, times its starts and first gets.")
 public final class RestartExperiment implements Callable<Integer> {
-    private static final Path DROP_CACHES = Path.of("/proc/sys/vm/drop_caches");
     private static final int LAST_WRITES = 1_000;
 
     /// About how many bytes the journal holds for a pair besides its key and value.
@@ -74,11 +72,6 @@ public final class RestartExperiment implements Callable<Integer> {
     private int batch = 1;
 
     @Option(
-            names = "--drop-caches",
-            description = "Empty the system's file caches before each start; needs root, hurts other programs.")
-    private boolean dropCaches;
-
-    @Option(
             names = "--uncached",
             paramLabel = "N",
             description = "Further starts with none of the store's files in the page cache; needs no root"
@@ -87,9 +80,7 @@ public final class RestartExperiment implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        if (dropCaches && !Files.isWritable(DROP_CACHES)) {
-            throw new IllegalArgumentException("--drop-caches: " + DROP_CACHES + " cannot be written");
-        }
+
         Experiment experiment = new Experiment(ExperimentNames.RESTART, stores, new LoadOptions(), "longboat");
         for (Workload workload : stores.workloads("4k")) {
             for (Contestant contestant : experiment.contestants()) {
@@ -156,7 +147,7 @@ public final class RestartExperiment implements Callable<Integer> {
                 String next = trial + 1 < ends.size() ? ends.get(trial + 1) : STOP;
                 rows.add(store(product, workload)
                         .with("end", ends.get(trial))
-                        .with("cache_dropped", dropCaches)
+                        .with("cache_dropped", false)
                         .with("trial", trial % times + 1)
                         .with(start(product, directory, workload, trial, next, experiment.line())));
             }
@@ -184,14 +175,7 @@ public final class RestartExperiment implements Callable<Integer> {
         Measured loaded = StoresUnderTest.load(product, target, workload, workload.pairs(), experiment.line());
         Row load = Results.load(product.name(), workload, loaded, target, Usage.NONE);
         experiment.results().addLoad(load);
-        int step = Math.max(1, loaded.ticks().size() / 1000);
-        List<Measured.Tick> ticks = new ArrayList<>();
-        for (int i = 0; i < loaded.ticks().size(); i += step) {
-            ticks.add(loaded.ticks().get(i));
-        }
-        Row slice = Results.cell(ExperimentNames.RESTART, product.name(), workload.withReadPercent(0))
-                .with("slice", "load");
-        experiment.results().append(Sheet.TIMELINE, Results.timeline(slice, ticks));
+
         experiment.line().end();
         Tables.loads(new Rows(List.of(load))).print();
     }
@@ -201,9 +185,7 @@ public final class RestartExperiment implements Callable<Integer> {
     /// @param next how this server is to end
     private Row start(Product product, Path directory, Workload workload, int trial, String next, LiveLine line)
             throws IOException, InterruptedException {
-        if (dropCaches) {
-            Files.writeString(DROP_CACHES, "1");
-        }
+
         try (Target target = product.starter().start(directory, workload)) {
             long serving = System.nanoTime();
             Histogram cold = gets(target, workload, trial);

@@ -28,7 +28,7 @@ enum AgedJob {
     ///
     /// @param call counts the calls, so that each puts a new key
     /// @throws io.grpc.StatusRuntimeException if the server refuses
-    boolean run(EtcdKvClient client, AgedKeys keys, long call) {
+    boolean run(EtcdClient client, AgedKeys keys, long call) {
         return switch (this) {
             case TAKE_AND_RELEASE -> putAndReadFirst(client, keys, call, RangeRequest.SortTarget.CREATE);
             case PUSH_AND_POP -> putAndReadFirst(client, keys, call, RangeRequest.SortTarget.KEY);
@@ -39,8 +39,7 @@ enum AgedJob {
         };
     }
 
-    private static boolean putAndReadFirst(
-            EtcdKvClient client, AgedKeys keys, long call, RangeRequest.SortTarget order) {
+    private static boolean putAndReadFirst(EtcdClient client, AgedKeys keys, long call, RangeRequest.SortTarget order) {
         ByteString key = keys.key(-1 - call);
         RangeRequest.Builder first =
                 keys.all().setLimit(1).setSortTarget(order).setSortOrder(RangeRequest.SortOrder.ASCEND);
@@ -52,7 +51,7 @@ enum AgedJob {
                             .setKey(key)
                             .setTarget(Compare.CompareTarget.CREATE)
                             .setCreateRevision(0))
-                    .addSuccess(EtcdKvClient.putOp(key, keys.value(call)))
+                    .addSuccess(EtcdClient.putOp(key, keys.value(call)))
                     .addSuccess(RequestOp.newBuilder().setRequestRange(first)));
         } finally {
             wasStored = client.delete(key);
@@ -66,7 +65,7 @@ enum AgedJob {
                 && found.getKvs(0).getKey().equals(key);
     }
 
-    private static boolean readPages(EtcdKvClient client, AgedKeys keys) {
+    private static boolean readPages(EtcdClient client, AgedKeys keys) {
         RangeRequest.Builder request = keys.all().setLimit(PAGE_KEYS);
         for (int first = 0; first < keys.liveCount(); first += PAGE_KEYS) {
             RangeResponse page = client.range(request);

@@ -1,13 +1,8 @@
 package dev.longboat.bench.etcd;
 
 import com.google.protobuf.ByteString;
-import dev.longboat.etcdproto.RequestOp;
-import dev.longboat.etcdproto.TxnRequest;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.function.DoubleConsumer;
 
 /// What a busy day does to one prefix, and the jobs that then read it. Immutable.
 enum AgedScene {
@@ -56,9 +51,8 @@ enum AgedScene {
     /// Writes the scene, and compacts it. The puts are numbered downwards, so any length of history
     /// leaves the same live keys and values.
     ///
-    /// @param days     the length of the history
-    /// @param progress is told the finished share, from 0 to 1
-    void load(EtcdKvClient client, AgedKeys keys, double days, DoubleConsumer progress) {
+    /// @param days the length of the history
+    void load(EtcdClient client, AgedKeys keys, double days) {
         long puts = keys.liveCount() + (long) Math.ceil(history * days);
         boolean overwrites = this == HOT || this == OBJECTS;
         // A key is deleted this many puts after its own.
@@ -68,46 +62,23 @@ enum AgedScene {
             case CHURN, HOT, OBJECTS -> keys.liveCount();
         };
         long last = keys.liveCount() - lifetime;
-        Batch batch = new Batch(client);
-        for (long number = puts - 1; number >= last; number--) {
-            if (number >= 0) {
-                ByteString key = keys.key(overwrites ? number % keys.liveCount() : number);
-                batch.add(key, EtcdKvClient.putOp(key, keys.value(number)));
+        try (TxnBatches batch = new TxnBatches(client, TXN_OPERATIONS, 1)) {
+            for (long number = puts - 1; number >= last; number--) {
+                if (number >= 0) {
+                    ByteString key = keys.key(overwrites ? number % keys.liveCount() : number);
+                    batch.add(EtcdClient.putOp(key, keys.value(number)));
+                }
+                if (!overwrites && number + lifetime < puts) {
+                    ByteString key = keys.key(number + lifetime);
+                    batch.add(EtcdClient.deleteOp(key));
+                }
             }
-            if (!overwrites && number + lifetime < puts) {
-                ByteString key = keys.key(number + lifetime);
-                batch.add(key, EtcdKvClient.deleteOp(key));
-            }
-            progress.accept((double) (puts - number) / (puts - last));
         }
-        batch.send();
         client.compact();
     }
 
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);
-    }
-
-    /// Collects operations into Txns, none of which may change a key twice.
-    private static final class Batch {
-        private final EtcdKvClient client;
-        private final Map<ByteString, RequestOp> operations = new LinkedHashMap<>();
-
-        Batch(EtcdKvClient client) {
-            this.client = client;
-        }
-
-        void add(ByteString key, RequestOp operation) {
-            if (operations.size() == TXN_OPERATIONS || operations.containsKey(key)) {
-                send();
-            }
-            operations.put(key, operation);
-        }
-
-        void send() {
-            client.txn(TxnRequest.newBuilder().addAllSuccess(operations.values()));
-            operations.clear();
-        }
     }
 }

@@ -1,11 +1,9 @@
 package dev.longboat.bench.etcd;
 
-import java.util.List;
+import dev.longboat.bench.results.Row;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 
 /// The calls of one [AgedJob] at one server, while another client writes. Every second put of that
 /// writer rewrites a live key of the job's prefix, so that the job never reads a range at rest.
@@ -16,58 +14,53 @@ final class AgedSeries implements AutoCloseable {
 
     private final AgedJob job;
     private final AgedKeys keys;
-    private final EtcdKvClient client;
-    private final EtcdKvClient writerClient;
-    private final CompletableFuture<Void> writer;
-    private final Times times = new Times(new CallTimes(), new CallTimes(), new CallTimes());
+    private final EtcdClient client;
+    private final EtcdClient writerClient;
+    private final CompletableFuture<Long> writerNanosMax;
+    private final CallTimes first = new CallTimes();
+    private final CallTimes later = new CallTimes();
     private long nextCall;
     private volatile boolean isClosed;
 
-    /// @param first  the job's first call
-    /// @param later  all its other calls
-    /// @param writer the puts of the other client
-    record Times(CallTimes first, CallTimes later, CallTimes writer) {
-        List<String> refusals() {
-            return Stream.of(first, later, writer)
-                    .flatMap(calls -> calls.refusals().stream())
-                    .toList();
-        }
-    }
-
+    /// Starts the writer, and makes the job's first call.
     AgedSeries(int port, AgedJob job, AgedKeys keys) {
         this.job = job;
         this.keys = keys;
-        client = new EtcdKvClient(port);
+        client = new EtcdClient(port);
         nextCall = client.revision();
-        writerClient = new EtcdKvClient(port);
+        writerClient = new EtcdClient(port);
         // A new process takes long for its first write, whatever the job does.
         writerClient.put(OTHER_KEYS.key(0), OTHER_KEYS.value(0));
-        writer = CompletableFuture.runAsync(
-                this::write, Thread.ofPlatform().daemon().name("aged-writer")::start);
+        writerNanosMax =
+                CompletableFuture.supplyAsync(this::write, Thread.ofPlatform().daemon()::start);
+        first.add(client.nanosOf(job, () -> job.run(client, keys, nextCall++)));
     }
 
-    /// Does the job once, and returns false if a response was wrong.
-    boolean call() {
-        AtomicBoolean isRight = new AtomicBoolean(true);
-        CallTimes calls = times.first().count() == 0 ? times.first() : times.later();
-        calls.measure(client, () -> isRight.set(job.run(client, keys, nextCall++)));
-        return isRight.get();
+    void call() {
+        later.add(client.nanosOf(job, () -> job.run(client, keys, nextCall++)));
     }
 
-    private void write() {
+    private long write() {
+        long nanosMax = 0;
         for (int put = 0; put == 0 || !isClosed; put++) {
             AgedKeys target = put % 2 == 1 && keys.liveCount() > 0 ? keys : OTHER_KEYS;
             int number = put / 2 % target.liveCount();
-            times.writer().measure(writerClient, () -> writerClient.put(target.key(number), target.value(number)));
+            long start = System.nanoTime();
+            writerClient.put(target.key(number), target.value(number));
+            nanosMax = Math.max(nanosMax, System.nanoTime() - start);
             LockSupport.parkNanos(WRITER_PAUSE_NANOS);
         }
+        return nanosMax;
     }
 
-    /// Stops the writer, and returns what was measured.
-    Times finish() {
+    /// Stops the writer, and returns what was measured as cells of `Sheet.AGED`.
+    Row finish() {
         isClosed = true;
-        writer.join();
-        return times;
+        return Row.EMPTY
+                .with("writer_max_ms", writerNanosMax.join() / 1e6)
+                .with("first_ms", first.millis(100))
+                .with("p50_ms", later.millis(50))
+                .with("p95_ms", later.millis(95));
     }
 
     @Override

@@ -1,246 +1,176 @@
 package dev.longboat.bench.etcd;
 
-import dev.longboat.bench.load.LiveLine;
-import dev.longboat.bench.results.Facts;
-import dev.longboat.bench.results.ResultOptions;
-import dev.longboat.bench.results.Results;
+import com.google.protobuf.ByteString;
+import dev.longboat.bench.load.Usage;
+import dev.longboat.bench.results.Grid;
 import dev.longboat.bench.results.Row;
 import dev.longboat.bench.results.Rows;
 import dev.longboat.bench.results.Sheet;
-import dev.longboat.labs.Labs;
-import dev.longboat.rig.Peer;
-import dev.longboat.rig.Scratch;
-import dev.longboat.rig.ServerSettings;
-import dev.longboat.rig.Target;
+import dev.longboat.bench.results.Tables;
+import dev.longboat.etcdproto.Compare;
+import dev.longboat.etcdproto.RangeRequest;
+import dev.longboat.etcdproto.TxnRequest;
+import dev.longboat.rig.ServerProcess;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.Callable;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.util.function.ToDoubleFunction;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// Measures servers that get only a few calls a second, from their first minute, beside etcd.
-/// Confined to the main thread.
+/// Measures fresh servers that get only a few calls a second, from their first minute. Confined to
+/// the main thread.
 ///
-/// All systems run at once. Their calls are spread evenly over time, so each call meets a machine
-/// at rest. Longboat is started and loaded last, and the calls begin at once. Only this program is
-/// warmed up, at an etcd that is then thrown away: a slow client would bring every ratio nearer to
-/// 1.
-@Command(
-        name = QuietExperiment.NAME,
-        description = {
-            "Latency and memory at a few calls a second, with no warm-up, beside etcd.",
-            "Each job runs ten times a second. scripts/etcd-tool etcd installs etcd."
-        })
-public final class QuietExperiment implements Callable<Integer> {
+/// Both servers run at once. Their calls are spread evenly over time, so each call meets a machine
+/// at rest. Only this program is warmed up, at an etcd that is then thrown away: a slow client
+/// would bring every ratio nearer to 1.
+@Command(name = QuietExperiment.NAME, description = "Latency and memory at 30 calls a second, with no warm-up.")
+public final class QuietExperiment extends EtcdExperiment {
     public static final String NAME = "quiet";
 
+    static final AgedKeys KEYS = new AgedKeys("/quiet", 100, 600);
+
+    private static final int SLICES = 2;
     private static final int ROUNDS_PER_SECOND = 10;
 
-    /// What is measured.
-    enum Layout {
-        /// A fresh server with 100 keys of 600 bytes.
-        SERVER,
-        /// A follower of three nodes with a history.
-        CLUSTER;
+    /// What a client does ten times a second.
+    enum Job {
+        GET,
+        /// Compares the value of a key, and writes it again.
+        TXN,
+        LIST;
 
-        List<QuietJob> jobs() {
-            return this == SERVER
-                    ? List.of(QuietJob.GET, QuietJob.TXN, QuietJob.LIST)
-                    : List.of(QuietJob.LOCK, QuietJob.AGED_LIST);
-        }
-
-        @Override
-        public String toString() {
-            return name().toLowerCase(Locale.ROOT);
+        /// Does the job once, and returns whether every response was right.
+        boolean run(EtcdClient client, long call) {
+            ByteString key = KEYS.key(call % KEYS.liveCount());
+            ByteString value = KEYS.value(call % KEYS.liveCount());
+            Compare.Builder same = Compare.newBuilder()
+                    .setKey(key)
+                    .setTarget(Compare.CompareTarget.VALUE)
+                    .setValue(value);
+            return switch (this) {
+                case GET ->
+                    client.range(RangeRequest.newBuilder().setKey(key)).getKvsList().stream()
+                            .anyMatch(pair -> pair.getValue().equals(value));
+                case TXN ->
+                    client.txn(TxnRequest.newBuilder().addCompare(same).addSuccess(EtcdClient.putOp(key, value)))
+                            .getSucceeded();
+                case LIST -> AgedJob.LIST.run(client, KEYS, call);
+            };
         }
     }
 
-    @Option(
-            names = "--layouts",
-            split = ",",
-            paramLabel = "NAME",
-            description = "Some of ${COMPLETION-CANDIDATES} (default both).")
-    private Set<Layout> layouts = new LinkedHashSet<>(List.of(Layout.values()));
+    /// A server with its client.
+    private record Quiet(String name, ServerProcess server, EtcdClient client) implements AutoCloseable {
+        @Override
+        public void close() {
+            client.close();
+            server.close();
+        }
+    }
 
-    @Option(
-            names = "--slices",
-            paramLabel = "N",
-            description = "Periods that are shown apart (default ${DEFAULT-VALUE}).")
-    private int slices = 2;
-
-    @Option(names = "--seconds", paramLabel = "S", description = "Length of each (default ${DEFAULT-VALUE}).")
+    @Option(names = "--seconds", paramLabel = "S", description = "Each of two periods (default ${DEFAULT-VALUE}).")
     private double seconds = 60;
 
-    @Option(
-            names = "--days",
-            paramLabel = "D",
-            description = "The cluster's history; a day has 1.2 million changes (default ${DEFAULT-VALUE}).")
-    private double days = 1;
-
-    @Option(
-            names = "--warm-up",
-            paramLabel = "S",
-            description =
-                    "Time for this program's own JIT, at a server that is not measured (default ${DEFAULT-VALUE}).")
+    @Option(names = "--warm-up", paramLabel = "S", description = "For this program's JIT (default ${DEFAULT-VALUE}).")
     private double warmUp = 15;
 
-    @Option(
-            names = "--beside",
-            split = ",",
-            paramLabel = "NAME=FILE",
-            description = "Also measures the lbserver of other builds.")
-    private Map<String, Path> others = new LinkedHashMap<>();
-
-    @Mixin
-    private ResultOptions output = new ResultOptions();
+    public QuietExperiment() {
+        super(NAME, Sheet.QUIET);
+    }
 
     @Override
-    public Integer call() throws IOException {
-        checkOptions();
-        Optional<String> missing = Peer.ETCD.missing();
-        if (missing.isPresent()) {
-            System.err.println(missing.get() + ". Run scripts/etcd-tool etcd.");
-            return Labs.NOT_RUN;
+    String extent() {
+        require(seconds > 0 && warmUp >= 0, "--seconds must be above 0, and --warm-up 0 or more");
+        return SLICES + " slices of " + seconds + " s";
+    }
+
+    @Override
+    List<Row> measure(Path directory) throws IOException {
+        try (Quiet other = load(ETCD, directory.resolve("warm-up"))) {
+            for (long start = System.nanoTime(), call = 0; (System.nanoTime() - start) / 1e9 < warmUp; call++) {
+                Job.values()[(int) (call % Job.values().length)].run(other.client(), call);
+            }
         }
-        System.out.println(Peer.ETCD.settings());
-        Results results = output.open(NAME);
-        Rows earlier = results.rows(Sheet.QUIET);
-        List<Layout> due = layouts.stream()
-                .filter(layout -> earlier.where("layout", layout).isEmpty())
-                .toList();
-        if (!due.isEmpty()) {
-            Facts.write(
-                    results, NAME, slices + " slices of " + seconds + " s, " + days + " days of history", List.of());
-            warmUpClient();
+        List<Row> rows = new ArrayList<>();
+        try (Quiet etcd = load(ETCD, directory);
+                Quiet ours = load(LONGBOAT, directory)) {
+            for (int slice = 1; slice <= SLICES; slice++) {
+                rows.addAll(slice(
+                        List.of(ours, etcd), Row.EMPTY.with("layout", "server").with("second", slice * seconds)));
+            }
         }
-        for (Layout layout : due) {
-            results.append(Sheet.QUIET, measure(layout));
+        return rows;
+    }
+
+    /// Writes all keys in one call, which warms up next to nothing.
+    private Quiet load(String system, Path directory) throws IOException {
+        ServerProcess server = start(system, directory, 1);
+        EtcdClient client = new EtcdClient(server.port());
+        AgedScene.HOT.load(client, KEYS, 0);
+        return new Quiet(system, server, client);
+    }
+
+    /// The order of the systems changes with each round, so that none is always the first.
+    private List<Row> slice(List<Quiet> systems, Row cells) {
+        List<Usage> before =
+                systems.stream().map(system -> Usage.of(system.server())).toList();
+        Map<String, CallTimes> times = new HashMap<>();
+        long dueNanos = System.nanoTime();
+        for (int round = 0; round < seconds * ROUNDS_PER_SECOND; round++) {
+            long call = round;
+            for (Job job : Job.values()) {
+                for (Quiet system : round % 2 == 0 ? systems : systems.reversed()) {
+                    dueNanos += TimeUnit.SECONDS.toNanos(1) / ROUNDS_PER_SECOND / Job.values().length / systems.size();
+                    sleepUntil(dueNanos);
+                    long nanos = system.client().nanosOf(job, () -> job.run(system.client(), call));
+                    times.computeIfAbsent(system.name() + job, _ -> new CallTimes())
+                            .add(nanos);
+                }
+            }
         }
-        QuietReport.table(results.rows(Sheet.QUIET)).print();
+        List<Row> rows = new ArrayList<>();
+        for (Quiet system : systems) {
+            Usage used = Usage.of(system.server()).since(before.get(systems.indexOf(system)));
+            for (Job job : Job.values()) {
+                CallTimes calls = Objects.requireNonNull(times.get(system.name() + job));
+                rows.add(cells.with("system", system.name())
+                        .with("job", job.name().toLowerCase(Locale.ROOT))
+                        .with("p50_ms", calls.millis(50))
+                        .with("p95_ms", calls.millis(95))
+                        .with("server_cpu_s", used.cpuSeconds())
+                        .with("server_rss_bytes", used.residentBytes()));
+            }
+        }
+        return rows;
+    }
+
+    @Override
+    int show(Rows figures) {
+        table(figures).print();
         return 0;
     }
 
-    private void checkOptions() {
-        if (!(slices > 0 && seconds > 0 && days > 0 && warmUp >= 0)) {
-            throw new IllegalArgumentException(
-                    "--slices, --seconds and --days must be above 0, and --warm-up 0 or more");
-        }
-        others.forEach((name, lbserver) -> {
-            if (name.equals(AgedReport.ETCD) || name.equals(AgedReport.LONGBOAT)) {
-                throw new IllegalArgumentException("--beside: the name " + name + " is taken");
-            }
-            if (!Files.isRegularFile(lbserver) || !Files.isExecutable(lbserver)) {
-                throw new IllegalArgumentException("--beside: " + lbserver + " is no program");
-            }
-        });
-    }
-
-    private void warmUpClient() throws IOException {
-        System.err.println("warming up the client");
-        try (Scratch scratch = new Scratch()) {
-            QuietSystem etcd = QuietSystem.etcdServer(scratch.directory());
-            try (Target _ = etcd.target();
-                    QuietSeries series = new QuietSeries(etcd)) {
-                load(Layout.SERVER, etcd);
-                for (long start = System.nanoTime(); (System.nanoTime() - start) / 1e9 < warmUp; ) {
-                    Layout.SERVER.jobs().forEach(series::call);
-                }
-            }
-        }
-    }
-
-    private List<Row> measure(Layout layout) throws IOException {
-        Map<String, Path> builds = new LinkedHashMap<>(others);
-        builds.put(AgedReport.LONGBOAT, ServerSettings.ours());
-        List<QuietSystem> systems = new ArrayList<>();
-        try (Scratch scratch = new Scratch()) {
-            try {
-                System.err.println(layout + ": starting and loading etcd");
-                systems.add(
-                        layout == Layout.SERVER
-                                ? QuietSystem.etcdServer(scratch.directory())
-                                : QuietSystem.etcdCluster(scratch.directory()));
-                load(layout, systems.getLast());
-                for (Map.Entry<String, Path> build : builds.entrySet()) {
-                    System.err.println(layout + ": starting and loading " + build.getKey());
-                    Path directory = Files.createTempDirectory(scratch.directory(), "build");
-                    systems.add(
-                            layout == Layout.SERVER
-                                    ? QuietSystem.server(build.getKey(), build.getValue(), directory)
-                                    : QuietSystem.cluster(build.getKey(), build.getValue(), directory));
-                    load(layout, systems.getLast());
-                }
-                return callAll(layout, systems.reversed());
-            } finally {
-                for (QuietSystem system : systems) {
-                    system.target().close();
-                }
-            }
-        }
-    }
-
-    private void load(Layout layout, QuietSystem system) {
-        try (EtcdKvClient client = new EtcdKvClient(system.port())) {
-            switch (layout) {
-                case SERVER -> QuietJob.loadSmall(client);
-                case CLUSTER -> {
-                    LiveLine line = LiveLine.here();
-                    line.begin("loading " + system.name() + ", percent");
-                    QuietJob.loadAged(client, days, share -> line.show(Math.round(100 * share), 100));
-                    line.end();
-                }
-            }
-        }
-    }
-
-    private List<Row> callAll(Layout layout, List<QuietSystem> systems) {
-        List<QuietSeries> series = systems.stream().map(QuietSeries::new).toList();
-        try {
-            List<Row> rows = new ArrayList<>();
-            for (int slice = 1; slice <= slices; slice++) {
-                System.err.println(layout + ": slice " + slice + " of " + slices);
-                takeTurns(layout.jobs(), series);
-                Row cells = Row.EMPTY
-                        .with("experiment", NAME)
-                        .with("layout", layout)
-                        .with("second", slice * seconds);
-                series.forEach(one -> rows.addAll(one.endSlice(cells)));
-            }
-            return rows;
-        } finally {
-            series.forEach(QuietSeries::close);
-        }
-    }
-
-    /// Makes the calls of one slice. The order rotates, so that no system is always the first.
-    private void takeTurns(List<QuietJob> jobs, List<QuietSeries> series) {
-        List<QuietSeries> order = new ArrayList<>(series);
-        long stepNanos = TimeUnit.SECONDS.toNanos(1) / ROUNDS_PER_SECOND / jobs.size() / series.size();
-        long dueNanos = System.nanoTime();
-        for (int round = 0; round < seconds * ROUNDS_PER_SECOND; round++) {
-            for (QuietJob job : jobs) {
-                for (QuietSeries one : order) {
-                    dueNanos += stepNanos;
-                    while (dueNanos - System.nanoTime() > 0) {
-                        LockSupport.parkNanos(dueNanos - System.nanoTime());
-                    }
-                    one.call(job);
-                }
-            }
-            Collections.rotate(order, 1);
-        }
+    /// Returns the summary of [Sheet#QUIET], with a column for each system and slice.
+    public static Grid table(Rows figures) {
+        Map<String, ToDoubleFunction<Rows>> lines = new LinkedHashMap<>();
+        figures.distinct("job")
+                .forEach(job -> lines.put(
+                        job + ", median ms", own -> own.where("job", job).most("p50_ms")));
+        lines.put("worst p95, ms", own -> own.most("p95_ms"));
+        lines.put("CPU seconds", own -> own.most("server_cpu_s"));
+        lines.put("resident MiB", own -> own.most("server_rss_bytes") / MIB);
+        Map<String, Rows> columns = figures.by(row -> row.text("system") + ", until " + row.whole("second") + " s");
+        List<List<String>> rows = new ArrayList<>();
+        lines.forEach((name, figure) -> rows.add(Grid.cells(
+                "server: " + name, columns.values().stream().map(own -> Tables.number(figure.applyAsDouble(own))))));
+        return new Grid(Grid.cells("figure", columns.keySet().stream()), figures.isEmpty() ? List.of() : rows);
     }
 }

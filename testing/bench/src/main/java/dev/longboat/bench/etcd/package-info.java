@@ -1,7 +1,9 @@
-/// The etcd API: experiments with the calls of its clients.
+/// The etcd API: experiments with the calls of its clients, beside etcd.
 ///
-/// An [EtcdKvClient] writes the history of an [AgedScene], and then repeats an [AgedJob] or a
-/// [QuietJob]. The [EtcdApiExperiment] uses the benchmark of etcd instead.
+/// Each is an [EtcdExperiment], and calls through an [EtcdClient]. The [AgedExperiment] writes the
+/// history of an [AgedScene], and then repeats an [AgedJob]. The [KubernetesExperiment] fills a
+/// server with objects of each [Kind], and then has [SteadyWrites], a [CheckedWatch] and a
+/// [PodList]. The [QuietExperiment] makes few calls.
 @NullMarked
 package dev.longboat.bench.etcd;
 

@@ -1,8 +1,6 @@
 package dev.longboat.bench.load;
 
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -11,7 +9,7 @@ import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
 import org.jspecify.annotations.Nullable;
 
-/// One run of a workload: what its clients share, and its results, tick by tick. Safe for
+/// One run of a workload: what its clients share, and its results. Safe for
 /// concurrent use by the clients; one thread ends the ticks and the run.
 final class ClientRun {
     private static final long LATENCY_NANOS_MAX = TimeUnit.MINUTES.toNanos(2);
@@ -30,7 +28,7 @@ final class ClientRun {
 
     private final Histogram allReads = new Histogram(LATENCY_NANOS_MAX, DIGITS);
     private final Histogram allWrites = new Histogram(LATENCY_NANOS_MAX, DIGITS);
-    private final List<Measured.Tick> ticks = new ArrayList<>();
+
     private long lastNanos;
 
     /// @param most how long the run may take
@@ -60,11 +58,6 @@ final class ClientRun {
                 && (workload.operations() == 0 || claimed.getAndIncrement() < workload.operations());
     }
 
-    /// Lets no operation begin that is due from now on.
-    void cutShort() {
-        endNanos = Math.min(endNanos, System.nanoTime());
-    }
-
     Pair pairToRead(SplittableRandom random) {
         return dataset.pair(chooser.read(random));
     }
@@ -89,46 +82,38 @@ final class ClientRun {
     /// Ends the tick and shows it, if its time is up.
     void tick(LiveLine line) {
         if (System.nanoTime() - lastNanos >= TICK_NANOS) {
-            gather();
+            long sinceNanos = lastNanos;
+            Histogram newest = gather();
             if (workload.operations() > 0) {
                 line.show(allReads.getTotalCount() + allWrites.getTotalCount(), workload.operations());
             } else {
-                line.show(ticks.getLast());
+                line.show(newest.getTotalCount() * 1e9 / (lastNanos - sinceNanos), newest);
             }
         }
     }
 
-    private void gather() {
+    /// Returns the latencies since the last time.
+    private Histogram gather() {
         Histogram newReads = reads.getIntervalHistogram();
         Histogram newWrites = writes.getIntervalHistogram();
         allReads.add(newReads);
         allWrites.add(newWrites);
         newReads.add(newWrites);
-        long now = System.nanoTime();
-        ticks.add(new Measured.Tick(
-                (now - startNanos) / 1e9,
-                newReads.getTotalCount() * 1e9 / (now - lastNanos),
-                newReads.getValueAtPercentile(50) / 1e3,
-                newReads.getValueAtPercentile(99) / 1e3));
-        lastNanos = now;
+        lastNanos = System.nanoTime();
+        return newReads;
     }
 
-    /// Returns the results when all clients are done. A last tick that is too short to mean
-    /// anything is left out.
+    /// Returns the results when all clients are done.
     ///
     /// @throws IllegalStateException when an operation failed
     Measured end(Usage server, Usage clients) {
-        boolean isShort = System.nanoTime() - lastNanos < TICK_NANOS / 2 && !ticks.isEmpty();
         gather();
-        if (isShort) {
-            ticks.removeLast();
-        }
         Throwable failed = failure.get();
         if (failed != null) {
             throw new IllegalStateException("an operation failed: " + failed, failed);
         }
         long operations = allReads.getTotalCount() + allWrites.getTotalCount();
         double seconds = (lastNanos - startNanos) / 1e9;
-        return new Measured(operations, seconds, allReads, allWrites, ticks, server, clients);
+        return new Measured(operations, seconds, allReads, allWrites, server, clients);
     }
 }

@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.function.BooleanSupplier;
 
 /// The connected clients of one workload on one target. Confined to the thread that made it.
 public final class Clients implements Closeable {
@@ -63,11 +62,7 @@ public final class Clients implements Closeable {
     ///
     /// @throws IllegalStateException when an operation failed
     public Measured run(Duration most, LiveLine line) throws InterruptedException {
-        return run(most, line, () -> false);
-    }
 
-    /// Runs the workload, and also ends after a tick at which `over` returns true.
-    public Measured run(Duration most, LiveLine line, BooleanSupplier over) throws InterruptedException {
         Usage serverBefore = Usage.of(target);
         Usage ourselvesBefore = Usage.of(ProcessHandle.current().pid());
         ClientRun run = new ClientRun(workload, chooser, most);
@@ -79,9 +74,6 @@ public final class Clients implements Closeable {
         for (Thread loop : loops) {
             while (!loop.join(run.untilTick())) {
                 run.tick(line);
-                if (over.getAsBoolean()) {
-                    run.cutShort();
-                }
             }
         }
         return run.end(

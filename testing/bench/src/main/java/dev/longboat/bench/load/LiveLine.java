@@ -5,6 +5,7 @@ import java.io.PrintStream;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.HdrHistogram.Histogram;
 
 /// The line at the bottom of a terminal that shows the progress of a run. Without a terminal it
 /// prints a line every ten seconds. Confined to the thread that measures.
@@ -35,16 +36,11 @@ public final class LiveLine {
         what = title;
     }
 
-    /// Shows the newest tick of a run.
-    void show(Measured.Tick tick) {
-        update(String.format(
-                Locale.ROOT,
-                "%s  %.1f s  %,.0f/s  p50 %,.0f us  p99 %,.0f us",
-                what,
-                tick.second(),
-                tick.perSecond(),
-                tick.p50Micros(),
-                tick.p99Micros()));
+    /// Shows the newest throughput and latencies of a run.
+    void show(double perSecond, Histogram nanos) {
+        double p50 = nanos.getValueAtPercentile(50) / 1e3;
+        double p99 = nanos.getValueAtPercentile(99) / 1e3;
+        update(String.format(Locale.ROOT, "%s  %,.0f/s  p50 %,.0f us  p99 %,.0f us", what, perSecond, p50, p99));
     }
 
     /// Shows how far a run with a known number of operations has come.

@@ -10,32 +10,15 @@ import org.HdrHistogram.Histogram;
 /// @param seconds how long the run took
 /// @param reads the latencies of reads
 /// @param writes the latencies of writes
-/// @param ticks the progress of the run, tick by tick
+
 /// @param server what the process of the store used meanwhile
 /// @param clients what our process used meanwhile
 public record Measured(
-        long operations,
-        double seconds,
-        Histogram reads,
-        Histogram writes,
-        List<Tick> ticks,
-        Usage server,
-        Usage clients) {
-    /// The results of a short part of a run.
-    ///
-    /// @param second when the part ended, from the start of the run
-    /// @param perSecond how many operations were completed per second
-    /// @param p50Micros the median latency of all operations in this part
-    /// @param p99Micros the 99th percentile of their latencies
-    public record Tick(double second, double perSecond, double p50Micros, double p99Micros) {}
-
-    public Measured {
-        ticks = List.copyOf(ticks);
-    }
+        long operations, double seconds, Histogram reads, Histogram writes, Usage server, Usage clients) {
 
     /// Returns the results of a run without any operations.
     public static Measured nothing() {
-        return new Measured(0, 0, new Histogram(3), new Histogram(3), List.of(), Usage.NONE, Usage.NONE);
+        return new Measured(0, 0, new Histogram(3), new Histogram(3), Usage.NONE, Usage.NONE);
     }
 
     public double perSecond() {
@@ -66,6 +49,6 @@ public record Measured(
             server = server.and(run.server);
             clients = clients.and(run.clients);
         }
-        return new Measured(operations, seconds, reads, writes, List.of(), server, clients);
+        return new Measured(operations, seconds, reads, writes, server, clients);
     }
 }

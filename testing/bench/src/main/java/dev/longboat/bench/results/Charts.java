@@ -29,8 +29,6 @@ public final class Charts {
     private static final int WIDTH = 980;
     private static final int HEIGHT = 560;
     private static final int DOTS_PER_INCH = 144;
-    private static final int DENSE = 40;
-    private static final int TIMELINE_SYSTEMS_MAX = 6;
     private static final String MEAN = "mean latency, ms";
     private static final String RATE = "operations per second";
 
@@ -41,16 +39,10 @@ public final class Charts {
             Map.entry("longboat/unary", "#4f8fd9"),
             Map.entry("longboat/shared", "#148f9c"),
             Map.entry("longboat/basic", "#86b4ea"),
-            Map.entry("store", "#1f5fbf"),
-            Map.entry("store-newest", "#1f5fbf"),
             Map.entry("etcd", "#e07b00"),
             Map.entry("redis", "#c43131"),
             Map.entry("echo", "#8a8a8a"),
-            Map.entry("disk", "#4b4b4b"),
-            Map.entry("rocksdb", "#2e9e4f"),
-            Map.entry("rocksdb-blob", "#7ccf94"),
-            Map.entry("lmdb", "#7a4fb5"),
-            Map.entry("mvstore", "#d06ab5"));
+            Map.entry("disk", "#4b4b4b"));
 
     private static final Color[] BARS = Stream.of("#1f5fbf", "#e07b00", "#2e9e4f", "#c43131")
             .map(Color::decode)
@@ -71,15 +63,11 @@ public final class Charts {
         Charts charts = new Charts(Files.createDirectories(directory));
         Rows merged = results.merged();
         Rows scale = merged.where("experiment", ExperimentNames.SCALE);
-        Rows timeline = results.rows(Sheet.TIMELINE);
+
         charts.latencies(merged.where("experiment", ExperimentNames.LATENCY));
         charts.clients(scale);
         charts.restarts(results.rows(Sheet.RESTARTS));
-        for (String percent : scale.distinct("read_percent")) {
-            charts.timeLines(timeline.where("experiment", ExperimentNames.SCALE).where("read_percent", percent));
-        }
-        charts.loads(timeline.where("slice", "load"));
-        charts.space(results.rows(Sheet.SPACE));
+
         return charts.titles;
     }
 
@@ -150,55 +138,6 @@ public final class Charts {
         }
     }
 
-    /// Draws throughput and latency with 32 clients over time.
-    private void timeLines(Rows rows) throws IOException {
-        Rows busy = rows.where("clients", 32);
-        List<String> systems = busy.distinct("system");
-        Rows shown = busy.where(row -> systems.indexOf(row.text("system")) < TIMELINE_SYSTEMS_MAX);
-        for (String figure : shown.isEmpty() ? List.<String>of() : List.of("throughput", "p99")) {
-            boolean isRate = figure.equals("throughput");
-            XYChart chart = lines(
-                    "Time line: " + figure + ", 4 KiB, " + share(shown.first()) + ", 32 clients, slice after slice",
-                    shown,
-                    row -> row.number("second") + before(busy.where("system", row.text("system")), row),
-                    row -> row.number(isRate ? "per_second" : "p99_us"));
-            axes(chart, "seconds of the system's slices", isRate ? RATE : "p99 latency, us");
-            save("time-" + figure + "-" + percent(shown), chart);
-        }
-    }
-
-    /// Returns how long the slices of a system took that came before the slice of a row.
-    private static double before(Rows system, Row row) {
-        return system.by(tick -> tick.text("slice")).values().stream()
-                .filter(slice -> slice.first().whole("slice") < row.whole("slice"))
-                .mapToDouble(slice -> slice.most("second"))
-                .sum();
-    }
-
-    private void loads(Rows rows) throws IOException {
-        Rows named = new Rows(rows.list().stream()
-                .map(row -> row.with("system", row.text("system") + ", " + Tables.count(row.whole("pairs"))))
-                .toList());
-        XYChart chart = lines(
-                "Experiment 2: loading, pairs per second",
-                named,
-                row -> row.number("second"),
-                row -> row.number("per_second"));
-        axes(chart, "seconds", "pairs per second");
-        save("time-load", chart);
-    }
-
-    private void space(Rows rows) throws IOException {
-        XYChart chart = lines(
-                "Overwriting known pairs: the directory against what is alive",
-                rows,
-                row -> row.number("slice"),
-                row -> row.number("directory_bytes") / row.number("live_bytes"));
-        axes(chart, "times that all was overwritten", "bytes on disk / bytes alive");
-        chart.getStyler().setYAxisLogarithmic(false).setYAxisMin(0.0);
-        save("overwrite-space", chart);
-    }
-
     // ---- Drawing ----
 
     /// Returns a chart with a line for each system.
@@ -210,9 +149,8 @@ public final class Charts {
                     system,
                     own.list().stream().map(xs).toList(),
                     own.list().stream().map(ys).toList());
-            boolean isDense = own.list().size() > DENSE;
-            series.setMarker(isDense ? SeriesMarkers.NONE : SeriesMarkers.CIRCLE);
-            series.setLineWidth(isDense ? 1 : 2);
+            series.setMarker(SeriesMarkers.CIRCLE);
+            series.setLineWidth(2);
             series.setLineStyle(List.of("echo", "disk").contains(system) ? SeriesLines.DASH_DASH : SeriesLines.SOLID);
             if (COLORS.containsKey(system)) {
                 Color color = Color.decode(COLORS.get(system));

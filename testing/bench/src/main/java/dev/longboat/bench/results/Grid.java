@@ -2,6 +2,7 @@ package dev.longboat.bench.results;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// A table for readers. The first column holds names, and the others hold figures. Immutable.
 public record Grid(List<String> header, List<List<String>> rows) {
@@ -17,6 +18,11 @@ public record Grid(List<String> header, List<List<String>> rows) {
         lines.add("| --- |" + " ---: |".repeat(header.size() - 1));
         rows.forEach(row -> lines.add(line(row)));
         return lines;
+    }
+
+    /// Returns a row with a name and further cells.
+    public static List<String> cells(String name, Stream<String> others) {
+        return Stream.concat(Stream.of(name), others).toList();
     }
 
     private static String line(List<String> cells) {

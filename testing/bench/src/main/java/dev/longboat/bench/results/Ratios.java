@@ -1,18 +1,15 @@
 package dev.longboat.bench.results;
 
-import dev.longboat.bench.load.Distribution;
 import dev.longboat.bench.systems.Product;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
-/// The tables that set Longboat beside one other system, row by row: clusters, small calls and the
-/// aims. A row is left out unless both were measured. Immutable.
+/// The tables that set Longboat beside one other system, row by row: clusters and small calls. A
+/// row is left out unless both were measured. Immutable.
 public final class Ratios {
     /// The name under which puts and gets of short values at a single server are kept.
     public static final String PUTS = "puts";
@@ -45,7 +42,7 @@ public final class Ratios {
         Map<String, Grid> all = new LinkedHashMap<>();
         all.put(ExperimentNames.CLUSTER, ratios.clusters());
         all.put("small calls", ratios.smallCalls());
-        all.put("aims", ratios.aims());
+
         return all;
     }
 
@@ -75,9 +72,9 @@ public final class Ratios {
                 .forEach(both -> rows.add(row(Tables.workload(both.ours()) + path(both.ours()) + "; etcd", both)));
         beside(cells, Product.ETCD_API, "etcd")
                 .forEach(both -> rows.add(row(Tables.workload(both.ours()) + ", etcd's API; etcd", both)));
-        sharedClient()
+        beside(cells(SHARED, 50), "longboat/shared", "redis")
                 .forEach(both -> rows.add(row(Tables.workload(both.ours()) + ", on one connection; Redis", both)));
-        beyondCache().forEach(both -> rows.add(embeddedRow(both, "RocksDB")));
+        beside(cells(BEYOND_CACHE, 100), "store", "rocksdb").forEach(both -> rows.add(embeddedRow(both, "RocksDB")));
         beside(cells(EMBEDDED, 100), "store", "lmdb").forEach(both -> rows.add(embeddedRow(both, "LMDB")));
         beside(cells(EMBEDDED, 0), "store", "disk").forEach(both -> rows.add(embeddedRow(both, "bare disk")));
         return new Grid(header("workload; other system", "other"), rows);
@@ -93,14 +90,6 @@ public final class Ratios {
     private static List<String> header(String label, String other) {
         return List.of(
                 label, "Longboat, per second", other + ", per second", "ratio", "Longboat, p99 ms", other + ", p99 ms");
-    }
-
-    private List<Beside> sharedClient() {
-        return beside(cells(SHARED, 50), "longboat/shared", "redis");
-    }
-
-    private List<Beside> beyondCache() {
-        return beside(cells(BEYOND_CACHE, 100), "store", "rocksdb");
     }
 
     private List<String> row(String label, Beside both) {
@@ -120,62 +109,6 @@ public final class Ratios {
             return ", unary calls";
         }
         return merged.where("system", system + UNARY).isEmpty() ? "" : ", multiplexed";
-    }
-
-    /// Sets the measured ratios beside the aims of decision 36.
-    private Grid aims() {
-        Rows puts = cells(EMBEDDED, 0).where("clients", 1);
-        List<Beside> warm = clusters(cells(ExperimentNames.CLUSTER, 0).where(row -> row.whole("clients") <= 32));
-        List<Beside> halves = servers(cells(ExperimentNames.SCALE, 50).where(row -> row.whole("clients") <= 32));
-        Function<Row, String> keys = row -> row.has("distribution", Distribution.GROWING) ? "new keys" : "known keys";
-        Stream<Stream<List<String>>> aims = Stream.of(
-                aim("gets of 512 B, beside etcd", "3.5", "3.5", servers(cells(PUTS, 100))),
-                aim("puts of 512 B, beside etcd", "2", "3.5", servers(cells(PUTS, 0))),
-                aim("puts of 512 B, beside etcd", "1.8", "2.5", unary(cells(PUTS, 0))),
-                aim("half writes by threads of one client, beside Redis", "1", "1", sharedClient()),
-                aim("half writes of 4 KiB, beside etcd", "2", "2", halves),
-                aim("puts at three nodes, beside etcd", "1.8", "3", warm),
-                aim("the same at fresh nodes", "1.3", "2", clusters(cells(ExperimentNames.FRESH_CLUSTER, 0))),
-                aim(
-                        "embedded puts, beside bare synced writes",
-                        _ -> "0.8",
-                        beside(puts, "store", "disk"),
-                        keys,
-                        this::rate),
-                aim(
-                        "their p99.9, beside RocksDB's",
-                        _ -> "at most 3",
-                        beside(puts, "store", "rocksdb"),
-                        keys,
-                        row -> row.number("p999_us")),
-                aim("embedded gets of a million pairs, beside RocksDB", "1", "1", beyondCache()),
-                aim("embedded warm gets, beside LMDB", "1", "1", beside(cells(EMBEDDED, 100), "store", "lmdb")));
-        return new Grid(
-                List.of("workload", "clients or keys", "ratio", "aim"),
-                aims.flatMap(rows -> rows).toList());
-    }
-
-    private Stream<List<String>> aim(String what, String forOneClient, String forMore, List<Beside> cases) {
-        return aim(
-                what + (cases.isEmpty() ? "" : path(cases.getFirst().ours())),
-                row -> row.has("clients", 1) ? forOneClient : forMore,
-                cases,
-                row -> row.text("clients"),
-                this::rate);
-    }
-
-    private static Stream<List<String>> aim(
-            String what,
-            Function<Row, String> aim,
-            List<Beside> cases,
-            Function<Row, String> label,
-            ToDoubleFunction<Row> figure) {
-        return cases.stream()
-                .map(both -> List.of(
-                        what,
-                        label.apply(both.ours()),
-                        Tables.number(figure.applyAsDouble(both.ours()) / figure.applyAsDouble(both.theirs())),
-                        aim.apply(both.ours())));
     }
 
     private Rows cells(String experiment, int readPercent) {

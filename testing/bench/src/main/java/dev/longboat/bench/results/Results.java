@@ -149,22 +149,12 @@ public record Results(Path directory) {
         for (int i = 0; i < slices.size(); i++) {
             Row slice = cell.with("slice", i + 1);
             rows.addAll(figures(slice, slices.get(i)));
-            append(Sheet.TIMELINE, timeline(slice, slices.get(i).ticks()));
         }
         Measured together = Measured.merged(slices);
         rows.addAll(figures(cell.with("slice", ALL), together));
         keepHistogram(cell, together);
         append(Sheet.FIGURES, rows); // This is last, so that a cell with figures is complete.
         return rows;
-    }
-
-    public static List<Row> timeline(Row slice, List<Measured.Tick> ticks) {
-        return ticks.stream()
-                .map(tick -> slice.with("second", tick.second())
-                        .with("per_second", tick.perSecond())
-                        .with("p50_us", tick.p50Micros())
-                        .with("p99_us", tick.p99Micros()))
-                .toList();
     }
 
     private static List<Row> figures(Row slice, Measured measured) {

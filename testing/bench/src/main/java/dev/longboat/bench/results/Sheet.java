@@ -7,9 +7,9 @@ import java.util.stream.Stream;
 ///
 /// The columns of all sheets:
 /// - `experiment`: `latency`, `scale`, `engine`, `overwrite`, `prefix`, `restart`,
-///   `growth`, `aged`, `quiet`, `kubernetes`, `three-nodes`, `three-nodes-fresh`, `correctness`,
+///   `aged`, `quiet`, `kubernetes`, `three-nodes`, `three-nodes-fresh`, `correctness`,
 ///   `engine-batches`, or the name after `--as`
-/// - `system`: the system, by its name in `docs/bench.md`
+/// - `system`: the system, by its name in `docs/performance.md`
 /// - `clients`: clients at once, each with a connection of its own
 /// - `in_flight`: operations that one client has in flight in a session
 /// - `key_bytes`: length of a key
@@ -19,8 +19,7 @@ import java.util.stream.Stream;
 /// - `distribution`: which pairs are chosen
 /// - `due_per_second`: operations due in a second, for all clients together; 0 in a closed loop
 /// - `seed`: seed of the random choices
-/// - `slice`: number of the slice, from 1; `all` for all of them together; `load` for the load of
-///   experiment 2
+/// - `slice`: number of the slice, from 1; `all` for all of them together
 /// - `operation`: `read`, `write`, or `all`
 /// - `operations`: completed operations
 /// - `seconds`: duration
@@ -57,25 +56,23 @@ import java.util.stream.Stream;
 /// - `written_bytes`: bytes that the server wrote to block devices during the load or the job
 /// - `live_bytes`: bytes of the newest values and their keys
 /// - `directory_bytes`: size of its directory
-/// - `changes`: changes in the store
-/// - `job`: the job of `growth` or `engine-batches`, or the test of `correctness`
+/// - `job`: the job of `aged`, `quiet` or `engine-batches`, or the test of `correctness`
 /// - `figure`: what is measured of it, with the unit
-/// - `layout`: `server`, or `cluster`
+/// - `layout`: `server`
 /// - `phase`: `warm`, or `restarted`
 /// - `p50_ms`: median time of a job's calls
 /// - `p95_ms`: 95th percentile
 /// - `p99_ms`: 99th percentile
 /// - `scene`: the scene of `kubernetes`
 /// - `list_s`: time of its list
-/// - `longest_ms_by_second`: the slowest of the writes that were due in each second
 /// - `start_ms`: time of the server's start
 /// - `recovered_s`: from the kill until writes are served without a backlog
 /// - `first_ms`: time of the job's first call
 /// - `writer_max_ms`: the longest wait of the writer beside it
-/// - `refused`: refused calls
 /// - `batch_size`: changes in one transaction
 /// - `heap_bytes`: limit of the JVM's heap
 /// - `peak_rss_bytes`: the most memory that the process had during the job
+/// - `call_ms`: the p99 of a call of `calls`, or the whole time of a command
 /// - `amount`: the measured number
 /// - `command`: the arguments of a part, with `+` for each comma
 /// - `why`: why a system was left out
@@ -85,8 +82,6 @@ public enum Sheet {
     FIGURES("figures.csv", Sheet.CELL, """
             slice operation operations seconds per_second mean_us p50_us p90_us p99_us p999_us max_us server_cpu_s
             client_cpu_s server_rss_bytes server_read_bytes server_written_bytes server_gc server_gc_s"""),
-    /// A row has the figures of a short part of a slice.
-    TIMELINE("timeline.csv", Sheet.CELL, "slice second per_second p50_us p99_us"),
     /// A row has the figures of one start of a server, and of the gets after it.
     RESTARTS("restarts.csv", Sheet.LOAD, Sheet.START),
     /// The same for a start with none of the store's files in the page cache.
@@ -98,8 +93,6 @@ public enum Sheet {
     SPACE("space.csv", Sheet.CELL, "slice live_bytes directory_bytes"),
     /// A row has the figures of one read of a whole prefix.
     PREFIXES("prefixes.csv", Sheet.CELL, "slice seconds user_bytes server_cpu_s extra_rss_bytes"),
-    /// A row has one figure of one run of a job in a store of one size.
-    GROWTH("growth.csv", "experiment changes job figure", "amount"),
     /// A row has the figures of one job in one run of `engine --batches`. Its `p99_ms` is that of
     /// a batch, and 0 for a job that only reads.
     BATCHES(
@@ -113,13 +106,13 @@ public enum Sheet {
     /// A row has one count of a crash test or a concurrency test.
     CORRECTNESS("correctness.csv", "experiment job figure", "amount"),
     /// A row has the times of a job at a server with a long history, warm or after a restart.
-    AGED("aged.csv", "experiment job system phase", "p50_ms p95_ms start_ms first_ms writer_max_ms refused"),
+    AGED("aged.csv", "experiment job system phase", "p50_ms p95_ms start_ms first_ms writer_max_ms"),
     /// A row has the times of a job at a quiet system, in the slice that ends at `second`.
     QUIET("quiet.csv", "experiment layout second system job", "p50_ms p95_ms server_cpu_s server_rss_bytes"),
     /// A row has the figures of one system in one scene.
     KUBERNETES("kubernetes.csv", "experiment scene system", """
             p50_ms p99_ms list_s start_ms server_rss_bytes directory_bytes server_cpu_s client_cpu_s
-            longest_ms_by_second recovered_s"""),
+            recovered_s"""),
 
     /// A row names a part of a `Plan` that has ended well, and says how long it took.
     PARTS("parts.csv", "command", "seconds"),

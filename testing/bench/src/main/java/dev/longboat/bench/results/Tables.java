@@ -52,9 +52,6 @@ public final class Tables {
                             Figure.latency("p50, us", figures, "p50_us"),
                             Figure.latency("p99, us", figures, "p99_us"),
                             Figure.latency("p99.9, us", figures, "p999_us")));
-            all.put(
-                    experiment + ": throughput as a multiple",
-                    matrix(merged, Figure.of("times the first system", row -> multiple(figures, merged, row))));
             all.put(experiment + ": resources", resources(merged));
         }
         all.put("overwrite: stalls and space", overwrites(results));
@@ -70,9 +67,7 @@ public final class Tables {
         all.put("restarts: uncached", restarts(results.rows(Sheet.UNCACHED)));
         all.putAll(Ratios.all(results));
         all.values().removeIf(grid -> grid.rows().isEmpty());
-        if (!all.isEmpty()) {
-            all.put("goals", Goals.grid(results));
-        }
+
         return all;
     }
 
@@ -142,13 +137,6 @@ public final class Tables {
 
     static String clients(Row row) {
         return row.text("clients") + (row.has("clients", 1) ? " client" : " clients");
-    }
-
-    /// Returns the throughput as a multiple of that of the first system under the same workload,
-    /// which is ours.
-    private static double multiple(Rows figures, Rows merged, Row row) {
-        Row first = merged.where(other -> workload(other).equals(workload(row))).first();
-        return rate(figures, row).figure() / rate(figures, first).figure();
     }
 
     private static Grid resources(Rows merged) {

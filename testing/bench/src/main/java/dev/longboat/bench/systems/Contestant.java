@@ -15,7 +15,7 @@ public record Contestant(Product product, String door) {
 
     /// Reads a text such as `longboat` or `longboat/session`. A text such as
     /// `old=../old/bin/lbserver` gives a name to the server of another build, or to three of its
-    /// nodes if the name ends with `-cluster`, or to its engine if it ends with `-embedded`.
+    /// nodes if the name ends with `-cluster`.
     ///
     /// @throws IllegalArgumentException when there is no such product, or it has no such door
     public static Contestant parse(String text) {
@@ -26,9 +26,7 @@ public record Contestant(Product product, String door) {
     }
 
     private static Product build(String name, Path launcher) {
-        if (name.endsWith(Product.EMBEDDED_SUFFIX)) {
-            return Product.engine(name, launcher);
-        }
+
         return name.endsWith(Product.CLUSTER_SUFFIX) ? Product.cluster(name, launcher) : Product.server(name, launcher);
     }
 

@@ -7,8 +7,6 @@ import dev.longboat.bench.load.Workload;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.rig.Cluster;
-import dev.longboat.rig.EmbeddedEngine;
-import dev.longboat.rig.EtcdApi;
 import dev.longboat.rig.EtcdCluster;
 import dev.longboat.rig.Peer;
 import dev.longboat.rig.ServerProcess;
@@ -75,18 +73,11 @@ public record Product(
     /// The name of our server when it is called through etcd's API.
     public static final String ETCD_API = "longboat-etcd";
 
-    /// The end of the name of every product that is the engine of another build.
-    static final String EMBEDDED_SUFFIX = "-embedded";
+    /// With the usual second, etcd would elect new leaders on a machine whose processors are full.
+    private static final String ETCD_PATIENCE = "--election-timeout=3000";
 
     static final List<Product> ALL = List.of(
             server("longboat", ServerSettings.ours()),
-            new Product(
-                    "longboat-secure",
-                    List.of("", "session"),
-                    new Loading("session", 4, 1024),
-                    () -> "lbserver --secure; our client with a token whose role grants 100 ranges of keys",
-                    Optional::empty,
-                    SecureServer::start),
             new Product(
                     ETCD_API,
                     List.of(""),
@@ -94,8 +85,8 @@ public record Product(
                     () ->
                             "lbserver --etcd-port, otherwise defaults; an answered put is synced; the same clients as etcd's",
                     Optional::empty,
-                    (directory, workload) -> EtcdApi.launchLongboat(
-                                    ServerSettings.below(Files.createDirectories(directory)), "0")
+                    (directory, workload) -> ServerProcess.launchEtcdApi(
+                                    ServerSettings.below(Files.createDirectories(directory)))
                             .awaited(firstKey(workload), START_MAX)),
             peer(Peer.ETCD, 1),
             peer(Peer.REDIS, 1),
@@ -104,9 +95,10 @@ public record Product(
                     Peer.ETCD + CLUSTER_SUFFIX,
                     List.of(""),
                     Loading.BY_MANY,
-                    () -> "three nodes, clients at the leader, " + EtcdCluster.PATIENCE + "; " + Peer.ETCD.settings(),
+                    () -> "three nodes, clients at the leader, " + ETCD_PATIENCE + "; " + Peer.ETCD.settings(),
                     Peer.ETCD::missing,
-                    (directory, _) -> EtcdCluster.found(unused(directory))),
+                    (directory, _) ->
+                            EtcdCluster.foundEtcd(unused(directory), usual -> usual.arguments(ETCD_PATIENCE))),
             new Product(
                     "echo",
                     List.of(""),
@@ -164,14 +156,6 @@ public record Product(
                         + " session: a pipelined stream",
                 Optional::empty,
                 (directory, _) -> Cluster.found(unused(directory), launcher));
-    }
-
-    /// Returns the engine of the build that has this server, running in our process.
-    static Product engine(String name, Path launcher) {
-        return library(
-                name,
-                () -> "dev.longboat.engine.Store of the build of " + launcher + ", with defaults",
-                directory -> new StoreConnection(EmbeddedEngine.of(launcher).open(directory)));
     }
 
     /// Returns this product, loaded in transactions of so many pairs if it is a server. All servers

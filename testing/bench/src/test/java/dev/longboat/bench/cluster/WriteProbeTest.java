@@ -24,12 +24,14 @@ final class WriteProbeTest {
     @Test
     void failures_areCounted_andOneIsDescribed() throws InterruptedException {
         CountDownLatch tried = new CountDownLatch(3);
-        WriteProbe probe = new WriteProbe(key -> {
-            tried.countDown();
-            if (key.equals("probe/2")) {
-                throw new IllegalStateException("refused");
-            }
-        });
+        WriteProbe probe = new WriteProbe(
+                key -> {
+                    tried.countDown();
+                    if (key.equals("probe/2")) {
+                        throw new IllegalStateException("refused");
+                    }
+                },
+                () -> {});
         tried.await();
 
         assertThat(probe.finish(System.nanoTime()).failed()).isOne();

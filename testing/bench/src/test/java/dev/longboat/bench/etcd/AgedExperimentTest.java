@@ -1,13 +1,12 @@
 package dev.longboat.bench.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.google.protobuf.ByteString;
+import dev.longboat.bench.results.Row;
+import dev.longboat.bench.results.Rows;
 import dev.longboat.junit.EtcdExtension;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -26,16 +25,13 @@ final class AgedExperimentTest {
     @EnumSource
     void jobs_acceptTheirScene_andNoticeAKeyThatShouldBeDead(AgedScene scene) {
         AgedKeys keys = scene.keys("/scenes/", 600);
-        try (EtcdKvClient client = new EtcdKvClient(port)) {
-            scene.load(client, keys, 0.001, _ -> {});
+        try (EtcdClient client = new EtcdClient(port)) {
+            scene.load(client, keys, 0.001);
             for (AgedJob job : scene.jobs()) {
                 try (AgedSeries series = new AgedSeries(port, job, keys)) {
-                    assertThat(List.of(series.call(), series.call(), series.call()))
-                            .containsOnly(true);
-                    AgedSeries.Times times = series.finish();
-                    assertThat(times.refusals()).isEmpty();
-                    assertThat(times.later().count()).isEqualTo(2);
-                    assertThat(times.writer().count()).isPositive();
+                    series.call();
+                    Row times = series.finish();
+                    assertThat(List.of("first_ms", "p50_ms", "writer_max_ms")).allMatch(name -> times.number(name) > 0);
                 }
             }
 
@@ -48,8 +44,8 @@ final class AgedExperimentTest {
     @Test
     void allPages_areFollowed_andAnOldValueIsNoticed() {
         AgedKeys keys = new AgedKeys("/pages", 10_050, 8);
-        try (EtcdKvClient client = new EtcdKvClient(port)) {
-            AgedScene.OBJECTS.load(client, keys, 0.0001, _ -> {});
+        try (EtcdClient client = new EtcdClient(port)) {
+            AgedScene.OBJECTS.load(client, keys, 0.0001);
             assertThat(AgedJob.ALL_PAGES.run(client, keys, 0)).isTrue();
 
             client.put(client.range(keys.all()).getKvsList().getLast().getKey(), keys.value(10_050));
@@ -59,43 +55,39 @@ final class AgedExperimentTest {
     }
 
     @Test
-    void refusal_hasNoTime_andMissesAnAim() {
-        AgedSeries.Times times = times();
-        try (EtcdKvClient client = new EtcdKvClient(port)) {
-            times.later().measure(client, () -> client.put(ByteString.EMPTY, ByteString.EMPTY));
+    void wrongResponse_endsTheRun() {
+        try (EtcdClient client = new EtcdClient(port)) {
+            AgedKeys neverWritten = new AgedKeys("/none", 1, 8);
+            assertThatThrownBy(() -> client.nanosOf("list", () -> AgedJob.LIST.run(client, neverWritten, 0)))
+                    .hasMessageContaining("wrong response");
         }
-        AgedReport report = new AgedReport();
-
-        assertThat(report.addWarm("job", Map.of(AgedReport.LONGBOAT, times))).isEqualTo("job: Longboat - ms");
-        assertThat(report.misses()).singleElement().asString().contains("refused", "key is not provided");
     }
 
     @Test
     void aims_holdUpToTheirBounds() {
-        assertThat(misses(times(8, 8, 22), times(3, 3, 10), times(4))).isEmpty();
-        assertThat(misses(times(9, 9, 22), times(3, 3, 10), times(5)))
+        assertThat(misses(times(8, 22), times(3, 10), times(4, 4))).isEmpty();
+        assertThat(misses(times(9, 22), times(3, 10), times(5, 5)))
                 .singleElement()
                 .asString()
                 .contains("p50");
-        assertThat(misses(times(8, 8, 23), times(3, 3, 10), times(4)))
+        assertThat(misses(times(8, 23), times(3, 10), times(4, 4)))
                 .singleElement()
                 .asString()
                 .contains("p95");
-        assertThat(misses(times(8, 8, 22), times(3, 3, 10), times(3)))
+        assertThat(misses(times(8, 22), times(3, 10), times(3, 3)))
                 .singleElement()
                 .asString()
                 .contains("tenth");
     }
 
-    private static List<String> misses(AgedSeries.Times ours, AgedSeries.Times etcd, AgedSeries.Times tenth) {
-        AgedReport report = new AgedReport();
-        report.addWarm("job", Map.of(AgedReport.LONGBOAT, ours, AgedReport.ETCD, etcd, AgedReport.TENTH, tenth));
-        return report.misses();
+    private static List<String> misses(Row ours, Row etcd, Row tenth) {
+        return AgedExperiment.misses(new Rows(List.of(
+                ours.with("system", AgedExperiment.LONGBOAT),
+                etcd.with("system", AgedExperiment.ETCD),
+                tenth.with("system", AgedExperiment.TENTH))));
     }
 
-    private static AgedSeries.Times times(long... millis) {
-        CallTimes calls = new CallTimes();
-        Arrays.stream(millis).map(TimeUnit.MILLISECONDS::toNanos).forEach(calls::add);
-        return new AgedSeries.Times(new CallTimes(), calls, new CallTimes());
+    private static Row times(int median, int p95) {
+        return Row.EMPTY.with("job", "job").with("p50_ms", median).with("p95_ms", p95);
     }
 }

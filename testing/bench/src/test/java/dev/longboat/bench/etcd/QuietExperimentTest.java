@@ -19,19 +19,18 @@ final class QuietExperimentTest {
 
     @Test
     void jobs_acceptTheirKeys_andNoticeAnotherValue() {
-        try (EtcdKvClient client = new EtcdKvClient(SERVER.endpoint().getPort())) {
-            QuietJob.loadSmall(client);
-            QuietJob.loadAged(client, 0.001, _ -> {});
-            assertThat(QuietJob.values()).allMatch(job -> job.run(client, 7));
+        try (EtcdClient client = new EtcdClient(SERVER.endpoint().getPort())) {
+            AgedScene.HOT.load(client, QuietExperiment.KEYS, 0);
+            assertThat(QuietExperiment.Job.values()).allMatch(job -> job.run(client, 7));
 
             client.put(new AgedKeys("/quiet", 0, 0).key(7), ByteString.copyFromUtf8("another"));
 
-            assertThat(QuietExperiment.Layout.SERVER.jobs()).noneMatch(job -> job.run(client, 7));
+            assertThat(QuietExperiment.Job.values()).noneMatch(job -> job.run(client, 7));
         }
     }
 
     @Test
-    void table_namesTheWorstRatioOfOneJob_withinEachSlice() {
+    void table_hasAColumnForEachSystemAndSlice() {
         Rows figures = new Rows(List.of(
                 row(60, "Longboat", "get", 3),
                 row(60, "Longboat", "list", 8),
@@ -40,11 +39,10 @@ final class QuietExperimentTest {
                 row(120, "Longboat", "get", 1),
                 row(120, "etcd", "get", 2)));
 
-        assertThat(QuietReport.table(figures).markdown())
+        assertThat(QuietExperiment.table(figures).markdown())
                 .contains(
                         "| figure | Longboat, until 60 s | etcd, until 60 s | Longboat, until 120 s | etcd, until 120 s |",
-                        "| server: get, median ms | 3.00 | 1.00 | 1.00 | 2.00 |",
-                        "| server: worst ratio to etcd | 3.00 | 1.00 | 0.50 | 1.00 |");
+                        "| server: get, median ms | 3.00 | 1.00 | 1.00 | 2.00 |");
     }
 
     private static Row row(int second, String system, String job, double millis) {

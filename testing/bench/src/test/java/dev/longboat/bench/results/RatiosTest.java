@@ -30,12 +30,13 @@ final class RatiosTest {
         puts(ExperimentNames.CLUSTER, "etcd-cluster", 32, 3000);
         puts(Ratios.PUTS, "longboat", 1, 4000); // It has no peer.
 
-        assertThat(Objects.requireNonNull(Ratios.all(new Results(directory)).get("aims"))
+        assertThat(Objects.requireNonNull(Ratios.all(new Results(directory)).get(ExperimentNames.CLUSTER))
                         .rows())
+                .map(row -> row.getFirst() + ": " + row.get(3))
                 .containsExactly(
-                        List.of("puts at three nodes, beside etcd", "1", "2.00", "1.8"),
-                        List.of("puts at three nodes, beside etcd", "32", "3.00", "3"),
-                        List.of("the same at fresh nodes", "1", "0.50", "1.3"));
+                        "warm, 512 B, puts, 1 client: 2.00",
+                        "warm, 512 B, puts, 32 clients: 3.00",
+                        "fresh, 512 B, puts, 1 client: 0.50");
     }
 
     @Test
@@ -61,6 +62,6 @@ final class RatiosTest {
     private static Measured slice(long perSecond) {
         Histogram writes = new Histogram(3);
         writes.recordValueWithCount(200_000, perSecond);
-        return new Measured(perSecond, 1, new Histogram(3), writes, List.of(), Usage.NONE, Usage.NONE);
+        return new Measured(perSecond, 1, new Histogram(3), writes, Usage.NONE, Usage.NONE);
     }
 }

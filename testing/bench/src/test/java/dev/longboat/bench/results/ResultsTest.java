@@ -43,7 +43,7 @@ final class ResultsTest {
         Row merged = new Results(directory).merged().first();
         assertThat(merged.number("mean_us")).isCloseTo(2, within(0.01));
         assertThat(merged.whole("operations")).isEqualTo(2);
-        assertThat(results.rows(Sheet.TIMELINE)).hasSize(2);
+
         assertThat(directory.resolve("histograms/latency-longboat-10x4096B-100r-1c-uniform.hgrm"))
                 .exists();
     }
@@ -103,7 +103,6 @@ final class ResultsTest {
     private static Measured measured(long nanos) {
         Histogram reads = new Histogram(3);
         reads.recordValue(nanos);
-        return new Measured(
-                1, 0.5, reads, new Histogram(3), List.of(new Measured.Tick(0.5, 2, 1, 1)), Usage.NONE, Usage.NONE);
+        return new Measured(1, 0.5, reads, new Histogram(3), Usage.NONE, Usage.NONE);
     }
 }

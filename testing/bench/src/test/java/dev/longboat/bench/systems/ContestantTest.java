@@ -34,7 +34,7 @@ final class ContestantTest {
     void unknownSystemOrDoor_isRefusedWithThoseThatThereAre() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Contestant.parse("mongo"))
-                .withMessageContaining("longboat-secure, longboat-etcd, etcd, redis");
+                .withMessageContaining("longboat, longboat-etcd, etcd, redis");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Contestant.parse("etcd/session"))
                 .withMessageContaining("etcd has no API 'session'");

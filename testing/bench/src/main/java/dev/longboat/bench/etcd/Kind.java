@@ -1,0 +1,62 @@
+package dev.longboat.bench.etcd;
+
+import com.google.protobuf.ByteString;
+import dev.longboat.etcdproto.RequestOp;
+import java.util.SplittableRandom;
+
+/// A kind of object, with the sizes that `docs/sizing.md` assumes. Keys sort as their numbers do.
+/// Immutable.
+enum Kind {
+    LEASE("leases/kube-node-lease/node-", 600),
+    POD("pods/default/pod-", 8000);
+
+    static final int PODS_PER_NODE = 30;
+    static final long HEARTBEATS_PER_MINUTE = 6;
+
+    private static final String ROOT = "/registry/";
+    private static final long FIRST_NAME = 1_000_000_000_000L;
+
+    /// A prime above any number of Pods. Its multiples reach them all, in a scattered order.
+    private static final long STRIDE = 15_485_863;
+
+    /// Values are slices of these bytes, so making one costs nothing.
+    private static final ByteString NOISE = noise();
+
+    private final String prefix;
+    private final int valueBytes;
+
+    Kind(String prefix, int valueBytes) {
+        this.prefix = ROOT + prefix;
+        this.valueBytes = valueBytes;
+    }
+
+    private static ByteString noise() {
+        byte[] bytes = new byte[4 << 20];
+        new SplittableRandom(1).nextBytes(bytes);
+        return ByteString.copyFrom(bytes);
+    }
+
+    int valueBytes() {
+        return valueBytes;
+    }
+
+    ByteString key(long number) {
+        return ByteString.copyFromUtf8(prefix + (FIRST_NAME + number));
+    }
+
+    /// Returns a key above all of this kind.
+    ByteString end() {
+        return ByteString.copyFromUtf8(prefix + "~");
+    }
+
+    ByteString value(long write) {
+        int offset = Math.floorMod(write * STRIDE, NOISE.size() - valueBytes);
+        return NOISE.substring(offset, offset + valueBytes);
+    }
+
+    /// Returns one in the series of writes of this kind.
+    RequestOp put(int nodes, long write) {
+        long number = this == LEASE ? write % nodes : Math.floorMod(write * STRIDE, nodes * PODS_PER_NODE);
+        return EtcdClient.putOp(key(number), value(write));
+    }
+}

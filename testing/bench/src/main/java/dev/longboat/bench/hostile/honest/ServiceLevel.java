@@ -1,0 +1,61 @@
+package dev.longboat.bench.hostile.honest;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/// How well honest clients were served during some time. Immutable.
+///
+/// @param perSecond how many calls were answered in a second
+/// @param p99Millis the 99th percentile of the times of all calls, including those that were never
+///     answered
+/// @param refusals  how many calls were refused
+/// @param calls     how many calls were made
+/// @param refusal   the message of one of the refusals; empty when there was none
+public record ServiceLevel(double perSecond, double p99Millis, long refusals, long calls, String refusal) {
+    /// How much hostile clients may affect the service. Immutable.
+    ///
+    /// @param throughputMin the least share of the throughput that is measured beside honest
+    ///     clients
+    /// @param p99FactorMax  by what factor the 99th percentile may grow
+    /// @param p99FreeMillis a 99th percentile that is always allowed, because a busy machine alone
+    ///     can cause it
+    /// @param refusalsMax   the largest share of calls that may be refused
+    public record Terms(double throughputMin, double p99FactorMax, double p99FreeMillis, double refusalsMax) {
+        /// At least a quarter of the throughput, at most ten times the 99th percentile, and at most
+        /// one refusal in a hundred calls.
+        public static final Terms USUAL = new Terms(0.25, 10, 250, 0.01);
+    }
+
+    public boolean hasFewRefusals(Terms terms) {
+        return refusals <= terms.refusalsMax() * calls;
+    }
+
+    /// Describes what was too slow.
+    ///
+    /// @param beside the service when there were as many honest clients in place of the hostile
+    ///     ones
+    public List<String> delays(ServiceLevel beside, Terms terms) {
+        List<String> delays = new ArrayList<>();
+        if (perSecond < terms.throughputMin() * beside.perSecond()) {
+            delays.add(String.format(
+                    Locale.ROOT,
+                    "honest clients are answered %,.0f calls a second, and %,.0f beside honest ones",
+                    perSecond,
+                    beside.perSecond()));
+        }
+        if (p99Millis > Math.max(terms.p99FreeMillis(), terms.p99FactorMax() * beside.p99Millis())) {
+            delays.add(String.format(
+                    Locale.ROOT,
+                    "the p99 of honest clients is %,.0f ms, and %,.0f ms beside honest ones",
+                    p99Millis,
+                    beside.p99Millis()));
+        }
+        return delays;
+    }
+
+    @Override
+    public String toString() {
+        return String.format(Locale.ROOT, "%,.0f calls/s, p99 %,.0f ms, %,d refused", perSecond, p99Millis, refusals);
+    }
+}
