@@ -15,7 +15,9 @@ import dev.longboat.testkit.DelegatingDisk;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
+import dev.longboat.testkit.Transcript;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -95,6 +97,26 @@ final class PageCacheTest {
         damage(pageCache, folder);
         try (Store store = open()) {
             assertThatThrownBy(() -> read(store)).isInstanceOf(CorruptionException.class);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {TABLE, SEGMENT})
+    void tableThatABackupHasRead_isReadAgainOnlyIfItIsDamaged(String folder) {
+        String damaged = damage(device, folder);
+        try (Store store = open();
+                Image image = store.core().image()) {
+            for (ImageFile file : image.files()) {
+                var _ = image.read(file, 0, ByteBuffer.allocate((int) file.bytes()));
+                Transcript calls = Transcript.ofEverything();
+                device.record(calls);
+                boolean isDamaged = image.damageIn(file, 0, file.bytes()).isPresent();
+
+                assertThat(isDamaged).isEqualTo(file.name().equals(damaged));
+                if (file.kind() == ImageFile.Kind.TABLE) {
+                    assertThat(calls.toString().contains("read " + file.name())).isEqualTo(isDamaged);
+                }
+            }
         }
     }
 

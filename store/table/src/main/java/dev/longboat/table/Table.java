@@ -3,12 +3,12 @@ package dev.longboat.table;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
-import dev.longboat.disk.ForeignFormatException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -355,19 +355,22 @@ public final class Table implements Closeable {
     ///
     /// @throws DamagedFileException at the first thing that is wrong
     public void verify() throws IOException {
-        verify(true);
+        verify(true, _ -> {});
     }
 
-    /// Like [#verify()], but it only finds bytes that are not as they were written. It checks every
-    /// checksum, and decodes no row.
-    public void verifyChecksums() throws IOException {
-        verify(false);
+    /// Verifies all but the blocks of rows, and returns what checks a copy of the whole file.
+    ///
+    /// @throws DamagedFileException at the first thing that is wrong
+    public PassingCheck beginCheck() throws IOException {
+        List<Span> sections = new ArrayList<>();
+        verify(false, sections::add);
+        return new PassingCheck(file.identity(), sections, file.footer().fileBytes() - FooterLayout.BYTES);
     }
 
-    private void verify(boolean checksRows) throws IOException {
+    private void verify(boolean checksRows, Consumer<Span> seen) throws IOException {
         pin();
         try {
-            file.onDevice(sections -> new TableVerifier(sections, summary, checksRows).verify());
+            file.onDevice(sections -> new TableVerifier(sections, summary, checksRows, seen).verify());
         } finally {
             release();
         }

@@ -12,13 +12,19 @@ record TableIdentity(String file, UUID store, long tableId) {
     /// the table's id and the offset (each a little-endian long), followed by the first `length`
     /// bytes of `bytes`.
     int checksum(long offset, byte[] bytes, int length) {
+        CRC32C crc = checksumBefore(offset);
+        crc.update(bytes, 0, length);
+        return (int) crc.getValue();
+    }
+
+    /// Begins the [#checksum] of a section, whose bytes are still to be added.
+    CRC32C checksumBefore(long offset) {
         byte[] prefix = new byte[PREFIX_BYTES];
         Layouts.putUuid(prefix, 0, store);
         Layouts.LONG.set(prefix, 2 * Long.BYTES, tableId);
         Layouts.LONG.set(prefix, 3 * Long.BYTES, offset);
         CRC32C crc = new CRC32C();
         crc.update(prefix, 0, PREFIX_BYTES);
-        crc.update(bytes, 0, length);
-        return (int) crc.getValue();
+        return crc;
     }
 }

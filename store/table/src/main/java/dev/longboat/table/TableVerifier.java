@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Reads a whole table and checks everything about it, without the cache and one section at a time.
@@ -14,6 +15,7 @@ final class TableVerifier {
     private final TableFile file;
     private final TableSummary summary;
     private final boolean checksRows;
+    private final Consumer<Span> sections;
     private final ReadAhead ahead;
     private final BlockCursor block = new BlockCursor();
 
@@ -28,8 +30,10 @@ final class TableVerifier {
     /// The key of the index row for the block before this one.
     private byte @Nullable [] separator;
 
-    /// @param checksRows false to check each section only against its checksum and its place
-    TableVerifier(TableFile file, TableSummary summary, boolean checksRows) {
+    /// @param checksRows false to leave out the blocks of rows
+    /// @param sections is told each section, in the order of the file
+    TableVerifier(TableFile file, TableSummary summary, boolean checksRows, Consumer<Span> sections) {
+        this.sections = sections;
         this.checksRows = checksRows;
         this.ahead = file.readAhead();
         this.file = file;
@@ -62,7 +66,7 @@ final class TableVerifier {
             Contents found;
             if (level == file.partitionLevel()) {
                 cover(below);
-                found = verifyBlock(below, filter);
+                found = checksRows ? verifyBlock(below, filter) : Contents.NONE;
             } else if (level == file.partitionLevel() - 1) {
                 Span filterSpan = index.span(IndexLayout.FILTER);
                 found = verifyIndex(below, level + 1, filter(filterSpan));
@@ -91,9 +95,6 @@ final class TableVerifier {
 
     private Contents verifyBlock(Span span, byte @Nullable [] filter) throws IOException {
         file.openBlock(span, block, ahead);
-        if (!checksRows) {
-            return Contents.NONE;
-        }
         ContentsTally tally = new ContentsTally();
         for (block.seekFirst(); block.valid(); block.next()) {
             verifyRow(span);
@@ -179,6 +180,7 @@ final class TableVerifier {
             throw file.damaged(span, "a section begins here and the one before it ended at " + end);
         }
         end = span.end();
+        sections.accept(span);
     }
 
     private BlockCursor open(Span span) throws IOException {

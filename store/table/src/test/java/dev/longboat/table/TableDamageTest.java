@@ -14,6 +14,7 @@ import dev.longboat.testkit.Effort;
 import dev.longboat.testkit.Fault;
 import dev.longboat.testkit.FaultEffect;
 import dev.longboat.testkit.SimDisk;
+import dev.longboat.testkit.Transcript;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -68,9 +69,9 @@ final class TableDamageTest {
             try (Table table = open()) {
                 opened++;
                 assertThatThrownBy(table::verify).as("byte " + offset).isInstanceOf(DamagedFileException.class);
-                assertThatThrownBy(table::verifyChecksums)
+                assertThat(passes(table, flipped, 1 + offset % 5000))
                         .as("byte " + offset)
-                        .isInstanceOf(DamagedFileException.class);
+                        .isFalse();
                 if (sound[offset] != 0) {
                     readAllOrFail(table, offset);
                 }
@@ -133,6 +134,32 @@ final class TableDamageTest {
     }
 
     @Test
+    void copy_passesOnlyIfItIsWhole() throws IOException {
+        try (Table table = open()) {
+            assertThat(List.of(1, 100, 1024, sound.length)).allMatch(step -> passes(table, sound, step));
+            assertThat(passes(table, Arrays.copyOf(sound, sound.length / 2), 100))
+                    .isFalse();
+            for (int offset = HeaderLayout.BYTES; offset < sound.length - FooterLayout.BYTES; offset += 97) {
+                byte[] flipped = sound.clone();
+                flipped[offset] ^= 1;
+                assertThat(passes(table, flipped, 1000)).as("byte " + offset).isFalse();
+            }
+        }
+    }
+
+    private static boolean passes(Table table, byte[] copy, int stepBytes) {
+        try {
+            PassingCheck check = table.beginCheck();
+            for (int at = 0; at < copy.length; at += stepBytes) {
+                check.add(at, ByteBuffer.wrap(copy, at, Math.min(stepBytes, copy.length - at)));
+            }
+            return check.isSound();
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    @Test
     void verifying_readsManyBlocksAtOnce() throws IOException {
         try (TableWriter writer = TableWriter.create(disk, "long.tbl", Rows.STORE, ID, TableOptions.defaults())) {
             for (int i = 0; i < 1000; i++) {
@@ -141,10 +168,10 @@ final class TableDamageTest {
             writer.finish();
         }
         try (Table table = Table.open(disk, "long.tbl", Rows.STORE, ID, cache)) {
-            long before = disk.calls();
+            Transcript calls = Transcript.ofEverything();
+            disk.record(calls);
             table.verify();
-            table.verifyChecksums();
-            assertThat(disk.calls() - before).isLessThan(50);
+            assertThat(calls.lines()).hasSizeBetween(1, 25);
         }
     }
 

@@ -28,6 +28,7 @@ import dev.longboat.journal.Position;
 import dev.longboat.manifest.ManifestEdit;
 import dev.longboat.manifest.ManifestFile;
 import dev.longboat.manifest.ManifestState;
+import dev.longboat.table.PassingCheck;
 import dev.longboat.table.Table;
 import java.io.Closeable;
 import java.io.IOException;
@@ -93,6 +94,11 @@ public final class StoreImage implements MarkedImage.Source {
 
     private @Nullable DiskFile open;
     private volatile boolean closed;
+
+    /// The table that a backup is reading from its beginning, and the check of those bytes.
+    private @Nullable ImageFile checkedFile;
+
+    private @Nullable PassingCheck passing;
 
     /// Null in a snapshot for another node, which never becomes a backup.
     private @Nullable Ancestry ancestry;
@@ -392,9 +398,26 @@ public final class StoreImage implements MarkedImage.Source {
             throw Failures.ofRead(e);
         }
         if (file.kind() == ImageFile.Kind.TABLE) {
-            tableOf(file).table().correct(offset, target.slice(start, target.position() - start));
+            ByteBuffer read = target.slice(start, target.position() - start);
+            checkInPassing(file, offset, read);
+            tableOf(file).table().correct(offset, read);
         }
         return damage;
+    }
+
+    /// Checks what a backup has read of a table, so that [#damageIn] need not read it again.
+    private void checkInPassing(ImageFile table, long offset, ByteBuffer read) {
+        if (offset == 0 && ancestry != null) {
+            checkedFile = table;
+            try {
+                passing = tableOf(table).table().beginCheck();
+            } catch (IOException _) {
+                passing = null; // The whole check meets this again, and reports it.
+            }
+        }
+        if (passing != null && table.equals(checkedFile)) {
+            passing.add(offset, read);
+        }
     }
 
     private Optional<ScrubFinding> readByBlocks(ImageFile file, DiskFile from, long offset, ByteBuffer target)
@@ -482,8 +505,10 @@ public final class StoreImage implements MarkedImage.Source {
         switch (file.kind()) {
             case MADE -> {}
             case TABLE -> {
-                if (from == 0 && to == file.bytes()) { // No image ends within a table.
-                    tableOf(file).table().verifyChecksums();
+                boolean isSound = file.equals(checkedFile) && passing != null && passing.isSound();
+                checkedFile = null;
+                if (from == 0 && to == file.bytes() && !isSound) { // No image ends within a table.
+                    tableOf(file).table().verify();
                 }
             }
             case SEGMENT, TAIL -> {
