@@ -99,6 +99,24 @@ final class IndexPreloadTest {
     }
 
     @Test
+    void deletesAmongLiveKeys_areNotAllFollowedUp() {
+        List<Key> many = keys("m/", 0, 90_000);
+        put(many);
+        IndexPreload preload = new IndexPreload(store.parts.reads());
+        run(preload);
+        delete(IntStream.range(0, many.size() / 3)
+                .mapToObj(i -> many.get(3 * i))
+                .toList());
+
+        int steps = 0;
+        while (preload.step(Pace.FREE)) {
+            steps++;
+        }
+
+        assertThat(steps).isBetween(1, many.size() / 3 / LiveIndex.DELETES_PER_SAMPLE);
+    }
+
+    @Test
     void writesBetweenItsSlices_areAllListed() throws IOException {
         drainAndRestart(false);
         IndexPreload preload = new IndexPreload(store.parts.reads());

@@ -94,6 +94,26 @@ final class TrivialMovesTest {
     }
 
     @Test
+    void runsOfASortedLoad_areJoinedWithoutTheOlderOnes() {
+        StoreOptions options = OPTIONS.toBuilder()
+                .memtableRowsMax(6 * BATCH)
+                .tableBytesMax(2 << 20)
+                .mergeFanIn(5)
+                .build();
+        try (Store store = open(disk, options.toBuilder().mergeFanIn(10).build())) {
+            IntStream.range(0, 12).forEach(batch -> put(store, batch, 12, "scattered"));
+            IntStream.range(12, 37).forEach(batch -> put(store, batch * BATCH, 1, "sorted"));
+            assertThat(store.statistics().compactions()).isZero();
+        }
+        try (Store store = open(disk, options)) {
+            IntStream.range(37, 43).forEach(batch -> put(store, batch * BATCH, 1, "sorted"));
+            assertThat(store.statistics().compactions()).isPositive();
+            assertThat(store.statistics().compactionWrittenBytes()).isLessThan(100_000);
+            assertThat(contents(store)).isEqualTo(model);
+        }
+    }
+
+    @Test
     void movedTables_keepTheirPlaceAmongNewerAndOlderRows_acrossPowerCuts() {
         List<SimDisk> cuts = new ArrayList<>();
         List<Map<String, String>> expected = new ArrayList<>();

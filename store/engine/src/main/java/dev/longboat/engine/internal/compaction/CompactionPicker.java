@@ -26,7 +26,8 @@ import java.util.stream.Stream;
 /// their rows let enough older rows be forgotten.
 ///
 /// In one of the [WriteBursts], runs are merged only when there are too many, and a larger run
-/// stays out. So each merge is wide, and a row of a bulk load is rewritten about once.
+/// stays out. So each merge is wide, and a row of a bulk load is rewritten about once. The runs of a
+/// sorted load are joined among themselves first, because that only takes [TrivialMoves].
 ///
 /// If there is no room for a merge, it does not hold up others: every reason to merge names several
 /// merges, the best one first. A damaged table stays where it is, and holds up only the rows whose
@@ -202,7 +203,11 @@ public record CompactionPicker(int fanIn, long tableBytesMax, boolean isInBurst)
         Stream<Compaction> down = bytesAbove >= bottomBytes(runs) && runs.size() >= Math.max(2, fanIn)
                 ? sink(runs, unreadable, Compaction.Reason.FEWER_RUNS)
                 : Stream.empty();
-        return Stream.of(likes, newest, down).flatMap(each -> each);
+        int movable = TrivialMoves.movableRuns(runs, tableBytesMax);
+        Stream<Compaction> moves = movable >= (isInBurst ? 2 : Math.max(2, fanIn))
+                ? Stream.of(merge(runs, 0, movable, Compaction.Reason.FEWER_RUNS))
+                : Stream.empty();
+        return Stream.of(moves, likes, newest, down).flatMap(each -> each);
     }
 
     /// Returns merges of the runs between two places. All of them begin with the first run, and the

@@ -2,6 +2,7 @@ package dev.longboat.engine.internal.compaction;
 
 import dev.longboat.disk.Disk;
 import dev.longboat.engine.internal.lsm.LiveTable;
+import dev.longboat.engine.internal.lsm.SortedRun;
 import dev.longboat.manifest.ManifestState;
 import dev.longboat.rows.StoredKeys;
 import java.io.IOException;
@@ -77,6 +78,25 @@ final class TrivialMoves {
     /// Whether a flush of so many bytes is large enough to move, in a store with few tables.
     static boolean isWorthDividing(long bytes, long tableBytesMax, int tables) {
         return tables < FEW_TABLES && bytes >= Math.max(largeBytes(tableBytesMax, tables), DIVIDED_BYTES_MIN);
+    }
+
+    /// Returns how many of the newest runs can be joined by rewriting only a few of the store's own
+    /// rows, in a store with few tables.
+    static int movableRuns(List<SortedRun> runs, long tableBytesMax) {
+        int tables = runs.stream().mapToInt(run -> run.tables().size()).sum();
+        long largeBytes = largeBytes(tableBytesMax, tables);
+        List<LiveTable> moving = new ArrayList<>();
+        for (int count = 0; count < runs.size() && tables < FEW_TABLES; count++) {
+            for (LiveTable table : runs.get(count).tables()) {
+                boolean isLarge = table.entry().fileBytes() >= largeBytes;
+                if (isLarge && staysAsItIs(table, Set.of()) && moving.stream().noneMatch(table::overlaps)) {
+                    moving.add(table);
+                } else if (isLarge || !StoredKeys.isOwn(table.lastKey())) {
+                    return moving.isEmpty() ? 0 : count;
+                }
+            }
+        }
+        return moving.isEmpty() ? 0 : runs.size();
     }
 
     /// Returns the size from which a table may move in a store with so many tables.

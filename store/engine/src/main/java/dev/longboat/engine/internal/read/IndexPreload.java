@@ -38,10 +38,21 @@ public final class IndexPreload implements WorkerDriver.Work {
     /// What each later sample adds, so that the work stays in proportion to the deletes.
     private static final long ALLOWANCE_PER_SAMPLE = 4L * LiveIndex.DELETES_PER_SAMPLE;
 
+    /// A scan that ends after so few keys has found no range of deleted ones.
+    private static final int IN_VAIN_KEYS_MAX = 64;
+
+    private static final int IN_VAIN_SCANS_MAX = 16;
+
     private final ReadPath reads;
     private final Deque<DeadKeyScan> scans = new ArrayDeque<>();
     private boolean hasSampledTables;
     private long allowance = ALLOWANCE_MAX;
+
+    /// Whether the scans are still those of the samples from the tables.
+    private boolean isAtStart = true;
+
+    /// How many scans in a row have met mostly live keys.
+    private int inVain;
 
     public IndexPreload(ReadPath reads) {
         this.reads = reads;
@@ -53,6 +64,7 @@ public final class IndexPreload implements WorkerDriver.Work {
         if (scans.isEmpty()) {
             for (byte[] key : reads.state().liveIndex().takeDeleteSamples()) {
                 allowance = Math.min(ALLOWANCE_MAX, allowance + ALLOWANCE_PER_SAMPLE);
+                isAtStart = false;
                 scanAround(key);
             }
         }
@@ -62,23 +74,39 @@ public final class IndexPreload implements WorkerDriver.Work {
         try (ReadState read = reads.beginHere(View.NEWEST)) {
             if (hasSampledTables) {
                 advance(scans.removeFirst(), read);
+                return !givesUp();
             } else {
                 hasSampledTables = true;
                 sample(read.set().tables().stream().map(LiveTable::table).toList());
+                return true;
             }
-            return true;
         } catch (IOException | StoreException _) {
             return false; // The scan is given up. Whoever reads that range meets the failure too.
         }
     }
 
     private void advance(DeadKeyScan scan, ReadState read) throws IOException {
-        allowance -= scan.advance(read, reads.values());
+        int scanned = scan.advance(read, reads.values());
+        allowance -= scanned;
+        if (scanned > 0) {
+            inVain = scanned <= IN_VAIN_KEYS_MAX && scan.hasEnded() ? inVain + 1 : 0;
+        }
         if (allowance <= 0) {
             scans.clear();
         } else if (!scan.hasEnded()) {
             scans.addFirst(scan);
         }
+    }
+
+    /// Drops the other samples if the deletes are scattered among live keys. Each scan would only
+    /// leave a small span, which the writer must keep up to date. Later deletes bring new samples.
+    private boolean givesUp() {
+        if (isAtStart || inVain < IN_VAIN_SCANS_MAX) {
+            return false;
+        }
+        inVain = 0;
+        scans.clear();
+        return true;
     }
 
     /// Looks at rows at equal distances. The distance is odd, because puts and deletes alternate.
