@@ -1,7 +1,5 @@
 package dev.longboat.web;
 
-import static io.netty.util.AsciiString.of;
-
 import dev.longboat.calls.ConnectionBudget;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.proto.v1.ErrorReason;
@@ -12,6 +10,7 @@ import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
+import io.netty.util.AsciiString;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Future;
@@ -48,13 +47,15 @@ final class Reply implements Answer.Output {
 
     /// The headers of every answer that does not say otherwise.
     private static final HttpHeaders USUAL = new DefaultHttpHeaders()
-            .set(of("Cache-Control"), of("no-store"))
-            .set(of("Content-Security-Policy"), of("default-src 'none'; frame-ancestors 'none'"))
-            .set(of("Cross-Origin-Resource-Policy"), of("same-origin"))
-            .set(of("Referrer-Policy"), of("no-referrer"))
-            .set(of("Vary"), of("Accept-Encoding"))
-            .set(of("X-Content-Type-Options"), of("nosniff"))
-            .set(of("X-Frame-Options"), of("DENY"));
+            .set(AsciiString.of("Cache-Control"), AsciiString.of("no-store"))
+            .set(
+                    AsciiString.of("Content-Security-Policy"),
+                    AsciiString.of("default-src 'none'; frame-ancestors 'none'"))
+            .set(AsciiString.of("Cross-Origin-Resource-Policy"), AsciiString.of("same-origin"))
+            .set(AsciiString.of("Referrer-Policy"), AsciiString.of("no-referrer"))
+            .set(AsciiString.of("Vary"), AsciiString.of("Accept-Encoding"))
+            .set(AsciiString.of("X-Content-Type-Options"), AsciiString.of("nosniff"))
+            .set(AsciiString.of("X-Frame-Options"), AsciiString.of("DENY"));
 
     private final HttpServerResponse response;
     private final Channel channel;
