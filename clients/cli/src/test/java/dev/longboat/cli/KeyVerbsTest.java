@@ -148,6 +148,16 @@ final class KeyVerbsTest {
     }
 
     @Test
+    void txn_addsToCountersTogether_orNotAtAll() {
+        told("set", "word", "many");
+
+        assertThat(told("txn", "then incr a -70", "then incr b")).contains("-70");
+        assertThat(served.lbclient("txn", "then incr b", "then incr word")).isEqualTo(4);
+
+        assertThat(told("get", "b")).isEqualTo("1");
+    }
+
+    @Test
     void incr_byManyAtOnce_losesNothing() {
         try (ExecutorService many = Executors.newFixedThreadPool(3)) {
             IntStream.range(0, 12)

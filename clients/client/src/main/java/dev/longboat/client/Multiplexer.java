@@ -31,7 +31,7 @@ final class Multiplexer implements ClientInterceptor {
     private final Duration lifetime;
     private volatile @Nullable SharedSession session;
 
-    /// Whether the last session was spent. Calls then wait for the next, as it is about to be granted.
+    /// Whether the last session was spent. Calls then wait until the next is granted.
     private volatile boolean isBusy;
 
     @GuardedBy("this")

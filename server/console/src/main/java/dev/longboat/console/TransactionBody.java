@@ -25,6 +25,7 @@ final class TransactionBody {
             List.of("key", "key_base64", "is", "exists", "revision", "version", "value", "value_base64");
     private static final List<String> PUT = List.of("op", "key", "key_base64", "value", "value_base64", "lease", "ttl");
     private static final List<String> DELETE = List.of("op", "key", "key_base64", "prefix", "prefix_base64", "all");
+    private static final List<String> INCREMENT = List.of("op", "key", "key_base64", "by");
     private static final List<String> GET = List.of("op", "key", "key_base64");
 
     private final Question question;
@@ -137,6 +138,13 @@ final class TransactionBody {
                 item.checkNothingIsIgnored("a put", PUT);
                 yield ValueCalls.putOf(item, item.value());
             }
+            case "increment" -> {
+                item.checkNothingIsIgnored("an increment", INCREMENT);
+                if (item.has("by") && item.text("by").isEmpty()) {
+                    throw Json.malformed("by is empty; give a number, or leave it out to add 1");
+                }
+                yield new Operation.Increment(item.key(), item.number("by", 1, Long.MIN_VALUE, Long.MAX_VALUE));
+            }
             case "delete" -> {
                 item.checkNothingIsIgnored("a delete", DELETE);
                 item.requireNamedKeys();
@@ -146,7 +154,7 @@ final class TransactionBody {
                 item.checkNothingIsIgnored("a get", GET);
                 yield Operation.get(item.key());
             }
-            default -> throw Json.malformed("op must be put, delete or get");
+            default -> throw Json.malformed("op must be put, increment, delete or get");
         };
     }
 }

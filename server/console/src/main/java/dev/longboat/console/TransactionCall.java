@@ -27,6 +27,9 @@ final class TransactionCall {
     /// The result of a put.
     private record Stored(long version, Optional<Long> lease) {}
 
+    /// The result of an increment.
+    private record Added(long sum, long version, Optional<Long> lease) {}
+
     /// The result of a delete.
     private record Deleted(long deleted) {}
 
@@ -77,12 +80,13 @@ final class TransactionCall {
             switch (result) {
                 case OperationResult.Put put ->
                     rows.end(new Stored(put.written().version(), leaseOf(put.written())));
+                case OperationResult.Increment(KeyVersion written, long sum) ->
+                    rows.end(new Added(sum, written.version(), leaseOf(written)));
                 case OperationResult.Delete delete ->
                     rows.end(new Deleted(delete.previous().size()));
                 case OperationResult.Get get ->
                     get.found().ifPresentOrElse(pair -> add(pair, values, rows), () -> rows.end(new Missing(false)));
                 case OperationResult.Removed _,
-                        OperationResult.Increment _,
                         OperationResult.Grant _,
                         OperationResult.Revoke _,
                         OperationResult.Range _,

@@ -306,7 +306,8 @@ paths:
                     type: object
                     required: [op]
                     properties:
-                      op: {type: string, enum: [put, delete, get]}
+                      op: {type: string, enum: [put, increment, delete, get]}
+                      by: {type: integer, default: 1, description: What an increment adds to the number that its key has.}
                       key: {type: string}
                       key_base64: {type: string}
                       prefix: {type: string, description: For a delete of all keys that begin with it.}
@@ -1598,6 +1599,7 @@ components:
           items:
             type: object
             properties:
+              sum: {type: integer, description: The number that an increment has stored.}
               deleted: {type: integer, description: How many keys a delete has deleted.}
               found: {type: boolean, description: Whether a get has found its key.}
               revision: {type: integer}

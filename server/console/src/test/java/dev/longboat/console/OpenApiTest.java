@@ -376,7 +376,8 @@ final class OpenApiTest {
         console.store.put(Key.of("p/long"), new byte[(1 << 20) + 1]);
         checked("POST", "/transaction", root.transact("""
                 {'then': [{'op': 'get', 'key': 'p/a'}, {'op': 'get', 'key_base64': '/y8x'},
-                          {'op': 'get', 'key': 'p/long'}, {'op': 'delete', 'key': 'p/long'}]}"""));
+                          {'op': 'get', 'key': 'p/long'}, {'op': 'delete', 'key': 'p/long'},
+                          {'op': 'increment', 'key': 'p/count', 'by': -2}]}"""));
         long lease = send(root, "POST", "/lease", "ttl", "1h").number("/lease");
         send(root, "POST", "/lease/renew", "lease", lease);
         send(root, "DELETE", "/lease", "lease", lease);

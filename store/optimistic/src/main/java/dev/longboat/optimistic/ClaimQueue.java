@@ -46,7 +46,7 @@ final class ClaimQueue {
         return commits;
     }
 
-    /// Whether a recent commit, after the first `count`, has written a key that a transaction reads.
+    /// Whether a recent commit, after the first `count`, has written a key of a reader.
     synchronized boolean hasWrittenAfter(long count, Footprint reader) {
         for (long i = Math.max(count, commits - RECENT_MAX); i < commits; i++) {
             if (reader.readsAny(recent[(int) (i % RECENT_MAX)])) {

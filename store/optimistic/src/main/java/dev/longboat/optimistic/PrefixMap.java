@@ -455,7 +455,7 @@ final class PrefixMap<K, V> extends AbstractMap<K, V> implements StoreMap<K, V> 
     @Override
     @SuppressWarnings("EqualsHashCode") // The inherited hash fits.
     public boolean equals(@Nullable Object other) {
-        return other instanceof PrefixMap<?, ?> stored && other != this
+        return (other instanceof PrefixMap<?, ?> stored && other != this)
                 ? super.equals(new HashMap<>(stored))
                 : super.equals(other);
     }

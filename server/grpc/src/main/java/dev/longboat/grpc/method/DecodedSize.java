@@ -59,10 +59,20 @@ final class DecodedSize {
         if (bytes <= SHORT_BYTES || !mayGrow()) {
             return 0;
         }
-        Found found = new Found();
         request.mark(bytes);
-        count(CodedInputStream.newInstance(request, SHORT_BYTES), prototype.getDescriptorForType(), 0, found);
+        int extraBytes = extraBytes(CodedInputStream.newInstance(request, SHORT_BYTES));
         request.reset();
+        return extraBytes;
+    }
+
+    /// Like [#extraBytes(InputStream, int)], for a request in an array.
+    int extraBytes(byte[] request) throws IOException {
+        return request.length <= SHORT_BYTES || !mayGrow() ? 0 : extraBytes(CodedInputStream.newInstance(request));
+    }
+
+    private int extraBytes(CodedInputStream request) throws IOException {
+        Found found = new Found();
+        count(request, prototype.getDescriptorForType(), 0, found);
         return found.items * ITEM_BYTES + found.textBytes;
     }
 

@@ -25,7 +25,7 @@ import java.util.function.Function;
 ///
 /// @param <T> the request
 public final class ReceivedMarshaller<T> implements MethodDescriptor.Marshaller<Received<T>> {
-    private static final int BUFFER_BYTES_MAX = 4096;
+    private static final int BUFFER_BYTES_MAX = 8192;
 
     private final Decoder<T> decoder;
     private final int bytesMax;
@@ -108,8 +108,16 @@ public final class ReceivedMarshaller<T> implements MethodDescriptor.Marshaller<
     }
 
     private Received<T> decoded(InputStream stream, int bytes) throws IOException {
-        int extraBytes = size.extraBytes(stream, bytes);
-        CodedInputStream in = CodedInputStream.newInstance(stream, Math.clamp(bytes, 16, BUFFER_BYTES_MAX));
+        int extraBytes;
+        CodedInputStream in;
+        if (bytes <= BUFFER_BYTES_MAX) { // The transport's buffers are then read once.
+            byte[] whole = stream.readNBytes(bytes);
+            extraBytes = size.extraBytes(whole);
+            in = CodedInputStream.newInstance(whole);
+        } else {
+            extraBytes = size.extraBytes(stream, bytes);
+            in = CodedInputStream.newInstance(stream, BUFFER_BYTES_MAX);
+        }
         T message = decoder.decode(in);
         in.checkLastTagWas(0);
         return new Received.Message<>(message, bytes + extraBytes);

@@ -27,6 +27,13 @@ record SessionItem(long id, Request request, long timeoutMs, boolean cancel, Str
     /// The most requests or answers in one message.
     static final int BUNDLE_ITEMS_MAX = 64;
 
+    /// The fewest bytes that a request counts as.
+    private static final int REQUEST_BYTES_MIN = 512;
+
+    /// The fewest bytes that a get counts as, because the length of its value is not known before
+    /// it is read.
+    private static final int GET_BYTES_MIN = 16 << 10;
+
     SessionItem(long id, Request request) {
         this(id, request, 0, false, "", List.of());
     }
@@ -74,6 +81,11 @@ record SessionItem(long id, Request request, long timeoutMs, boolean cancel, Str
                 case Missing _ -> SessionResponse.ERROR_FIELD_NUMBER;
             };
         }
+    }
+
+    /// Returns the bytes in flight that it counts as, if it has this length.
+    int counted(int bytes) {
+        return Math.max(bytes, request instanceof Request.Get ? GET_BYTES_MIN : REQUEST_BYTES_MIN);
     }
 
     /// Returns the key for the list of slow calls; empty if there is none.

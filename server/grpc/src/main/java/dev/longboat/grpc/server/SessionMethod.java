@@ -49,13 +49,6 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
     /// order (G2).
     private static final int IN_FLIGHT_BYTES_MAX = 1 << 20;
 
-    /// The fewest bytes that a request counts as.
-    private static final int REQUEST_BYTES_MIN = 512;
-
-    /// The fewest bytes that a get counts as, because the length of its value is not known before
-    /// it is read.
-    private static final int GET_BYTES_MIN = 16 << 10;
-
     /// The longest value that a get of a multiplexed session returns.
     private static final int MULTIPLEXED_VALUE_BYTES_MAX = 16 << 10;
 
@@ -176,11 +169,7 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
         /// Returns the bytes in flight that a request counts as. Only the connection's budget
         /// limits the short requests of a multiplexed session, so that slow ones hold up no others.
         private int counted(SessionItem item, int bytes) {
-            if (multiplexed && bytes < IN_FLIGHT_BYTES_MAX) {
-                return 0;
-            }
-            return Math.max(
-                    bytes, item.request() instanceof SessionItem.Request.Get ? GET_BYTES_MIN : REQUEST_BYTES_MIN);
+            return multiplexed && bytes < IN_FLIGHT_BYTES_MAX ? 0 : item.counted(bytes);
         }
 
         /// @param answered runs when the request needs its memory no longer

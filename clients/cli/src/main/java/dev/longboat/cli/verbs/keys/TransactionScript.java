@@ -137,6 +137,10 @@ final class TransactionScript {
         if (isSet && (words.size() == 3 || words.size() == 5)) {
             return set(words);
         }
+        if ((words.size() == 2 || words.size() == 3)
+                && keyword(words.getFirst()).equals("incr")) {
+            return new Operation.Increment(call.key(words.get(1)), words.size() == 2 ? 1 : number(words.get(2)));
+        }
         if (isSet || words.size() != 2) {
             throw notUnderstood(line.getFirst(), words);
         }

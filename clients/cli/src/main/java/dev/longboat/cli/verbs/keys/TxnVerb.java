@@ -8,6 +8,7 @@ import dev.longboat.api.Note;
 import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
 import dev.longboat.api.Transaction;
+import dev.longboat.api.Value;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.Records;
@@ -37,7 +38,7 @@ import picocli.CommandLine.Parameters;
             "  if KEY version|revision|created|ordinal|lease =|!=|<|> NUMBER",
             "  if KEY value =|!=|<|> VALUE",
             "  then|else set KEY VALUE [--ttl TIME | --lease ID]",
-            "  then|else get KEY | del KEY | getprefix PREFIX | delprefix PREFIX",
+            "  then|else get KEY | incr KEY [BY] | del KEY | getprefix PREFIX | delprefix PREFIX",
             "Words are quoted as in the shell. If a condition does not hold, the else lines run. If there",
             "are no else lines, nothing is changed, and the exit code is 5."
         },
@@ -118,6 +119,14 @@ public final class TxnVerb implements Verb {
                     KeyVersion written = set.written();
                     rows.row(step, Phrase.of("set"), written.key(), written.revision(), written.version(), "");
                 }
+                case OperationResult.Increment(KeyVersion written, long sum) ->
+                    rows.row(
+                            step,
+                            Phrase.of("set"),
+                            written.key(),
+                            written.revision(),
+                            written.version(),
+                            Value.of(Long.toString(sum)));
                 case OperationResult.Delete delete
                 when asked instanceof Operation.Delete(KeyRange keys)
                         && keys.single().isPresent() ->
@@ -137,7 +146,6 @@ public final class TxnVerb implements Verb {
                     }
                 }
                 case OperationResult.Nested _,
-                        OperationResult.Increment _,
                         OperationResult.Count _,
                         OperationResult.Removed _,
                         OperationResult.Grant _,

@@ -106,10 +106,17 @@ public record ReadPath(
             barrier.checkServesData();
         }
         try (ReadState read = beginHere(view)) {
-            if (!view.isNewest()) {
+            if (!(view.bound() instanceof View.Unbounded)) {
                 return new Lookup.OnDisk();
             }
             Optional<Change> found = read.set().findInMemory(key.stored(), read.revision());
+            if (!view.isNewest()) { // Transactions read at a revision, and mostly what is still current.
+                return found.orElse(null) instanceof Change.Put put
+                                && put.at().revision() <= view.revision()
+                                && read.reach().of(key.stored()).horizon() <= view.revision()
+                        ? loaded(key, put, view.revision())
+                        : new Lookup.OnDisk();
+            }
             return switch (found.orElseGet(() -> new Change.Delete(Moment.NEVER))) {
                 case Change.Put put -> loaded(key, put, read.revision());
                 case Change.Delete _ -> new Lookup.Absent(read.revision());
