@@ -3,7 +3,9 @@ package dev.longboat.optimistic;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /// Lets the transactions of one store or client take turns if they would conflict, first come,
@@ -25,6 +27,17 @@ final class ClaimQueue {
 
     private static final long[] NOT_REMEMBERED = {};
 
+    /// While so many claims have begun and wait for further keys, a new transaction would only add
+    /// to the jam. It waits at the gate until that has eased, but not for longer than this.
+    private static final int PAUSED_MAX = 12;
+
+    private static final long GATE_MILLIS = 200;
+
+    private final Semaphore gate = new Semaphore(0, true);
+
+    /// How many claims have had their turn, and wait again.
+    private final AtomicInteger paused = new AtomicInteger();
+
     private final SequencedSet<Claim> reading = new LinkedHashSet<>();
 
     /// The claims without reads, which never wait for each other.
@@ -39,6 +52,10 @@ final class ClaimQueue {
     /// Returns a claim of the calling thread. It joins the queue when it first awaits its turn.
     Claim claim() {
         return new Claim();
+    }
+
+    boolean isJammed() {
+        return paused.get() >= PAUSED_MAX;
     }
 
     /// Returns how many claims have ended with a commit.
@@ -67,6 +84,7 @@ final class ClaimQueue {
         private @Nullable Footprint footprint;
         private long ticket;
         private volatile boolean hasTurn;
+        private boolean isPaused;
 
         /// This field and the next belong to the owner.
         private int periodsLeft = PERIODS_MAX;
@@ -77,6 +95,9 @@ final class ClaimQueue {
         ///
         /// @return whether one of those was to write what this one reads
         boolean awaitTurn(Footprint wanted) throws InterruptedException {
+            if (footprint == null && wanted.hasReads() && (isJammed() || gate.hasQueuedThreads())) {
+                var unused = gate.tryAcquire(GATE_MILLIS, TimeUnit.MILLISECONDS);
+            }
             boolean invalidated = false;
             while (true) {
                 Claim other;
@@ -103,12 +124,20 @@ final class ClaimQueue {
             if (other == null && periodsLeft > 0 && wanted.hasReads()) {
                 other = inTheWay(writing, wanted, held);
             }
+            pause(other != null && (hasTurn || isPaused));
             if (other == null) {
                 hasTurn = true;
             } else {
                 endTurn();
             }
             return other;
+        }
+
+        private void pause(boolean pauses) {
+            if (pauses != isPaused) {
+                isPaused = pauses;
+                paused.addAndGet(pauses ? 1 : -1);
+            }
         }
 
         private void enter(Footprint wanted) {
@@ -195,6 +224,9 @@ final class ClaimQueue {
                 leave();
             }
             released.countDown();
+            if (!isJammed() && gate.hasQueuedThreads()) {
+                gate.release(paused.get() <= PAUSED_MAX * 2 / 3 ? 2 : 1);
+            }
         }
 
         private void drop() {
@@ -208,6 +240,7 @@ final class ClaimQueue {
             if (footprint != null) {
                 peers(footprint).remove(this);
             }
+            pause(false);
             endTurn();
         }
     }
