@@ -5,7 +5,7 @@ import dev.longboat.testkit.MutantLoader;
 import dev.longboat.testkit.Mutation;
 import dev.longboat.testkit.Plaque;
 
-/// Published bugs of other clusters, which the [Simulation] must find in ours. `docs/museum.md`
+/// Published bugs of other clusters, which the [Simulation] must find in ours. `docs/testing.md`
 /// tells their stories. Immutable.
 enum ClusterExhibit implements Exhibit {
     /// Planted: after a start, the applied index is one ahead of the data. Seen: two nodes have

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.util.Locale;
 
 /// Published bugs of other stores that need no second node, each with the simulation that must find
-/// it in ours. `docs/museum.md` tells their stories. Immutable.
+/// it in ours. `docs/testing.md` lists them. Immutable.
 enum StoreExhibit implements Exhibit {
     /// Planted: an entry is applied and answered without a sync. Seen: an acknowledged revision is
     /// gone after a power cut.

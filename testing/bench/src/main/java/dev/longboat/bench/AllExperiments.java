@@ -27,9 +27,6 @@ final class AllExperiments implements Callable<Integer> {
             description = "All figures that the docs mark, in one to two hours and with 50 GB of disk.")
     private boolean report;
 
-    @Option(names = "--full", description = "An hour or more, and 50 GB of disk, instead of a few minutes.")
-    private boolean full;
-
     @Option(
             names = "--trial",
             description = "With --report: tiny stores and slices, to see that every part runs. Fills no page, and"
@@ -77,10 +74,10 @@ final class AllExperiments implements Callable<Integer> {
     }
 
     private List<Plan.Part> parts() {
-        if (trial && (full || !report)) {
-            throw new IllegalArgumentException("--trial needs --report, and does not go with --full");
+        if (trial && !report) {
+            throw new IllegalArgumentException("--trial needs --report");
         }
-        List<Plan.Part> parts = new ArrayList<>(full ? Plan.LONG : report ? Plan.REPORT : Plan.BRIEF);
+        List<Plan.Part> parts = new ArrayList<>(report ? Plan.REPORT : Plan.BRIEF);
         if (report) {
             parts.addAll(Plan.PERFORMANCE);
         }

@@ -5,7 +5,6 @@ import dev.longboat.bench.cluster.FailoverExperiment;
 import dev.longboat.bench.compare.ClusterExperiment;
 import dev.longboat.bench.compare.EngineExperiment;
 import dev.longboat.bench.compare.LatencyExperiment;
-import dev.longboat.bench.compare.OverwriteExperiment;
 import dev.longboat.bench.compare.PrefixExperiment;
 import dev.longboat.bench.compare.RegressionExperiment;
 import dev.longboat.bench.compare.RestartExperiment;
@@ -44,7 +43,6 @@ import picocli.CommandLine.Spec;
             PrefixExperiment.class,
             CorrectnessCommand.class,
             EngineExperiment.class,
-            OverwriteExperiment.class,
             ClusterExperiment.class,
             FailoverExperiment.class,
             QuietExperiment.class,

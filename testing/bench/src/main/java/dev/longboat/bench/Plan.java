@@ -7,7 +7,6 @@ import java.util.List;
 /// The lists of experiments that `lbbench all` runs. Immutable; holds no state.
 final class Plan {
     private static final String SHORT = " --slices=3 --seconds=0.7 --warm-up=1 --settle=6";
-    private static final String FULL = " --slices=3 --seconds=3 --warm-up=2";
     private static final String THREE_SLICES = " --slices=3 --seconds=1 --warm-up=0.4";
     private static final String FIVE_SLICES = " --slices=5 --seconds=1 --warm-up=0.5";
     private static final String SMALL_CALLS = " --value-bytes=512 --pairs=20000 --settle=45" + FIVE_SLICES;
@@ -39,12 +38,6 @@ final class Plan {
         }
     }
 
-    private static final Part CORRECTNESS = new Part("correctness --rounds=50 --operations=10000", 480);
-
-    /// The basic API sends a prefix as one message, of at most 256 MiB.
-    private static final Part GET_PREFIX =
-            new Part("prefix --pairs=32000 --rounds=9 --systems=longboat,longboat/basic,etcd", 45);
-
     /// A first impression of the three experiments.
     static final List<Part> BRIEF = List.of(
             new Part("latency --pairs=10000 --value-bytes=4k" + SHORT, 70),
@@ -52,20 +45,7 @@ final class Plan {
             new Part("scale --pairs=10000 --clients=1,8,64" + SHORT, 130),
             new Part("restart --pairs=50000 --times=2 --gets=1000 --systems=longboat,etcd,redis", 110));
 
-    /// The figures of docs/report.md, with long slices and large stores.
-    static final List<Part> LONG = List.of(
-            new Part("latency --slices=3 --seconds=4 --warm-up=3", 1300),
-            new Part("scale --pairs=100000" + FULL, 1000),
-            new Part("engine --pairs=40000 --reads=100" + FULL, 250),
-            new Part("engine --pairs=100000" + FULL, 600),
-            new Part("overwrite", 360),
-            new Part("prefix", 70),
-            GET_PREFIX,
-            new Part("restart --pairs=100000,1000000 --systems=longboat,etcd,redis", 1300, 12),
-            new Part("restart --pairs=10000000 --systems=longboat", 600, 50),
-            CORRECTNESS);
-
-    /// The same figures with slices of a second, and smaller stores except in experiment 2.
+    /// The figures of docs/report.md.
     static final List<Part> REPORT = List.of(
             new Part("latency --reuse --data-bytes=16m --settle=120" + THREE_SLICES, 750),
             new Part(
@@ -76,12 +56,10 @@ final class Plan {
             // Ten million would exceed etcd's quota of 8 GiB, and Redis keeps all pairs in memory.
             new Part("restart --pairs=1000000 --times=1" + BESIDE_PEERS, 440, 12),
             new Part("restart --pairs=10000000 --times=2 --batch=100 --gets=1000 --systems=longboat", 870, 50),
-            new Part("engine --pairs=10000 --settle=6" + THREE_SLICES, 190),
-            new Part("engine --pairs=100000 --reads=100 --systems=store,rocksdb --settle=0" + THREE_SLICES, 25),
-            new Part("overwrite --pairs=32000 --rounds=6", 55),
             new Part("prefix --pairs=64000 --rounds=9", 70),
-            GET_PREFIX,
-            CORRECTNESS);
+            // The basic API sends a prefix as one message, of at most 256 MiB.
+            new Part("prefix --pairs=32000 --rounds=9 --systems=longboat,longboat/basic,etcd", 45),
+            new Part("correctness --rounds=50 --operations=10000", 480));
 
     /// The figures of docs/performance.md that are not in the report.
     static final List<Part> PERFORMANCE = List.of(
@@ -100,8 +78,8 @@ final class Plan {
                     150,
                     4),
             new Part(
-                    "engine --as=" + Ratios.EMBEDDED + " --systems=store,rocksdb,lmdb,disk --value-bytes=128"
-                            + " --pairs=10000 --clients=1 --settle=6" + FIVE_SLICES,
+                    "engine --as=" + Ratios.EMBEDDED + " --systems=store,disk --value-bytes=128"
+                            + " --pairs=10000 --clients=1 --reads=0 --settle=6" + FIVE_SLICES,
                     60),
             new Part(BATCHES + " --pairs=2000000 --runs=3", 200),
             new Part(BATCHES + " --pairs=10000000 --runs=1", 400, 10),

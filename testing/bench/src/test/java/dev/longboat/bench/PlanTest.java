@@ -22,7 +22,7 @@ final class PlanTest {
     @Test
     void everyPart_isACommandOfTheProgram() {
         var program = LbBench.program();
-        Stream.of(Plan.BRIEF, Plan.LONG, Plan.REPORT, Plan.PERFORMANCE)
+        Stream.of(Plan.BRIEF, Plan.REPORT, Plan.PERFORMANCE)
                 .flatMap(List::stream)
                 .flatMap(part -> Stream.of(part, part.trial()))
                 .forEach(part -> assertThat(program.parseArgs((part.command() + " --resume --out=x").split(" "))

@@ -28,11 +28,7 @@ enum TextRule {
             new Source("engine/src/main/java/A.java", "\n".repeat(601))) {
         @Override
         Stream<String> violations(Source source) {
-            // The documentation of the store's face is its contract, and may be as long as it must.
-            boolean isFace = source.path().endsWith("engine/Store.java");
-            long count = source.lines().stream()
-                    .filter(line -> source.isJava() && !(isFace && line.strip().startsWith("///")))
-                    .count();
+            long count = source.isJava() ? source.lines().size() : 0;
             return count > 600 ? Stream.of(source.path() + ": " + count + " lines") : Stream.empty();
         }
     },

@@ -5,7 +5,6 @@ import dev.longboat.bench.batches.BatchOptions;
 import dev.longboat.bench.load.Distribution;
 import dev.longboat.bench.load.Workload;
 import dev.longboat.bench.results.ExperimentNames;
-import dev.longboat.bench.results.Row;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +18,7 @@ import picocli.CommandLine.Option;
 /// main thread.
 @Command(
         name = ExperimentNames.ENGINE,
-        description = "The embedded engine beside RocksDB, LMDB, MVStore and the bare disk.")
+        description = "The embedded engine beside RocksDB and the disk; with --batches, also LMDB and MVStore.")
 public final class EngineExperiment implements Callable<Integer> {
     @Mixin
     private StoresOptions stores = new StoresOptions();
@@ -42,14 +41,11 @@ public final class EngineExperiment implements Callable<Integer> {
             String kept = name.equals(ExperimentNames.ENGINE) ? ExperimentNames.BATCHES : name;
             return new BatchExperiment(kept, batches, stores.systems()).run(stores.sortedPairs(), stores.results(kept));
         }
-        Experiment experiment =
-                new Experiment(name, stores, load, "store", "rocksdb", "rocksdb-blob", "lmdb", "mvstore", "disk");
+        Experiment experiment = new Experiment(name, stores, load, "store", "rocksdb", "disk");
         for (Workload store : stores.workloads("4k")) {
             Workload workload = load.applied(store);
             try (StoresUnderTest started = experiment.start(workload)) {
-                for (Row loaded : started.loads()) {
-                    experiment.results().addLoad(loaded);
-                }
+
                 for (int percent : load.reads(100, 0)) {
                     List<Distribution> distributions = percent == 0
                             ? List.of(Distribution.GROWING, Distribution.UNIFORM)

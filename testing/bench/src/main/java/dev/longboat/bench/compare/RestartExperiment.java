@@ -6,10 +6,8 @@ import dev.longboat.bench.load.Measured;
 import dev.longboat.bench.load.PageCache;
 import dev.longboat.bench.load.Pair;
 import dev.longboat.bench.load.ResidentMemory;
-import dev.longboat.bench.load.Usage;
 import dev.longboat.bench.load.Workload;
 import dev.longboat.bench.results.ExperimentNames;
-import dev.longboat.bench.results.Results;
 import dev.longboat.bench.results.Row;
 import dev.longboat.bench.results.Rows;
 import dev.longboat.bench.results.Sheet;
@@ -44,7 +42,6 @@ public final class RestartExperiment implements Callable<Integer> {
     /// About how many bytes the journal holds for a pair besides its key and value.
     private static final int ENTRY_BYTES = 100;
 
-    private static final int WARM_UP_PAIRS = 200_000;
     private static final int WARM_PASSES = 5;
     private static final String STOP = "stop";
     private static final String KILL = "kill";
@@ -91,7 +88,7 @@ public final class RestartExperiment implements Callable<Integer> {
                         .where(row -> row.has(store))
                         .isEmpty()) {
                     Product product = contestant.product().loadedIn(batch);
-                    warmUpClient(product, workload, experiment.line());
+
                     measure(product, workload, experiment);
                 }
             }
@@ -110,18 +107,6 @@ public final class RestartExperiment implements Callable<Integer> {
                 .with("value_bytes", workload.valueBytes());
     }
 
-    /// Loads a part of a large store into a server that is then thrown away. Otherwise the JIT of
-    /// this program would take a core from the measured server while it compiles that client.
-    private static void warmUpClient(Product product, Workload workload, LiveLine line)
-            throws IOException, InterruptedException {
-        if (workload.pairs() > 2 * WARM_UP_PAIRS) {
-            try (Scratch scratch = new Scratch();
-                    Target target = product.starter().start(scratch.directory().resolve(product.name()), workload)) {
-                Measured _ = StoresUnderTest.load(product, target, workload, WARM_UP_PAIRS, line);
-            }
-        }
-    }
-
     private void measure(Product product, Workload workload, Experiment experiment)
             throws IOException, InterruptedException {
         try (Scratch scratch = new Scratch()) {
@@ -131,7 +116,7 @@ public final class RestartExperiment implements Callable<Integer> {
                 if (target.pid() != ProcessHandle.current().pid()) {
                     ends.addAll(Collections.nCopies(times, KILL));
                 }
-                load(product, target, workload, experiment);
+                Measured _ = StoresUnderTest.load(product, target, workload, workload.pairs(), experiment.line());
                 warm(target, workload, times);
                 end(STOP, product, target, workload, experiment.line());
             }
@@ -168,16 +153,6 @@ public final class RestartExperiment implements Callable<Integer> {
                             Stream.concat(rows.stream(), uncached.stream()).toList()))
                     .print();
         }
-    }
-
-    private static void load(Product product, Target target, Workload workload, Experiment experiment)
-            throws IOException, InterruptedException {
-        Measured loaded = StoresUnderTest.load(product, target, workload, workload.pairs(), experiment.line());
-        Row load = Results.load(product.name(), workload, loaded, target, Usage.NONE);
-        experiment.results().addLoad(load);
-
-        experiment.line().end();
-        Tables.loads(new Rows(List.of(load))).print();
     }
 
     /// Starts a server on the data that was left by the end before, measures it, and ends it.

@@ -6,10 +6,7 @@ import dev.longboat.bench.load.JvmCounters;
 import dev.longboat.bench.load.LiveLine;
 import dev.longboat.bench.load.Measured;
 import dev.longboat.bench.load.PageCache;
-import dev.longboat.bench.load.Usage;
 import dev.longboat.bench.load.Workload;
-import dev.longboat.bench.results.Results;
-import dev.longboat.bench.results.Row;
 import dev.longboat.bench.systems.Contestant;
 import dev.longboat.bench.systems.Product;
 import dev.longboat.rig.Scratch;
@@ -39,7 +36,6 @@ final class StoresUnderTest implements Closeable {
 
     private final Scratch scratch = new Scratch();
     private final Map<String, Target> targets = new LinkedHashMap<>();
-    private final List<Row> loads = new ArrayList<>();
     private final LiveLine line;
 
     private StoresUnderTest(LiveLine line) {
@@ -67,9 +63,7 @@ final class StoresUnderTest implements Closeable {
         if (!targets.containsKey(product.name())) {
             Target target = product.starter().start(scratch.directory().resolve(product.name()), workload);
             targets.put(product.name(), target);
-            Usage before = Usage.of(target);
-            Measured loaded = load(product, target, workload, workload.pairs(), line);
-            loads.add(Results.load(product.name(), workload, loaded, target, before));
+            Measured _ = load(product, target, workload, workload.pairs(), line);
         }
     }
 
@@ -96,11 +90,6 @@ final class StoresUnderTest implements Closeable {
     private static boolean isJavaServer(Target target) {
         return target.pid() != ProcessHandle.current().pid()
                 && JvmCounters.of(target.pid()).compilationSeconds() > 0;
-    }
-
-    /// Returns a row for each store, with the costs of loading its pairs.
-    List<Row> loads() {
-        return loads;
     }
 
     /// Loads the first `pairs` pairs of a workload into a store.

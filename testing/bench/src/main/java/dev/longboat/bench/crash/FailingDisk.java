@@ -18,7 +18,7 @@ import java.util.Set;
 /// disk does. Confined to the laboratory's thread.
 public record FailingDisk(LoopDisk disk, BadDisk device) implements Fault {
     /// The exit codes for a store that failed while it ran, and for a data directory that cannot be
-    /// used (docs/reference/lbserver.md).
+    /// used (docs/server.md).
     private static final Set<Integer> DISK_FAILED = Set.of(74, 73);
 
     private static final Duration WRITES_MAX = Duration.ofSeconds(20);

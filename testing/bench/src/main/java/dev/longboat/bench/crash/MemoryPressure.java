@@ -33,7 +33,7 @@ import java.util.zip.CheckedOutputStream;
 /// because it has no memory. It must not stay alive without serving. Immutable.
 public record MemoryPressure() implements Fault {
     /// The exit codes of a server without memory. It ends with 3 when its heap or its buffers are
-    /// full (docs/reference/lbserver.md). The virtual machine itself ends with 1, or aborts with
+    /// full (docs/server.md). The virtual machine itself ends with 1, or aborts with
     /// 134, when the system gives it no memory.
     private static final Set<Integer> OUT_OF_MEMORY = Set.of(3, 1, 134);
 

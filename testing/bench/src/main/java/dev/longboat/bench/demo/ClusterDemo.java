@@ -61,10 +61,11 @@ record ClusterDemo(Tally tally) {
             if (answer instanceof Answer.Done done) {
                 revision = done.revision();
                 i++;
+                failures = 0;
             } else if (++failures < ATTEMPTS_MAX) {
                 System.out.println("  A write is answered with " + answer + ", so the client sends it again.");
             } else {
-                throw new IOException(failures + " writes have failed, the last with " + answer);
+                throw new IOException(failures + " attempts at a write have failed, the last with " + answer);
             }
         }
         return revision;

@@ -14,27 +14,6 @@ public enum Distribution {
             return Chooser.same(random -> random.nextLong(pairs));
         }
     },
-    /// A few pairs are chosen most of the time. The pair of rank r has a probability in proportion
-    /// to 1 / r^0.99, and the ranks are scattered over the pairs.
-    ZIPFIAN {
-        @Override
-        Chooser chooser(long pairs) {
-            Zipfian ranks = new Zipfian(pairs);
-            return Chooser.same(random -> Math.floorMod(Dataset.scatter(ranks.next(random)), pairs));
-        }
-    },
-    /// Writes proceed from pair to pair. Reads choose mostly the pairs written last, with the
-    /// probabilities of [#ZIPFIAN].
-    LATEST {
-        @Override
-        Chooser chooser(long pairs) {
-            Zipfian distances = new Zipfian(pairs);
-            AtomicLong newest = new AtomicLong(pairs - 1);
-            return new Chooser(
-                    random -> Math.floorMod(newest.get() - distances.next(random), pairs),
-                    _ -> Math.floorMod(newest.incrementAndGet(), pairs));
-        }
-    },
     /// Every write makes a new pair. Reads choose among the loaded pairs, which are all equally
     /// likely.
     GROWING {

@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 
-/// The counters that a running Java virtual machine keeps of its garbage collections and its
-/// compilations. They are read from the file that it writes for `jstat`, which costs it nothing.
+/// The counters that a running Java virtual machine keeps of its compilations. They are read from the file that it
+/// writes for `jstat`, which costs it nothing.
 /// All are 0 where there is no such file. Immutable.
 ///
 ///     0      4     5                24        28        32
@@ -25,11 +25,10 @@ import java.util.Map;
 ///     | bytes| name | vector | type| value |
 ///     +------+------+--------+-----+-------+-----------+--------
 ///
-/// @param collections how many collections there were
-/// @param collectionSeconds how long the collections took
+
 /// @param compilationSeconds how long all compiling threads together have worked
-public record JvmCounters(long collections, double collectionSeconds, double compilationSeconds) {
-    private static final JvmCounters NONE = new JvmCounters(0, 0, 0);
+public record JvmCounters(double compilationSeconds) {
+    private static final JvmCounters NONE = new JvmCounters(0);
     private static final int MAGIC = 0xcafec0c0;
     private static final int ORDER_OFFSET = 4;
     private static final int FIRST_OFFSET = 24;
@@ -52,16 +51,7 @@ public record JvmCounters(long collections, double collectionSeconds, double com
     static JvmCounters of(ByteBuffer file) {
         Map<String, Long> longs = longs(file);
         double frequency = longs.getOrDefault("sun.os.hrt.frequency", Long.MAX_VALUE);
-        long collections = 0;
-        long ticks = 0;
-        for (Map.Entry<String, Long> counter : longs.entrySet()) {
-            if (counter.getKey().matches("sun\\.gc\\.collector\\.\\d+\\.invocations")) {
-                collections += counter.getValue();
-            } else if (counter.getKey().matches("sun\\.gc\\.collector\\.\\d+\\.time")) {
-                ticks += counter.getValue();
-            }
-        }
-        return new JvmCounters(collections, ticks / frequency, longs.getOrDefault("java.ci.totalTime", 0L) / frequency);
+        return new JvmCounters(longs.getOrDefault("java.ci.totalTime", 0L) / frequency);
     }
 
     private static Map<String, Long> longs(ByteBuffer file) {

@@ -26,14 +26,6 @@ public record ResidentMemory(long nowBytes, long peakBytes) {
         return new ResidentMemory(now, peak);
     }
 
-    /// Reads the present size of a process without the pages of mapped files.
-    public static long anonymousBytes(long pid) throws IOException {
-        return Files.readAllLines(Path.of("/proc/" + pid + "/status")).stream()
-                .filter(line -> line.startsWith("RssAnon:"))
-                .mapToLong(ResidentMemory::bytes)
-                .sum();
-    }
-
     /// Resets the largest size to the present one.
     public static void forgetPeak(long pid) throws IOException {
         Files.writeString(Path.of("/proc/" + pid + "/clear_refs"), "5");

@@ -6,24 +6,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// What a process has used of the machine, as counted by Linux and, if it runs Java, by its virtual
-/// machine. Immutable.
+/// What a process has used of the machine, as counted by Linux . Immutable.
 ///
 /// @param cpuSeconds the processor time of all its threads, in user and system mode, in steps of a
 ///     hundredth of a second
 /// @param residentBytes how much of it was in RAM at the end
 /// @param readBytes how much it has read from block devices
 /// @param writtenBytes how much it has written to block devices, at once or later
-/// @param collections how many garbage collections it had
-/// @param collectionSeconds how long the collections stopped it or worked beside it
-public record Usage(
-        double cpuSeconds,
-        long residentBytes,
-        long readBytes,
-        long writtenBytes,
-        long collections,
-        double collectionSeconds) {
-    public static final Usage NONE = new Usage(0, 0, 0, 0, 0, 0);
+
+public record Usage(double cpuSeconds, long residentBytes, long readBytes, long writtenBytes) {
+    public static final Usage NONE = new Usage(0, 0, 0, 0);
 
     private static final double TICKS_PER_SECOND = 100;
     private static final int USER_TICKS = 11;
@@ -38,14 +30,12 @@ public record Usage(
             // after it.
             String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
             List<String> io = Files.readAllLines(process.resolve("io"));
-            JvmCounters counters = JvmCounters.of(pid);
+
             return new Usage(
                     (Long.parseLong(fields[USER_TICKS]) + Long.parseLong(fields[SYSTEM_TICKS])) / TICKS_PER_SECOND,
                     ResidentMemory.of(pid).nowBytes(),
                     field(io, "read_bytes:"),
-                    field(io, "write_bytes:"),
-                    counters.collections(),
-                    counters.collectionSeconds());
+                    field(io, "write_bytes:"));
         } catch (IOException _) {
             return NONE;
         }
@@ -64,9 +54,7 @@ public record Usage(
                 cpuSeconds - before.cpuSeconds,
                 residentBytes,
                 readBytes - before.readBytes,
-                writtenBytes - before.writtenBytes,
-                collections - before.collections,
-                collectionSeconds - before.collectionSeconds);
+                writtenBytes - before.writtenBytes);
     }
 
     /// Returns the sum of both. The memory is that of the later one.
@@ -79,9 +67,7 @@ public record Usage(
                 cpuSeconds + other.cpuSeconds,
                 resident,
                 readBytes + other.readBytes,
-                writtenBytes + other.writtenBytes,
-                collections + other.collections,
-                collectionSeconds + other.collectionSeconds);
+                writtenBytes + other.writtenBytes);
     }
 
     private static long field(List<String> lines, String name) {

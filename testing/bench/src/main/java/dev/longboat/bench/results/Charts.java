@@ -97,14 +97,6 @@ public final class Charts {
             latency.getStyler().setXAxisLogarithmic(true);
             latency.setCustomXAxisTickLabelsFormatter(Charts::round);
             save("scale-" + percent(share.getValue()), latency);
-            XYChart throughput = lines(
-                    title + ", throughput",
-                    share.getValue(),
-                    row -> log2(row.number("clients")),
-                    row -> row.number("per_second"));
-            axes(throughput, "clients", RATE);
-            throughput.setCustomXAxisTickLabelsFormatter(powers(clients -> Long.toString(clients)));
-            save("clients-" + percent(share.getValue()), throughput);
         }
     }
 

@@ -8,7 +8,6 @@ public final class ExperimentNames {
     public static final String SCALE = "scale";
     public static final String ENGINE = "engine";
     public static final String BATCHES = "engine-batches";
-    public static final String OVERWRITE = "overwrite";
     public static final String PREFIX = "prefix";
     public static final String CLUSTER = "three-nodes";
     public static final String FRESH_CLUSTER = "three-nodes-fresh";

@@ -75,7 +75,7 @@ public final class Ratios {
         beside(cells(SHARED, 50), "longboat/shared", "redis")
                 .forEach(both -> rows.add(row(Tables.workload(both.ours()) + ", on one connection; Redis", both)));
         beside(cells(BEYOND_CACHE, 100), "store", "rocksdb").forEach(both -> rows.add(embeddedRow(both, "RocksDB")));
-        beside(cells(EMBEDDED, 100), "store", "lmdb").forEach(both -> rows.add(embeddedRow(both, "LMDB")));
+
         beside(cells(EMBEDDED, 0), "store", "disk").forEach(both -> rows.add(embeddedRow(both, "bare disk")));
         return new Grid(header("workload; other system", "other"), rows);
     }

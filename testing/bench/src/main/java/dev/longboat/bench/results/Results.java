@@ -1,9 +1,7 @@
 package dev.longboat.bench.results;
 
 import dev.longboat.bench.load.Measured;
-import dev.longboat.bench.load.Usage;
 import dev.longboat.bench.load.Workload;
-import dev.longboat.rig.Target;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -104,7 +102,7 @@ public record Results(Path directory) {
     /// Removes the earlier results of an experiment.
     public void forget(String experiment) throws IOException {
         for (Sheet sheet : Sheet.values()) {
-            boolean isOfRestarts = sheet == Sheet.RESTARTS || sheet == Sheet.UNCACHED || sheet == Sheet.LOADS;
+            boolean isOfRestarts = sheet == Sheet.RESTARTS || sheet == Sheet.UNCACHED;
             forget(
                     sheet,
                     row -> isOfRestarts
@@ -183,9 +181,7 @@ public record Results(Path directory) {
                 .with("client_cpu_s", measured.clients().cpuSeconds())
                 .with("server_rss_bytes", measured.server().residentBytes())
                 .with("server_read_bytes", measured.server().readBytes())
-                .with("server_written_bytes", measured.server().writtenBytes())
-                .with("server_gc", measured.server().collections())
-                .with("server_gc_s", measured.server().collectionSeconds());
+                .with("server_written_bytes", measured.server().writtenBytes());
     }
 
     private void keepHistogram(Row cell, Measured measured) throws IOException {
@@ -196,38 +192,6 @@ public record Results(Path directory) {
         Path histograms = Files.createDirectories(directory.resolve("histograms"));
         try (PrintStream out = new PrintStream(histograms.resolve(name).toFile(), StandardCharsets.UTF_8)) {
             measured.all().outputPercentileDistribution(out, NANOS_PER_MICRO);
-        }
-    }
-
-    // ---- Loads ----
-
-    /// Returns a row with the costs of loading pairs.
-    ///
-    /// @param before what the target's process had used before the load
-    public static Row load(String system, Workload workload, Measured loaded, Target target, Usage before)
-            throws IOException {
-        Usage usage = Usage.of(target).since(before);
-        return Row.EMPTY
-                .with("system", system)
-                .with("pairs", workload.pairs())
-                .with("key_bytes", workload.keyBytes())
-                .with("value_bytes", workload.valueBytes())
-                .with("seconds", loaded.seconds())
-                .with("per_second", loaded.operations() == 0 ? 0 : loaded.perSecond())
-                .with("user_bytes", workload.dataset().bytes())
-                .with("written_bytes", usage.writtenBytes())
-                .with("directory_bytes", bytesIn(target.directory()))
-                .with("rss_bytes", usage.residentBytes())
-                .with("server_cpu_s", usage.cpuSeconds());
-    }
-
-    /// Keeps the row of a load that was not empty, unless there is one of the same kind already.
-    public void addLoad(Row load) throws IOException {
-        if (load.number("seconds") > 0
-                && rows(Sheet.LOADS)
-                        .where(row -> Sheet.LOADS.isOfOne(row, load))
-                        .isEmpty()) {
-            append(Sheet.LOADS, List.of(load));
         }
     }
 

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 /// A table of results, kept as a file of comma-separated values. Immutable.
 ///
 /// The columns of all sheets:
-/// - `experiment`: `latency`, `scale`, `engine`, `overwrite`, `prefix`, `restart`,
+/// - `experiment`: `latency`, `scale`, `engine`, `prefix`, `restart`,
 ///   `aged`, `quiet`, `kubernetes`, `three-nodes`, `three-nodes-fresh`, `correctness`,
 ///   `engine-batches`, or the name after `--as`
 /// - `system`: the system, by its name in `docs/performance.md`
@@ -36,8 +36,6 @@ import java.util.stream.Stream;
 /// - `server_rss_bytes`: memory of the store's process at the end
 /// - `server_read_bytes`: bytes that it read from block devices
 /// - `server_written_bytes`: bytes that it wrote to block devices
-/// - `server_gc`: number of garbage collections, for Java programs
-/// - `server_gc_s`: duration of these collections in seconds
 /// - `second`: seconds since the run began
 /// - `end`: how the server had ended before this start: `stop` (SIGTERM) or `kill` (SIGKILL)
 /// - `cache_dropped`: whether the store's files were removed from the page cache before
@@ -51,10 +49,9 @@ import java.util.stream.Stream;
 /// - `warm_p50_us`: their median
 /// - `warm_p99_us`: their 99th percentile
 /// - `rss_bytes`: memory of the server at the end
-/// - `user_bytes`: bytes of keys and values; for a prefix, of the values alone
+/// - `user_bytes`: bytes of the values of a prefix
 /// - `extra_rss_bytes`: how much the server's memory rose during a round, at most
-/// - `written_bytes`: bytes that the server wrote to block devices during the load or the job
-/// - `live_bytes`: bytes of the newest values and their keys
+/// - `written_bytes`: bytes that the server wrote to block devices during the job
 /// - `directory_bytes`: size of its directory
 /// - `job`: the job of `aged`, `quiet` or `engine-batches`, or the test of `correctness`
 /// - `figure`: what is measured of it, with the unit
@@ -81,16 +78,12 @@ public enum Sheet {
     /// together.
     FIGURES("figures.csv", Sheet.CELL, """
             slice operation operations seconds per_second mean_us p50_us p90_us p99_us p999_us max_us server_cpu_s
-            client_cpu_s server_rss_bytes server_read_bytes server_written_bytes server_gc server_gc_s"""),
+            client_cpu_s server_rss_bytes server_read_bytes server_written_bytes"""),
     /// A row has the figures of one start of a server, and of the gets after it.
     RESTARTS("restarts.csv", Sheet.LOAD, Sheet.START),
     /// The same for a start with none of the store's files in the page cache.
     UNCACHED("uncached.csv", Sheet.LOAD, Sheet.START),
-    /// A row has the costs of loading the pairs into a store.
-    LOADS("loads.csv", Sheet.LOAD, """
-            seconds per_second user_bytes written_bytes directory_bytes rss_bytes server_cpu_s"""),
-    /// A row has the size of the directory after a round of overwriting.
-    SPACE("space.csv", Sheet.CELL, "slice live_bytes directory_bytes"),
+
     /// A row has the figures of one read of a whole prefix.
     PREFIXES("prefixes.csv", Sheet.CELL, "slice seconds user_bytes server_cpu_s extra_rss_bytes"),
     /// A row has the figures of one job in one run of `engine --batches`. Its `p99_ms` is that of

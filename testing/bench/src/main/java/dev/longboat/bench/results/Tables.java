@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.function.ToDoubleFunction;
 
 /// Makes tables of the figures. Throughput is that of the median slice, and latencies are those of
 /// all slices together. A figure of several slices, rounds or starts is shown as a [Spread].
@@ -20,9 +19,6 @@ public final class Tables {
 
     /// A number that each cell of an experiment has, with its title and unit.
     private record Figure(String title, Function<Row, String> text) {
-        static Figure of(String title, ToDoubleFunction<Row> amount) {
-            return new Figure(title, row -> number(amount.applyAsDouble(row)));
-        }
 
         static Figure latency(String title, Rows figures, String column) {
             return new Figure(title, row -> pooled(figures, row, column).text());
@@ -52,18 +48,13 @@ public final class Tables {
                             Figure.latency("p50, us", figures, "p50_us"),
                             Figure.latency("p99, us", figures, "p99_us"),
                             Figure.latency("p99.9, us", figures, "p999_us")));
-            all.put(experiment + ": resources", resources(merged));
         }
-        all.put("overwrite: stalls and space", overwrites(results));
+
         all.put(ExperimentNames.PREFIX, prefixes(results));
-        all.put("loads", loads(results.rows(Sheet.LOADS)));
+
         Rows starts = results.rows(Sheet.RESTARTS);
         all.put("restarts", restarts(starts));
-        all.put(
-                "restarts: loads",
-                loads(results.rows(Sheet.LOADS)
-                        .where(load -> !starts.where(start -> Sheet.LOADS.isOfOne(start, load))
-                                .isEmpty())));
+
         all.put("restarts: uncached", restarts(results.rows(Sheet.UNCACHED)));
         all.putAll(Ratios.all(results));
         all.values().removeIf(grid -> grid.rows().isEmpty());
@@ -139,56 +130,6 @@ public final class Tables {
         return row.text("clients") + (row.has("clients", 1) ? " client" : " clients");
     }
 
-    private static Grid resources(Rows merged) {
-        return matrix(
-                merged,
-                Figure.of(
-                        "CPU time of an operation, us",
-                        row -> row.number("server_cpu_s") * 1e6 / row.number("operations")),
-                Figure.of("memory, MiB", row -> row.number("server_rss_bytes") / (1 << 20)),
-                Figure.of(
-                        "bytes written for an operation",
-                        row -> row.number("server_written_bytes") / row.number("operations")),
-                Figure.of("garbage collections", row -> row.number("server_gc")));
-    }
-
-    private static Grid overwrites(Results results) throws IOException {
-        Rows figures = results.rows(Sheet.FIGURES);
-        Rows space = results.rows(Sheet.SPACE);
-        List<List<String>> rows = new ArrayList<>();
-        for (Row row : results.merged().where("experiment", ExperimentNames.OVERWRITE)) {
-            Rows rounds = space.where(round -> Sheet.SPACE.isOfOne(round, row));
-            double live = row.number("pairs") * (row.number("key_bytes") + row.number("value_bytes"));
-            rows.add(List.of(
-                    store(row) + ", " + row.text("clients") + " clients",
-                    Long.toString(row.whole("operations") / row.whole("pairs")),
-                    rate(figures, row).text(),
-                    pooled(figures, row, "p50_us").text(),
-                    pooled(figures, row, "p99_us").text(),
-                    pooled(figures, row, "p999_us").text(),
-                    number(row.number("max_us") / 1e3) + " ms",
-                    number(rounds.median("directory_bytes") / live),
-                    number(rounds.most("directory_bytes") / live),
-                    number(row.number("server_written_bytes")
-                            / live
-                            * row.number("pairs")
-                            / row.number("operations"))));
-        }
-        return new Grid(
-                List.of(
-                        "overwritten",
-                        "rounds",
-                        PER_SECOND,
-                        "p50 us",
-                        "p99 us",
-                        "p99.9 us",
-                        "longest",
-                        "on disk / live bytes, median",
-                        "at most",
-                        "written / user bytes"),
-                rows);
-    }
-
     public static Grid prefixes(Results results) throws IOException {
         List<List<String>> rows = new ArrayList<>();
         results.rows(Sheet.PREFIXES)
@@ -207,28 +148,6 @@ public final class Tables {
     /// Returns how many MB of values were read in a second, in the median round.
     static Spread prefixSpeed(Rows rounds) {
         return rounds.spread(round -> round.number("user_bytes") / round.number("seconds") / 1e6);
-    }
-
-    public static Grid loads(Rows loads) {
-        return new Grid(
-                List.of(
-                        "load",
-                        "time",
-                        "pairs per second",
-                        "MB/s",
-                        "written / user bytes",
-                        "on disk / user bytes",
-                        "memory"),
-                loads.list().stream()
-                        .map(row -> List.of(
-                                store(row),
-                                number(row.number("seconds")) + " s",
-                                number(row.number("per_second")),
-                                number(row.number("user_bytes") / row.number("seconds") / 1e6),
-                                decimal(row.number("written_bytes") / row.number("user_bytes")),
-                                decimal(row.number("directory_bytes") / row.number("user_bytes")),
-                                mib(row.number("rss_bytes"))))
-                        .toList());
     }
 
     public static Grid restarts(Rows restarts) {

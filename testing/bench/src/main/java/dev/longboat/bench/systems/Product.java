@@ -1,7 +1,6 @@
 package dev.longboat.bench.systems;
 
 import dev.longboat.api.Key;
-import dev.longboat.api.Retention;
 import dev.longboat.bench.load.Clients;
 import dev.longboat.bench.load.Workload;
 import dev.longboat.engine.Store;
@@ -111,12 +110,11 @@ public record Product(
             disk(BareDisk.Way.DISK_GROWING),
             disk(BareDisk.Way.DISK_CACHED),
             disk(BareDisk.Way.DISK_CACHED_GROWING),
-            embedded("store", Retention.all(), "every version kept"),
-            embedded("store-newest", Retention.newest(), "only the newest version of a key kept"),
-            library("rocksdb", () -> RocksDb.settings(false), directory -> new RocksDb(directory, false)),
-            library("rocksdb-blob", () -> RocksDb.settings(true), directory -> new RocksDb(directory, true)),
-            library("lmdb", () -> Lmdb.SETTINGS, Lmdb::new),
-            library("mvstore", () -> MvStore.SETTINGS, MvStore::new));
+            library(
+                    "store",
+                    () -> "dev.longboat.engine.Store with defaults, every put synced",
+                    directory -> new StoreConnection(Store.open(directory, StoreOptions.defaults()))),
+            library("rocksdb", RocksDb::settings, RocksDb::new));
 
     /// Returns the product with this name.
     ///
@@ -207,16 +205,6 @@ public record Product(
                 settings,
                 Optional::empty,
                 (directory, _) -> new Library(directory, opener));
-    }
-
-    /// Returns our engine, running in our process.
-    private static Product embedded(String name, Retention retention, String words) {
-        StoreOptions options = StoreOptions.builder().retention(retention).build();
-        return library(
-                name,
-                () -> "dev.longboat.engine.Store with defaults: 512 MiB for caches and memtables, every put synced, "
-                        + words,
-                directory -> new StoreConnection(Store.open(directory, options)));
     }
 
     private static Key firstKey(Workload workload) {

@@ -15,11 +15,10 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteOptions;
 
-/// The library RocksDB, with values in its tables or in blob files. Safe for concurrent use.
+/// The library RocksDB. Safe for concurrent use.
 final class RocksDb implements BlockingConnection {
     private static final long CACHE_BYTES = 384L << 20;
     private static final int BLOOM_BITS = 10;
-    private static final int BLOB_BYTES_MIN = 256;
 
     static {
         RocksDB.loadLibrary();
@@ -31,22 +30,19 @@ final class RocksDb implements BlockingConnection {
     private final Options options;
     private final RocksDB db;
 
-    /// @param blobs whether values are stored apart from keys, in blob files
-    RocksDb(Path directory, boolean blobs) throws RocksDBException {
+    RocksDb(Path directory) throws RocksDBException {
         options = new Options()
                 .setCreateIfMissing(true)
-                .setEnableBlobFiles(blobs)
-                .setMinBlobSize(BLOB_BYTES_MIN)
                 .setTableFormatConfig(
                         new BlockBasedTableConfig().setBlockCache(cache).setFilterPolicy(filter));
         db = RocksDB.open(options, directory.toString());
     }
 
-    static String settings(boolean blobs) {
+    static String settings() {
         return "RocksDB " + RocksDB.rocksdbVersion()
                 + " (JNI), every put synced (its own group commit), Bloom filter of "
                 + BLOOM_BITS + " bits, block cache of " + Bytes.text(CACHE_BYTES)
-                + (blobs ? ", blob files from " + BLOB_BYTES_MIN + " bytes on" : "") + ", otherwise defaults";
+                + ", otherwise defaults";
     }
 
     @Override

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -48,49 +47,6 @@ final class DistributionTest {
     void uniform_choosesEachPairAboutAsOften() {
         int[] counts = counts(Distribution.UNIFORM, 100);
         assertThat(IntStream.of(counts)).allMatch(count -> count > 700 && count < 1300);
-    }
-
-    @Test
-    void zipfianRanks_comeAsOftenAsTheLawSays() {
-        Zipfian zipfian = new Zipfian(1000);
-        SplittableRandom random = new SplittableRandom(1);
-        int[] counts = new int[1000];
-        for (int i = 0; i < DRAWS; i++) {
-            counts[(int) zipfian.next(random)]++;
-        }
-        double sum = LongStream.rangeClosed(1, 1000)
-                .mapToDouble(i -> Math.pow((double) i, -0.99))
-                .sum();
-        assertThat(counts[0] / (double) DRAWS).isBetween(0.95 / sum, 1.05 / sum);
-        assertThat(counts[1] / (double) DRAWS)
-                .isBetween(0.9 * Math.pow(2, -0.99) / sum, 1.1 * Math.pow(2, -0.99) / sum);
-        assertThat(IntStream.of(counts).skip(500).sum() / (double) DRAWS).isBetween(0.05, 0.15);
-    }
-
-    @Test
-    void zipfian_scattersItsFavourites() {
-        int[] counts = counts(Distribution.ZIPFIAN, 1000);
-        int favourite = IntStream.range(0, 1000)
-                .reduce((a, b) -> counts[a] >= counts[b] ? a : b)
-                .orElseThrow();
-        assertThat(counts[favourite]).isGreaterThan(DRAWS / 20);
-        assertThat(counts[(favourite + 1) % 1000]).isLessThan(counts[favourite] / 2);
-    }
-
-    @Test
-    void latest_readsWhatWasWrittenLast() {
-        Distribution.Chooser chooser = Distribution.LATEST.chooser(1000);
-        SplittableRandom random = new SplittableRandom(1);
-        long newest = 0;
-        for (int i = 0; i < 300; i++) {
-            newest = chooser.write(random);
-        }
-        long written = newest;
-        long near = IntStream.range(0, 1000)
-                .mapToLong(_ -> chooser.read(random))
-                .filter(pair -> Math.floorMod(written - pair, 1000) < 20)
-                .count();
-        assertThat(near).isGreaterThan(350);
     }
 
     private static int[] counts(Distribution distribution, int pairs) {

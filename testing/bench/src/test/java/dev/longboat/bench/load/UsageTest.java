@@ -24,9 +24,9 @@ final class UsageTest {
 
     @Test
     void differenceAndSum_undoEachOther() {
-        Usage before = new Usage(1, 10, 100, 1000, 1, 0.25);
-        Usage after = new Usage(3, 20, 300, 5000, 4, 0.75);
-        assertThat(after.since(before)).isEqualTo(new Usage(2, 20, 200, 4000, 3, 0.5));
+        Usage before = new Usage(1, 10, 100, 1000);
+        Usage after = new Usage(3, 20, 300, 5000);
+        assertThat(after.since(before)).isEqualTo(new Usage(2, 20, 200, 4000));
         assertThat(before.and(after.since(before))).isEqualTo(after);
     }
 
@@ -41,12 +41,12 @@ final class UsageTest {
         at = entry(file, at, "sun.gc.collector.2.invocations", 4);
         at = entry(file, at, "sun.gc.collector.2.time", 250);
         entry(file, at, "java.ci.totalTime", 1500);
-        assertThat(JvmCounters.of(file)).isEqualTo(new JvmCounters(7, 0.75, 1.5));
+        assertThat(JvmCounters.of(file)).isEqualTo(new JvmCounters(1.5));
     }
 
     @Test
     void fileOfSomethingElse_countsNothing() {
-        assertThat(JvmCounters.of(ByteBuffer.allocate(64))).isEqualTo(new JvmCounters(0, 0, 0));
+        assertThat(JvmCounters.of(ByteBuffer.allocate(64))).isEqualTo(new JvmCounters(0));
     }
 
     private static int entry(ByteBuffer file, int at, String name, long value) {

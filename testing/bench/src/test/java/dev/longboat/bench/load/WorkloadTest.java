@@ -48,10 +48,10 @@ final class WorkloadTest {
         assertThat(Workload.of(10, 1 << 20)
                         .withClients(8)
                         .withReadPercent(50)
-                        .withDistribution(Distribution.ZIPFIAN)
+                        .withDistribution(Distribution.GROWING)
                         .withPerSecond(1000)
                         .summary())
-                .isEqualTo("1 MiB, 50 % reads, 8 clients, zipfian, 1000/s due");
+                .isEqualTo("1 MiB, 50 % reads, 8 clients, growing, 1000/s due");
     }
 
     @Test

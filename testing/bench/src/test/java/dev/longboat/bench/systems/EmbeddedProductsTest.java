@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// it is opened again.
 final class EmbeddedProductsTest {
     @ParameterizedTest
-    @ValueSource(strings = {"store", "store-newest", "rocksdb", "rocksdb-blob", "lmdb", "mvstore"})
+    @ValueSource(strings = {"store", "rocksdb"})
     @Tag("ci")
     void pairs_areThereAgainAfterReopening(String name, @TempDir Path directory) throws Exception {
         Workload workload = Workload.of(200, 700);
