@@ -84,6 +84,7 @@ public final class LoopDisk implements Volume {
             fsfreeze --freeze "$0" && sleep "$1"; fsfreeze --unfreeze "$0"
             """;
 
+    private static final System.Logger LOG = System.getLogger(LoopDisk.class.getName());
     private static final int UNMOUNTS_MAX = 250;
     private static final long UNMOUNT_PAUSE_NANOS = 20_000_000;
 
@@ -213,7 +214,7 @@ public final class LoopDisk implements Volume {
         ExitCleanup.forget(this);
         scratch.close();
         if (kept) {
-            System.err.println("mount -o loop " + image() + " " + mount() + " shows it");
+            LOG.log(System.Logger.Level.INFO, "mount -o loop " + image() + " " + mount() + " shows it");
         }
     }
 
@@ -223,7 +224,7 @@ public final class LoopDisk implements Volume {
             unmount();
         } catch (IOException e) {
             Tool.of("umount", "--lazy", mount().toString()).attempt();
-            System.err.println("left behind: " + e.getMessage());
+            LOG.log(System.Logger.Level.WARNING, "left behind", e);
         }
     }
 }

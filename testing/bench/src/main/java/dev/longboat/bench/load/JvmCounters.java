@@ -10,9 +10,9 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 
-/// The counters that a running Java virtual machine keeps of its compilations. They are read from the file that it
-/// writes for `jstat`, which costs it nothing.
-/// All are 0 where there is no such file. Immutable.
+/// The counters that a running Java virtual machine keeps of its compilations. They are read from
+/// the file that it writes for `jstat`, which costs it nothing. All are 0 where there is no such
+/// file. Immutable.
 ///
 ///     0      4     5                24        28        32
 ///     +------+-----+-- versions, ---+---------+---------+-- entries --
@@ -25,7 +25,6 @@ import java.util.Map;
 ///     | bytes| name | vector | type| value |
 ///     +------+------+--------+-----+-------+-----------+--------
 ///
-
 /// @param compilationSeconds how long all compiling threads together have worked
 public record JvmCounters(double compilationSeconds) {
     private static final JvmCounters NONE = new JvmCounters(0);

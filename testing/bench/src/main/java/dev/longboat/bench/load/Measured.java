@@ -10,7 +10,6 @@ import org.HdrHistogram.Histogram;
 /// @param seconds how long the run took
 /// @param reads the latencies of reads
 /// @param writes the latencies of writes
-
 /// @param server what the process of the store used meanwhile
 /// @param clients what our process used meanwhile
 public record Measured(

@@ -13,7 +13,6 @@ import java.util.List;
 /// @param residentBytes how much of it was in RAM at the end
 /// @param readBytes how much it has read from block devices
 /// @param writtenBytes how much it has written to block devices, at once or later
-
 public record Usage(double cpuSeconds, long residentBytes, long readBytes, long writtenBytes) {
     public static final Usage NONE = new Usage(0, 0, 0, 0);
 

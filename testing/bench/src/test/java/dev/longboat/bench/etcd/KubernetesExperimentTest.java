@@ -21,7 +21,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// The load of `lbbench kubernetes` at a small size, and what its checks notice.
-
 @Tag("ci")
 final class KubernetesExperimentTest {
     @RegisterExtension
