@@ -81,6 +81,12 @@ final class Plan {
                     "engine --as=" + Ratios.EMBEDDED + " --systems=store,disk --value-bytes=128"
                             + " --pairs=10000 --clients=1 --reads=0 --settle=6" + FIVE_SLICES,
                     60),
+            new Part(
+                    "calls --apis=redis,java,etcd-gateway,json --callers=32 --value-bytes=100 --pairs=1000000"
+                            + " --jobs=get,set,set-ttl,put,put-if-absent,increment,increment-one,increment-apart,transfer"
+                            + ",lock,queue-add,queue-work --runs=3 --seconds=2 --warm-up=2",
+                    480,
+                    4),
             new Part(BATCHES + " --pairs=2000000 --runs=3", 200),
             new Part(BATCHES + " --pairs=10000000 --runs=1", 400, 10),
             new Part("quiet --seconds=60 --warm-up=15", 150),

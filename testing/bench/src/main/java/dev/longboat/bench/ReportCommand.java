@@ -2,6 +2,7 @@ package dev.longboat.bench;
 
 import com.google.gson.GsonBuilder;
 import dev.longboat.bench.batches.BatchTable;
+import dev.longboat.bench.calls.CallsTable;
 import dev.longboat.bench.etcd.AgedExperiment;
 import dev.longboat.bench.etcd.KubernetesExperiment;
 import dev.longboat.bench.etcd.QuietExperiment;
@@ -96,7 +97,8 @@ final class ReportCommand implements Callable<Integer> {
         tables.put(
                 "small pairs",
                 BatchTable.summary(results.rows(Sheet.BATCHES).where("experiment", ExperimentNames.BATCHES)));
-
+        tables.put("everyday calls", CallsTable.calls(results.rows(Sheet.CALLS)));
+        tables.put("commands", CallsTable.commands(results.rows(Sheet.CALLS)));
         tables.put(AgedExperiment.NAME, AgedExperiment.warmTable(results.rows(Sheet.AGED)));
         tables.put(AgedExperiment.NAME + ": restarted", AgedExperiment.restartedTable(results.rows(Sheet.AGED)));
         tables.put(CorrectnessCommand.NAME, CorrectnessCommand.table(results.rows(Sheet.CORRECTNESS)));

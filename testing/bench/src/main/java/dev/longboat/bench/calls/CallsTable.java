@@ -65,7 +65,7 @@ public final class CallsTable {
                 .toList();
     }
 
-    /// Returns the rates of the calls. Their shape is the number of callers and the length of values.
+    /// Returns the rates of the calls, each named with its callers and the length of its values.
     public static Grid calls(Rows figures) {
         return new Grid(
                 List.of("job, interface; peer", "per second", "peer, per second", "ratio", "p99 ms", "peer, p99 ms"),
