@@ -252,6 +252,7 @@ final class KeyVerbsTest {
 
     @Test
     void lock_thatCannotBeReleased_stillHandsOnTheExitCode() {
+        served.fullAfter(LongboatGrpc.getTransactMethod(), 1);
         served.fullAfter(LongboatGrpc.getRevokeLeaseMethod(), 0);
 
         assertThat(served.lbclient("lock", "l", "--", "true")).isZero();
@@ -333,7 +334,7 @@ final class KeyVerbsTest {
     void revert_doesNotBringALockBack() {
         told("set", "jobs/config", "good");
         told("lock", "jobs/lock", "--", "true");
-        String whileHeld = Long.toString(served.store().revision() - 1);
+        String whileHeld = Long.toString(served.store().revision() - 2); // The key has ended, then its lease.
         told("set", "jobs/config", "bad");
 
         told("revert", "--prefix", "jobs/", "--at-rev", whileHeld);

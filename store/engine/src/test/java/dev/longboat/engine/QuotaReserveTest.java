@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.longboat.api.Operation;
 import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.api.Retention;
+import dev.longboat.api.Transaction;
 import dev.longboat.api.TrimSettings;
 import dev.longboat.concurrent.ClaimedJob;
 import dev.longboat.concurrent.Codec;
@@ -121,6 +123,9 @@ final class QuotaReserveTest {
             try (ClaimedJob<byte[]> running = jobs(store).claim(Duration.ZERO).orElseThrow()) {
                 assertThat(spendReserve(store))
                         .isBetween(QUOTA_BYTES + RESERVE_BYTES / 2L, (long) QUOTA_BYTES + RESERVE_BYTES);
+                String claim = "mail/open/" + running.id() + "/claim";
+                assertRefused(() -> store.commit(Transaction.of(
+                        Operation.delete(claim), Operation.put("other/" + claim, "claimed with a finish"))));
                 running.finish(() -> store.map("last/", Codec.TEXT, Codec.TEXT).set("result", "done"));
             }
         }

@@ -1,6 +1,7 @@
 package dev.longboat.optimistic;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.api.Condition;
@@ -95,6 +96,33 @@ final class GroupCommitTest {
             end.countDown();
             assertThat(running).isEqualTo(4);
         }
+    }
+
+    @Test
+    void claimThatARivalHasWon_isFollowedByALeap_andTheNextCallByTheOldestJob() throws InterruptedException {
+        JobQueue<String> queue = client.queue();
+        JobQueue<String> rival = new MemoryClient(server).queue();
+        List<String> ids = IntStream.range(0, 30).mapToObj(_ -> queue.add("")).toList();
+        beforeNextCommit(() -> assertThatCode(() -> rival.claim(HANG)).doesNotThrowAnyException());
+        assertThat(queue.claim(HANG).orElseThrow().id()).isIn(ids.subList(5, 10));
+        assertThat(queue.claim(HANG).orElseThrow().id()).isEqualTo(ids.get(1));
+    }
+
+    @Test
+    void claimOfAJobThatWasCancelled_isFollowedByTheOldestJob() throws InterruptedException {
+        JobQueue<String> queue = client.queue();
+        List<String> ids = IntStream.range(0, 30).mapToObj(_ -> queue.add("")).toList();
+        assertThat(queue.claim(HANG)).isPresent();
+        beforeNextCommit(() -> new MemoryClient(server).queue().cancel(ids.get(1)));
+        assertThat(queue.claim(HANG).orElseThrow().id()).isEqualTo(ids.get(2));
+    }
+
+    private void beforeNextCommit(Runnable action) {
+        client.network = (_, committing) -> {
+            client.network = (_, later) -> later.get();
+            action.run();
+            return committing.get();
+        };
     }
 
     @Test
