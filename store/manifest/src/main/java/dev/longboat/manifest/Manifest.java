@@ -147,8 +147,9 @@ public final class Manifest implements SegmentChain, Closeable {
         append(new ManifestEdit.Whole(state.reaching(applied)));
     }
 
-    /// Records the tables of one flush, in the order of their keys. This is durable on return. Several
-    /// tables take an edit with the whole state, because a crash must leave all of them or none.
+    /// Records the tables of one flush, in the order of their keys. This is durable on return.
+    /// Several tables take an edit with the whole state, because a crash must leave all of them or
+    /// none.
     public synchronized void addFlushed(List<ManifestState.TableEntry> tables, Applied applied) throws IOException {
         ManifestState whole = state;
         for (ManifestState.TableEntry table : tables.reversed()) {

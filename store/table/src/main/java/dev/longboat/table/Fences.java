@@ -23,7 +23,8 @@ final class Fences {
     /// Whether no block is skipped by a search for live keys.
     private final boolean mayAllLive;
 
-    /// First the fences, and then two words for each block: its offset, and its length and checksum.
+    /// First the fences, and then two words for each block: its offset, and its length and
+    /// checksum.
     private final long[] words;
 
     private Fences(int shared, int count, boolean mayAllLive, long[] words) {
@@ -59,8 +60,8 @@ final class Fences {
         return ((KeyPrefix.of(key, shared, rest) & ~0xFFL) | rest) + Long.MIN_VALUE;
     }
 
-    /// Returns the number of the first block that has the wanted row of a key of this partition, or a
-    /// row after it. It is [#NONE] if the fences cannot tell.
+    /// Returns the number of the first block that has the wanted row of a key of this partition, or
+    /// a row after it. It is [#NONE] if the fences cannot tell.
     ///
     /// @param isNewest whether the key's newest row is wanted
     int blockOf(byte[] key, boolean isNewest) {

@@ -287,8 +287,8 @@ public final class SlabCache implements Closeable {
         }
     }
 
-    /// Brings what a search for an entry reads first into the processor's cache. This takes no lock,
-    /// so the misses of several calls overlap.
+    /// Brings what a search for an entry reads first into the processor's cache. This takes no
+    /// lock, so the misses of several calls overlap.
     ///
     /// @return a number that means nothing, but must be used so that the reads take place
     long warm(long owner, long offset) {

@@ -19,8 +19,8 @@ final class TableCursor implements RowCursor {
     private final Interest interest;
     private boolean closed;
 
-    /// While the cursor is in the partition to which its last seek has led, it may go by the fences,
-    /// and the index has no position. Otherwise this is null.
+    /// While the cursor is in the partition to which its last seek has led, it may go by the
+    /// fences, and the index has no position. Otherwise this is null.
     private @Nullable Fences fences;
 
     /// The number of the open block among the fences.

@@ -50,8 +50,8 @@ public final class SideJob implements AutoCloseable {
         }
     }
 
-    /// Takes the work back, or waits for its end and throws what it has thrown. An interrupt does not
-    /// end the wait. To be called once.
+    /// Takes the work back, or waits for its end and throws what it has thrown. An interrupt does
+    /// not end the wait. To be called once.
     @Override
     public void close() throws IOException {
         if (waiting.getAndSet(null) != null) {

@@ -26,8 +26,8 @@ import java.util.stream.Stream;
 /// their rows let enough older rows be forgotten.
 ///
 /// In one of the [WriteBursts], runs are merged only when there are too many, and a larger run
-/// stays out. So each merge is wide, and a row of a bulk load is rewritten about once. The runs of a
-/// sorted load are joined among themselves first, because that only takes [TrivialMoves].
+/// stays out. So each merge is wide, and a row of a bulk load is rewritten about once. The runs of
+/// a sorted load are joined among themselves first, because that only takes [TrivialMoves].
 ///
 /// If there is no room for a merge, it does not hold up others: every reason to merge names several
 /// merges, the best one first. A damaged table stays where it is, and holds up only the rows whose

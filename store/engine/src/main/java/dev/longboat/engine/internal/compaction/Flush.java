@@ -23,8 +23,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Turns the oldest sealed memtable into a table. In a sorted load, the store's own rows get a table
-/// of their own, so that merges can move the other one as it is; see [TrivialMoves].
+/// Turns the oldest sealed memtable into a table. In a sorted load, the store's own rows get a
+/// table of their own, so that merges can move the other one as it is; see [TrivialMoves].
 ///
 /// As E4 demands, the table's file and name are synced first, then the manifest edit, and only then
 /// do readers see the table. Confined to the store-flush thread.

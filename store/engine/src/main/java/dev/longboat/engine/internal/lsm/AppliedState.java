@@ -276,7 +276,8 @@ public final class AppliedState {
     }
 
     /// Has a helper prepare the next entry while that is synced, if it is large enough to gain from
-    /// this. A store without threads prepares every entry itself, so that simulations cover this way.
+    /// this. A store without threads prepares every entry itself, so that simulations cover this
+    /// way.
     ///
     /// @return must be closed when the entry has been applied, or has failed to be written
     Closeable prepareAside(PlacedEntry entry) {

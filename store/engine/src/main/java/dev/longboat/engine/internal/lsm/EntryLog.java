@@ -313,7 +313,8 @@ public final class EntryLog {
         last.draft().segments().forEach(kept::cover);
     }
 
-    /// Lets another thread prepare the last entry, which must be the only one that is not committed.
+    /// Lets another thread prepare the last entry, which must be the only one that is not
+    /// committed.
     ///
     /// @return must be closed when the entry has been committed, or has failed to be written
     public Closeable prepareLast() {

@@ -133,7 +133,8 @@ public final class Memtable {
         add(storedKey, change, TableSearch.hash(storedKey), write(storedKey, change));
     }
 
-    /// Does the part of an addition that changes nothing for readers, and returns the row's address.
+    /// Does the part of an addition that changes nothing for readers, and returns the row's
+    /// address.
     long write(byte[] storedKey, Change change) {
         return heap().write(storedKey, change);
     }

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The part of applying an entry that another thread does while the entry is synced. It decodes the
 /// entry, caches its values, and writes its rows into the memtable's arrays. Nothing leads to them
-/// there, so nothing is visible before it is durable (E1). If the entry is not applied by the close,
-/// all this is taken back.
+/// there, so nothing is visible before it is durable (E1). If the entry is not applied by the
+/// close, all this is taken back.
 ///
 /// Confined to the store-journal thread, which must not change the memtable meanwhile.
 final class PreparedEntry implements AutoCloseable {

@@ -22,8 +22,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// +-----------+---------------+----------+---------+-------+-------+-- ... --+-- ... --+
 /// ```
 ///
-/// Safe for concurrent use: one thread at a time writes, and published rows never change. Other threads may read the
-/// rows up to [#count], and those whose number or address was published to them safely.
+/// Safe for concurrent use: one thread at a time writes, and published rows never change. Other
+/// threads may read the rows up to [#count], and those whose number or address was published to
+/// them safely.
 final class RowArena {
     /// Stands for no row.
     static final int NONE = 0;

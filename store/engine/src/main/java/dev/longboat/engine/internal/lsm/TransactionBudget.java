@@ -282,8 +282,8 @@ public final class TransactionBudget implements CountedRows.Meter, RangeCost {
         return expected.rows <= rowsMax;
     }
 
-    /// Says that the transaction is about to write at least some bytes. If its limit has no room for
-    /// them, it is stopped before its keys are looked up in vain.
+    /// Says that the transaction is about to write at least some bytes. If its limit has no room
+    /// for them, it is stopped before its keys are looked up in vain.
     public void expectWrites(long bytes) {
         Cost expected = new Cost();
         expected.writtenBytes = cost.writtenBytes + bytes;

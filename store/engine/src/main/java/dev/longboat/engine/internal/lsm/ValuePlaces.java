@@ -67,7 +67,8 @@ final class ValuePlaces implements EntryCodec.Places {
             memtable.refer(pointer.segment(), pointer.length());
         }
         if (!entry.draft().chunks().isEmpty()) {
-            // A draft does not say how many bytes of each segment it needs. The first merge counts them.
+            // A draft does not say how many bytes of each segment it needs. The first merge counts
+            // them.
             entry.draft().segments().forEach(segment -> memtable.refer(segment, 0));
         }
     }

@@ -23,8 +23,8 @@ public final class FetchingCursor implements KeyCursor {
     private static final int AHEAD_MAX = 256;
     private static final int AHEAD_BYTES_MAX = 1 << 20;
 
-    /// For so many values, the cursor stops running ahead if they lie apart. Whatever it read beyond
-    /// the end of a short look would only cost further reads.
+    /// For so many values, the cursor stops running ahead if they lie apart. Whatever it read
+    /// beyond the end of a short look would only cost further reads.
     private static final int SHORT_LOOK_VALUES = 32;
 
     private static final int NEAR_BYTES = 64 << 10;
