@@ -312,6 +312,7 @@ public final class AppliedState {
                 leases.applyDraft(revision);
             }
             (prepared == null ? prepare(entry) : prepared).applyTo(application);
+            prepared = null;
             if (head.transactions() > 0) {
                 if (head.commitTime() < totals.commitTime()) {
                     corrections = corrections.with(memtable, head, totals.commitTime());
