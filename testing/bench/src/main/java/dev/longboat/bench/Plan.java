@@ -69,10 +69,6 @@ final class Plan {
                             + " --reads=100,0 --clients=1,32" + SMALL_CALLS,
                     230),
             new Part(
-                    "scale --as=" + Ratios.SHARED + " --systems=longboat/shared,redis --reads=50 --clients=32"
-                            + SMALL_CALLS,
-                    70),
-            new Part(
                     "engine --as=" + Ratios.BEYOND_CACHE + " --systems=store,rocksdb --value-bytes=512"
                             + " --pairs=1000000 --reads=100 --clients=1,2 --settle=6" + FIVE_SLICES,
                     150,

@@ -17,9 +17,6 @@ public final class Ratios {
     /// The name under which the figures of one embedded thread are kept.
     public static final String EMBEDDED = "embedded";
 
-    /// The name under which the figures of threads that share one client are kept.
-    public static final String SHARED = "shared-client";
-
     /// The name under which embedded gets of more pairs than the cache holds are kept.
     public static final String BEYOND_CACHE = "beyond-cache";
 
@@ -72,8 +69,6 @@ public final class Ratios {
                 .forEach(both -> rows.add(row(Tables.workload(both.ours()) + path(both.ours()) + "; etcd", both)));
         beside(cells, Product.ETCD_API, "etcd")
                 .forEach(both -> rows.add(row(Tables.workload(both.ours()) + ", etcd's API; etcd", both)));
-        beside(cells(SHARED, 50), "longboat/shared", "redis")
-                .forEach(both -> rows.add(row(Tables.workload(both.ours()) + ", on one connection; Redis", both)));
         beside(cells(BEYOND_CACHE, 100), "store", "rocksdb").forEach(both -> rows.add(embeddedRow(both, "RocksDB")));
 
         beside(cells(EMBEDDED, 0), "store", "disk").forEach(both -> rows.add(embeddedRow(both, "bare disk")));
