@@ -296,6 +296,7 @@ public final class LbClient {
         spec.mixins().values().forEach(LbClient::reset);
     }
 
+    @SuppressWarnings("IfChainToSwitch") // Java would generate code for the switch at each start.
     private int execute(ParseResult parsed) {
         ParseResult last = parsed;
         while (last.hasSubcommand()) {
@@ -454,9 +455,9 @@ public final class LbClient {
             case json -> new JsonReport(stdout, here.zone(), JsonReport.Listing.ARRAY);
             case ndjson -> new JsonReport(stdout, here.zone(), JsonReport.Listing.LINES);
             case csv -> new CsvReport(stdout, here);
-            case raw -> new RawReport(stdout, here.zone(), options.endsRowsWithNul());
+            case raw -> new RawReport(stdout, here.zones(), options.endsRowsWithNul());
             case table, env, properties, yaml, json_tree ->
-                new TableReport(stdout, here.zone(), here.words(), ValueView.of(here.outIsTerminal(), here.env()));
+                new TableReport(stdout, here.zones(), here.words(), ValueView.of(here.outIsTerminal(), here.env()));
         };
     }
 

@@ -86,10 +86,16 @@ final class Bookmark implements ClientInterceptor {
     }
 
     /// Returns the revision that an answer names, or 0.
+    @SuppressWarnings("IfChainToSwitch") // A short command should not wait for a switch to be generated.
     static long revisionOf(Object answer) {
+        if (answer instanceof GetResponse get) {
+            return get.getRevision();
+        } else if (answer instanceof GetStreamResponse part) {
+            return part.getHead().getRevision();
+        } else if (answer instanceof SetResponse set) {
+            return set.getWritten().getRevision();
+        }
         return switch (answer) {
-            case GetResponse get -> get.getRevision();
-            case SetResponse set -> set.getWritten().getRevision();
             case SessionResponse item ->
                 switch (item.getResultCase()) {
                     case GET -> revisionOf(item.getGet());
@@ -103,7 +109,6 @@ final class Bookmark implements ClientInterceptor {
             case TransactResponse commit -> commit.getRevision();
             case RangeChunk chunk ->
                 Math.max(chunk.getRevision(), chunk.getEnd().getRevision());
-            case GetStreamResponse part -> part.getHead().getRevision();
             case WatchResponse batch -> batch.getRevision();
             case HistoryResponse page
             when page.getEventsCount() > 0 -> page.getEvents(0).getVersion().getRevision();
@@ -156,13 +161,13 @@ final class Bookmark implements ClientInterceptor {
 
         /// Returns nothing for the newest. Calls that read no keys ignore the header.
         private Optional<String> header() {
-            return switch (wanted) {
-                case Freshness.Newest unused -> Optional.empty();
-                case Freshness.Within within -> bound("age-ms", TimeUnit.MILLISECONDS.convert(within.age()));
-                case Freshness.AtLeast least -> bound("revision", least.revision());
-                // The header of a session could not follow the bookmark.
-                case Freshness.OwnWrites unused -> readsKeys(method) ? ownWrites() : Optional.empty();
-            };
+            if (wanted instanceof Freshness.Within within) {
+                return bound("age-ms", TimeUnit.MILLISECONDS.convert(within.age()));
+            } else if (wanted instanceof Freshness.AtLeast least) {
+                return bound("revision", least.revision());
+            }
+            // The header of a session could not follow the bookmark.
+            return wanted instanceof Freshness.OwnWrites && readsKeys(method) ? ownWrites() : Optional.empty();
         }
 
         private Optional<String> ownWrites() {

@@ -19,7 +19,6 @@ public final class CsvWriter {
     private static final Pattern FORMULA = Pattern.compile("(?U)(?!-\\d++(?:\\.\\d++)?\\z)\\s*+[=+@-]");
     private static final CSVFormat QUOTING =
             DIALECT.builder().setQuoteMode(QuoteMode.ALL).get();
-    private static final Pattern SEPARATOR = Pattern.compile("[;| \\t]");
 
     /// Matches the numbers that a spreadsheet saves as it has read them.
     private static final Pattern STABLE = Pattern.compile("(?!-0\\z|.{12})-?(?:0|[1-9]\\d*+)(?:\\.\\d{0,3}[1-9])?");
@@ -73,16 +72,21 @@ public final class CsvWriter {
     }
 
     private boolean isComputed(String cell) {
-        return FORMULA.matcher(cell).lookingAt()
+        boolean mayBeFormula = !cell.isEmpty() && !Character.isLetterOrDigit(cell.charAt(0));
+        return (mayBeFormula && FORMULA.matcher(cell).lookingAt())
                 || (asText
                         && cell.length() <= TYPED_CHARS_MAX
                         && TYPED.matcher(cell).matches()
                         && !STABLE.matcher(cell).matches());
     }
 
+    private static boolean hasSeparator(String cell) {
+        return cell.contains(" ") || cell.contains(";") || cell.contains("|") || cell.contains("\t");
+    }
+
     private static void print(Appendable out, List<String> cells) throws IOException {
         for (int i = 0; i < cells.size(); i++) {
-            CSVFormat dialect = SEPARATOR.matcher(cells.get(i)).find() ? QUOTING : DIALECT;
+            CSVFormat dialect = hasSeparator(cells.get(i)) ? QUOTING : DIALECT;
             dialect.print(cells.get(i), out, i == 0);
         }
         DIALECT.println(out);

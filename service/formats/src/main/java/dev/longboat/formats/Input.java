@@ -103,12 +103,11 @@ final class Input extends Reader {
     }
 
     static byte[] utf8(String text, long line) throws FormatException {
-        for (int i = 0; i < text.length(); i++) {
-            if (Character.isSurrogate(text.charAt(i)) && Character.isBmpCodePoint(text.codePointAt(i++))) {
-                throw new FormatException(line, Problem.SURROGATE);
-            }
+        byte[] bytes = text.getBytes(UTF_8);
+        if (!new String(bytes, UTF_8).equals(text)) { // Half of a surrogate pair has become a `?`.
+            throw new FormatException(line, Problem.SURROGATE);
         }
-        return text.getBytes(UTF_8);
+        return bytes;
     }
 
     static byte[] base64(String text, long line) throws FormatException {

@@ -5,7 +5,6 @@ import dev.longboat.proto.v1.LongboatGrpc;
 import io.grpc.LoadBalancerRegistry;
 import io.grpc.NameResolverRegistry;
 import io.netty.buffer.ByteBufAllocator;
-import io.netty.channel.ChannelHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.codec.http2.DefaultHttp2FrameReader;
 import io.netty.handler.codec.http2.DefaultHttp2FrameWriter;
@@ -65,7 +64,7 @@ public final class Libraries {
 
     private static void grpc() {
         // These need only the JDK, and fill the time in which the other thread opens the jars.
-        var _ = ChannelHandler.Sharable.class.getAnnotations();
+        var _ = Runnable.class.getAnnotations(); // Netty reads annotations too.
         var _ = new Endpoint("localhost", 1).hashCode();
         var _ = String.format("%d", 0);
         var _ = InetAddress.getLoopbackAddress();

@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /// Writes keys and values as plain bytes, for pipes and files. Confined to the main thread.
 ///
@@ -23,7 +24,7 @@ import java.util.List;
 /// take for several, or split in the wrong place.
 ///
 /// @param endsWithNul whether a zero byte ends each row, in place of a line feed
-public record RawReport(StandardOutput stdout, ZoneId zone, boolean endsWithNul) implements Report {
+public record RawReport(StandardOutput stdout, Supplier<ZoneId> zone, boolean endsWithNul) implements Report {
     @Override
     public void written(KeyVersion version) throws IOException {
         stdout.line(Long.toString(version.revision()));
@@ -107,7 +108,7 @@ public record RawReport(StandardOutput stdout, ZoneId zone, boolean endsWithNul)
 
     @Override
     public void stat(ServerStat stat, List<PrefixHorizon> rules, List<WaitingRule> waits) throws IOException {
-        fields(StatFields.of(stat, rules, waits, zone));
+        fields(StatFields.of(stat, rules, waits, zone.get()));
     }
 
     @Override

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /// Writes answers for people: in aligned columns, with long values cut, and without anything that
@@ -41,14 +42,14 @@ public final class TableReport implements Report {
             List.of(it -> Phrase.of("by %s", it), it -> Phrase.of("for %s", it), Phrase::exactly);
 
     private final StandardOutput stdout;
-    private final ZoneId zone;
+    private final Supplier<ZoneId> zone;
     private final Words words;
     private final ValueView values;
 
     /// The widths of the columns that [#more] fills. It is empty before the first row.
     private int[] moreWidths = {};
 
-    public TableReport(StandardOutput stdout, ZoneId zone, Words words, ValueView values) {
+    public TableReport(StandardOutput stdout, Supplier<ZoneId> zone, Words words, ValueView values) {
         this.values = values;
         this.stdout = stdout;
         this.zone = zone;
@@ -98,7 +99,7 @@ public final class TableReport implements Report {
 
     @Override
     public void stat(ServerStat stat, List<PrefixHorizon> rules, List<WaitingRule> waits) throws IOException {
-        fields(StatFields.of(stat, rules, waits, zone));
+        fields(StatFields.of(stat, rules, waits, zone.get()));
     }
 
     @Override
@@ -169,7 +170,7 @@ public final class TableReport implements Report {
     }
 
     private String local(Instant time) {
-        return StatFields.LOCAL_SECONDS.format(time.atZone(zone));
+        return StatFields.LOCAL_SECONDS.format(time.atZone(zone.get()));
     }
 
     private String heading(String column) {

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /// Everything that the program knows about its process and its user. Immutable, but for the words,
 /// which are confined to the main thread; the streams belong to the process.
@@ -21,7 +22,7 @@ import java.util.Map;
 /// @param inIsTerminal  whether standard input is a terminal
 /// @param outIsTerminal whether standard output is a terminal
 /// @param errIsTerminal whether standard error is a terminal
-/// @param zone          the user's time zone
+/// @param zones         gives the user's time zone, which takes a while to load
 /// @param words         translate messages into the user's language
 /// @param place         the line of a script that messages are about; empty outside of scripts
 public record ProcessEnvironment(
@@ -32,7 +33,7 @@ public record ProcessEnvironment(
         boolean inIsTerminal,
         boolean outIsTerminal,
         boolean errIsTerminal,
-        ZoneId zone,
+        Supplier<ZoneId> zones,
         Words words,
         String place) {
     /// What messages call standard input.
@@ -58,7 +59,7 @@ public record ProcessEnvironment(
             boolean errIsTerminal,
             ZoneId zone,
             Words words) {
-        this(in, out, err, env, inIsTerminal, outIsTerminal, errIsTerminal, zone, words, "");
+        this(in, out, err, env, inIsTerminal, outIsTerminal, errIsTerminal, () -> zone, words, "");
     }
 
     public static ProcessEnvironment ofProcess() {
@@ -76,8 +77,13 @@ public record ProcessEnvironment(
                 host.isTerminal(0),
                 host.isTerminal(1),
                 host.isTerminal(2),
-                ZoneId.systemDefault(),
-                Words.ENGLISH);
+                ZoneId::systemDefault,
+                Words.ENGLISH,
+                "");
+    }
+
+    public ZoneId zone() {
+        return zones.get();
     }
 
     /// Returns these surroundings with the language that the arguments or the environment ask for.
@@ -93,7 +99,7 @@ public record ProcessEnvironment(
                         inIsTerminal,
                         outIsTerminal,
                         errIsTerminal,
-                        zone,
+                        zones,
                         new Words(language),
                         place);
     }
@@ -113,7 +119,7 @@ public record ProcessEnvironment(
             }
         };
         return new ProcessEnvironment(
-                taken, out, err, env, inIsTerminal, outIsTerminal, errIsTerminal, zone, words, line);
+                taken, out, err, env, inIsTerminal, outIsTerminal, errIsTerminal, zones, words, line);
     }
 
     /// Writes a message to standard error, in the user's language.

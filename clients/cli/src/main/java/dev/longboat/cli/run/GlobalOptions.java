@@ -152,7 +152,7 @@ public final class GlobalOptions {
         env(env, new Resolved());
     }
 
-    /// @param shared is only for options with the same variables
+    /// Like [#env(Map)], and shares what it works out with options that have the same variables.
     public void env(Map<String, String> env, Resolved shared) {
         this.env = env;
         this.resolved = shared;

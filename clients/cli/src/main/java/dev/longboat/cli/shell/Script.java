@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntSupplier;
 
-/// Runs the lines of a file or a pipe in their order. A [Lookahead] sees the lines that have already
-/// arrived. All of them are run before the script waits for more, because their writer may wait for
-/// the answers. Confined to the main thread.
+/// Runs the lines of a file or a pipe in their order. A [Lookahead] sees the lines that have
+/// already arrived. All of them are run before the script waits for more, because their writer may
+/// wait for the answers. Confined to the main thread.
 final class Script {
     private final Shell shell;
     private final Shell.Interpreter interpreter;

@@ -39,7 +39,7 @@ record TopPage(ServerStat stat, List<PulseSample> samples, List<LargeChange> cha
         StandardOutput stdout = new StandardOutput(text);
         Report report = new TableReport(
                 stdout,
-                call.here().zone(),
+                call.here().zones(),
                 words,
                 ValueView.of(false, call.here().env()));
         stdout.line(words.told(

@@ -28,9 +28,9 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /// Commits pairs as one change, in as few revisions as the server allows. After the first batch,
-/// whose revision names the change, it sends a batch while the server still works on the one before.
-/// After an interrupt or a failure it waits for what it has sent, so that it knows every revision
-/// that it has made. Confined to the main thread.
+/// whose revision names the change, it sends a batch while the server still works on the one
+/// before. After an interrupt or a failure it waits for what it has sent, so that it knows every
+/// revision that it has made. Confined to the main thread.
 final class BatchWriter {
     static final int KEYS_MAX = ImportPlan.KEYS_MAX;
 

@@ -9,8 +9,9 @@ import dev.longboat.formats.PairSink;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -35,6 +36,10 @@ final class PairSpool implements PairSink, AutoCloseable {
     private final long memoryBytesMax;
     private final long checkedBytesMax;
     private final List<Pair> first = new ArrayList<>();
+
+    /// What the file has before a pair: the lengths of key and value, the line and the expiry.
+    private final ByteBuffer head = ByteBuffer.allocate(2 * Integer.BYTES + 2 * Long.BYTES);
+
     private @Nullable Overflow overflow;
     private long count;
     private long keyBytes;
@@ -42,7 +47,7 @@ final class PairSpool implements PairSink, AutoCloseable {
     private byte[] lastKey = {};
     private boolean isAscending = true;
 
-    private record Overflow(FileChannel file, DataOutputStream out) {}
+    private record Overflow(FileChannel file, OutputStream out) {}
 
     PairSpool() {
         this(MEMORY_BYTES_MAX, CHECKED_BYTES_MAX);
@@ -75,13 +80,13 @@ final class PairSpool implements PairSink, AutoCloseable {
         }
         if (overflow == null) {
             FileChannel file = ScratchDisk.openUnnamed(Path.of(System.getProperty("java.io.tmpdir")));
-            overflow = new Overflow(
-                    file, new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(file), BUFFER_BYTES)));
+            overflow = new Overflow(file, new BufferedOutputStream(Channels.newOutputStream(file), BUFFER_BYTES));
         }
-        write(overflow.out(), pair.key());
-        write(overflow.out(), pair.value());
-        overflow.out().writeLong(pair.line());
-        overflow.out().writeLong(pair.expiresMillis());
+        head.clear().putInt(pair.key().length).putInt(pair.value().length);
+        overflow.out()
+                .write(head.putLong(pair.line()).putLong(pair.expiresMillis()).array());
+        overflow.out().write(pair.key());
+        overflow.out().write(pair.value());
     }
 
     /// Hands on the first pairs, in their order. None may be added after this.
@@ -94,7 +99,9 @@ final class PairSpool implements PairSink, AutoCloseable {
             DataInputStream in = new DataInputStream(new BufferedInputStream(
                     Channels.newInputStream(overflow.file().position(0)), BUFFER_BYTES));
             for (long i = first.size(); i < Math.min(pairsMax, count); i++) {
-                sink.accept(new Pair(read(in), read(in), in.readLong()).until(in.readLong()));
+                in.readFully(head.clear().array());
+                sink.accept(new Pair(read(in, head.getInt()), read(in, head.getInt()), head.getLong())
+                        .until(head.getLong()));
             }
         }
     }
@@ -154,13 +161,8 @@ final class PairSpool implements PairSink, AutoCloseable {
         return true;
     }
 
-    private static void write(DataOutputStream out, byte[] bytes) throws IOException {
-        out.writeInt(bytes.length);
-        out.write(bytes);
-    }
-
-    private static byte[] read(DataInputStream in) throws IOException {
-        byte[] bytes = new byte[in.readInt()];
+    private static byte[] read(DataInputStream in, int length) throws IOException {
+        byte[] bytes = new byte[length];
         in.readFully(bytes);
         return bytes;
     }

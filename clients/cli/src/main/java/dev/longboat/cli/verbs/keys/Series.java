@@ -3,9 +3,9 @@ package dev.longboat.cli.verbs.keys;
 import dev.longboat.cli.run.Verb;
 import java.util.Optional;
 
-/// Consecutive plain lines of a script with one verb, whose calls share round trips. Each line still
-/// runs in its turn: it then takes the answer that is ready, or else makes its usual call. Confined
-/// to the main thread.
+/// Consecutive plain lines of a script with one verb, whose calls share round trips. Each line
+/// still runs in its turn: it then takes the answer that is ready, or else makes its usual call.
+/// Confined to the main thread.
 public sealed interface Series permits SetChain, GetBatch {
     /// Returns a series for lines with this verb, if it has one.
     static Optional<Series> of(Verb verb) {

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 /// to the main thread.
 ///
 /// The lines under way have distinct keys, so that none can be taken for another. A chain starts
-/// with lines that wait for their answers, which tell what revisions are new.
+/// with lines that wait for their answers, which tell what revisions are new. Another writer who
+/// stores the very pair of a refused line at that moment satisfies the condition too.
 final class SetChain implements Series {
     static final int STREAK_MIN = 16;
     static final int AHEAD_MAX = 64;
