@@ -223,6 +223,7 @@ abstract class MapContract extends WatchContract {
 
         assertThat(contents(prefix)).isEqualTo("ending=y lasting=x");
         assertThat(numbers.ttl("ending")).isPresent();
+        assertThat(texts(prefix).history("ending")).hasSize(1);
     }
 
     @Test

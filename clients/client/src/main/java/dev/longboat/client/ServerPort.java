@@ -66,6 +66,11 @@ final class ServerPort implements StorePort {
         return isInterruptible ? sending.get() : WaitDriver.uninterruptibly(sending);
     }
 
+    @Override
+    public boolean mayWait() {
+        return !Delivery.isRunning();
+    }
+
     /// Only a wait that has an end of its own outlasts any outage.
     @Override
     public Watch watch(WatchQuery query, boolean isEndless) {

@@ -4,19 +4,20 @@ import dev.longboat.api.Commit;
 import dev.longboat.api.Condition;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyVersion;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
 import dev.longboat.api.Outcome;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.Transaction;
-import dev.longboat.api.Undo;
 import dev.longboat.concurrent.Transacted;
 import dev.longboat.concurrent.UndecodableEntryException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -76,21 +77,39 @@ record DirectWrite(StorePort port, Key key) {
 
     /// Puts or deletes the key, and returns its old value as `decoding` reads it.
     <V> Optional<V> exchange(Operation write, Function<KeyValue, V> decoding) {
-        return decoded(commit(new Transaction(List.of(), List.of(write), List.of(), true, "")), decoding);
+        return exchange(false, lease -> write, decoding);
     }
 
     /// Like [#exchange], but only if the key exists. It keeps its lease.
     <V> Optional<V> replace(byte[] value, Function<KeyValue, V> decoding) {
-        for (long lease = 0; ; ) {
-            Commit commit = commit(keepingLease(Condition.on(key).exists(), value, lease));
+        return exchange(true, lease -> putOn(lease, value), decoding);
+    }
+
+    /// A write may end a lease or a lock, and so could not be taken back. Therefore the value of a
+    /// key with a lease is decoded first, which takes a second round trip.
+    ///
+    /// @param write gets the lease of the key
+    private <V> Optional<V> exchange(boolean mustExist, LongFunction<Operation> write, Function<KeyValue, V> decoding) {
+        Condition hasNoLease = Condition.on(key).lease(Condition.Is.EQUAL, 0);
+        while (true) {
+            Commit commit = commit(orGet(
+                    mustExist ? List.of(hasNoLease, Condition.on(key).exists()) : List.of(hasNoLease), write.apply(0)));
             if (commit.succeeded()) {
                 return decoded(commit, decoding);
             }
-            Optional<KeyValue> found = pairOf(commit);
-            if (found.isEmpty()) {
+            for (Optional<KeyValue> found = pairOf(commit); found.isPresent(); found = pairOf(commit)) {
+                Optional<V> old = found.map(decoding);
+                KeyVersion seen = found.get().version();
+                commit = commit(orGet(
+                        List.of(Condition.on(key).revision(Condition.Is.EQUAL, seen.revision())),
+                        write.apply(seen.lease())));
+                if (commit.succeeded()) {
+                    return old;
+                }
+            }
+            if (mustExist) {
                 return Optional.empty();
             }
-            lease = found.get().version().lease();
         }
     }
 
@@ -117,10 +136,12 @@ record DirectWrite(StorePort port, Key key) {
         if (value == null) {
             return orGet(List.of(condition), Operation.delete(key));
         }
+        return orGet(List.of(condition, Condition.on(key).lease(Condition.Is.EQUAL, lease)), putOn(lease, value));
+    }
+
+    private Operation putOn(long lease, byte[] value) {
         port.transactor().refuseOnALock(lease);
-        return orGet(
-                List.of(condition, Condition.on(key).lease(Condition.Is.EQUAL, lease)),
-                new Operation.Put(key, NewValue.of(value), lease));
+        return new Operation.Put(key, NewValue.of(value), lease);
     }
 
     private Transaction orGet(List<Condition> conditions, Operation write) {
@@ -144,7 +165,7 @@ record DirectWrite(StorePort port, Key key) {
             return old.map(decoding);
         } catch (UndecodableEntryException e) {
             try {
-                takeBack(commit, old.orElseThrow(), e.bytes());
+                takeBack(commit, e.bytes());
             } catch (StoreException stays) {
                 stays.addSuppressed(e);
                 throw new OldValueLostException(key, stays);
@@ -155,17 +176,11 @@ record DirectWrite(StorePort port, Key key) {
         }
     }
 
-    /// A later write of the key stays. Only an undo can bring back a lease that has ended with its
-    /// last key.
-    private void takeBack(Commit commit, KeyValue old, byte[] value) {
-        long lease = old.version().lease();
+    /// A later write of the key stays.
+    private void takeBack(Commit commit, byte[] value) {
         long written = commit.results().getFirst() instanceof OperationResult.Put ? commit.revision() : 0;
-        if (lease == 0 || port.store().lease(lease).isPresent()) {
-            commit(Transaction.when(Condition.on(key).revision(Condition.Is.EQUAL, written))
-                    .then(new Operation.Put(key, NewValue.of(value), lease)));
-        } else {
-            port.store().undo(Undo.of(commit.revision()).skippingConflicts());
-        }
+        commit(Transaction.when(Condition.on(key).revision(Condition.Is.EQUAL, written))
+                .then(putOn(0, value)));
     }
 
     /// If the store refuses to add, a function does it. That works at a store of release 1.5.0, and

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -124,15 +125,8 @@ final class GroupCommitDriver {
     /// @param isInterruptible as for [StorePort#commit(Transaction, boolean)]
     void commit(boolean isInterruptible, List<Part> parts) {
         port.transactor().outside(() -> {
-            CompletableFuture<Void> answered = join(parts);
-            if (answered == null) {
-                try {
-                    send(parts, isInterruptible);
-                } finally {
-                    handOn();
-                }
-            } else {
-                await(answered);
+            if (port.mayWait()) {
+                share(parts, isInterruptible);
             }
             for (Part part : parts) {
                 if (!part.wasSent()) {
@@ -143,16 +137,42 @@ final class GroupCommitDriver {
         });
     }
 
-    private static void await(CompletableFuture<Void> answered) {
+    private void share(List<Part> parts, boolean isInterruptible) {
+        Call call = join(parts);
+        if (call == null) {
+            try {
+                send(parts, isInterruptible);
+            } finally {
+                handOn();
+            }
+        } else if (!isInterruptible || !leavesAtInterrupt(call)) {
+            try {
+                call.answered().join();
+            } catch (CompletionException e) {
+                throw (Error) Objects.requireNonNull(e.getCause());
+            }
+        }
+    }
+
+    /// Waits for an answer or an interrupt, and returns whether the call is withdrawn unsent.
+    private boolean leavesAtInterrupt(Call call) {
         try {
-            answered.join();
-        } catch (CompletionException e) {
-            throw (Error) Objects.requireNonNull(e.getCause());
+            call.answered().get();
+            return false;
+        } catch (ExecutionException e) {
+            return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            synchronized (this) {
+                boolean isWithdrawn = waiting.remove(call);
+                waitingSteps -= isWithdrawn ? call.steps() : 0;
+                return isWithdrawn;
+            }
         }
     }
 
     /// Returns null if the caller is to send its parts itself.
-    private @Nullable CompletableFuture<Void> join(List<Part> parts) {
+    private @Nullable Call join(List<Part> parts) {
         Call call;
         List<Call> full = List.of();
         synchronized (this) {
@@ -173,7 +193,7 @@ final class GroupCommitDriver {
             waitingSteps += steps;
         }
         start(full);
-        return call.answered();
+        return call;
     }
 
     private void handOn() {

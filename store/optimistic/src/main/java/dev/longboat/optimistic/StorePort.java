@@ -59,6 +59,11 @@ public interface StorePort {
         return commit(transaction, true);
     }
 
+    /// Whether the calling thread may wait for other threads. If not, the store refuses its calls.
+    default boolean mayWait() {
+        return true;
+    }
+
     /// Begins the watch of a waiter.
     ///
     /// @param isEndless whether the wait has no end of its own

@@ -156,6 +156,44 @@ final class GroupCommitTest {
         assertThat(client.commits).hasSize(3);
     }
 
+    @Test
+    void callerThatIsInterruptedOrMayNotWait_leavesTheAnswerToTheStore_andNotToOtherThreads()
+            throws InterruptedException {
+        GroupCommitDriver commits = new GroupCommitDriver(client);
+        CountDownLatch underWay = new CountDownLatch(2);
+        CompletableFuture<Void> answer = new CompletableFuture<>();
+        client.network = (_, committing) -> {
+            if (underWay.getCount() == 0) {
+                throw new IllegalStateException("refused");
+            }
+            underWay.countDown();
+            answer.join();
+            return committing.get();
+        };
+        Thread.ofPlatform().start(() -> commits.commit(true, List.of(putting("first"))));
+        Thread.ofPlatform().start(() -> commits.commit(true, List.of(putting("second"))));
+        underWay.await();
+
+        for (String name : List.of("network", "interrupted")) {
+            Part part = putting(name);
+            Thread caller = Thread.ofPlatform().name(name).start(() -> commits.commit(true, List.of(part)));
+            if (name.equals("interrupted")) {
+                caller.interrupt();
+            }
+            assertThat(caller.join(HANG)).isTrue();
+            assertThatThrownBy(part::succeeded).hasMessage("refused");
+        }
+        answer.complete(null);
+    }
+
+    private static Part putting(String name) {
+        byte[] key = Key.of(name).stored();
+        return new Part(
+                key,
+                List.of(Condition.on(name).revision(Condition.Is.EQUAL, 0)),
+                List.of(new Write.Put(key, key, 0, 0)));
+    }
+
     /// Puts keys that do not exist, while two other commits keep them waiting.
     private List<Part> commitTogether(Runnable meanwhile, String... keys) throws InterruptedException {
         GroupCommitDriver commits = new GroupCommitDriver(client);
@@ -169,15 +207,11 @@ final class GroupCommitTest {
         List<String> all = new ArrayList<>(List.of("first", "second"));
         all.addAll(List.of(keys));
         for (String name : all) {
-            byte[] key = Key.of(name).stored();
-            Part part = new Part(
-                    key,
-                    List.of(Condition.on(name).revision(Condition.Is.EQUAL, 0)),
-                    List.of(new Write.Put(key, key, 0, 0)));
+            Part part = putting(name);
             parts.add(part);
             threads.add(Thread.ofPlatform().start(() -> commits.commit(true, List.of(part))));
             while (threads.getLast().getState() != Thread.State.WAITING) {
-                Thread.sleep(1);
+                Thread.sleep(1); // Nothing announces the state of a thread.
             }
         }
         meanwhile.run();

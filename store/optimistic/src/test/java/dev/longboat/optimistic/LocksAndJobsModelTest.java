@@ -174,7 +174,7 @@ final class LocksAndJobsModelTest {
                 IntStream.range(0, 1 + random.nextInt(30)).forEach(_ -> ids.add(producer.add("")));
                 isAdded.complete(null);
                 while (producer.size() > 0) {
-                    Thread.sleep(2);
+                    Thread.sleep(2); // The workers of other loops empty the queue.
                 }
                 return true;
             });

@@ -38,6 +38,11 @@ final class MemoryClient implements StorePort, AutoCloseable {
     }
 
     @Override
+    public boolean mayWait() {
+        return !Thread.currentThread().getName().equals("network");
+    }
+
+    @Override
     public Transactor transactor() {
         return transactor;
     }

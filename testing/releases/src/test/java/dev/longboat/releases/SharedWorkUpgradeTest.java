@@ -33,7 +33,7 @@ final class SharedWorkUpgradeTest {
                     }
                     try (JobWorkers _ = queue.startWorkers(8, job -> {
                         began.put(name, "");
-                        while (began.size() < 2) Thread.sleep(10);
+                        while (began.size() < 2) Thread.sleep(10); // Until both programs have a job.
                         try (FencedLock _ = store.lock("lock/" + job.value());
                                 FencedLock lock = store.lock("lock/all")) {
                             String line = name + " " + lock.token() + " " + job.value() + "\\n";
@@ -42,7 +42,7 @@ final class SharedWorkUpgradeTest {
                             Files.writeString(Path.of("witness"), line, StandardOpenOption.APPEND);
                         }
                     })) {
-                        while (queue.size() > 0) Thread.sleep(50);
+                        while (queue.size() > 0) Thread.sleep(50); // As in the guide.
                     }
                 }
             }

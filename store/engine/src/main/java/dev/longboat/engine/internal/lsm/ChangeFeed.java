@@ -253,15 +253,20 @@ public final class ChangeFeed {
             runBytesMax = recent.runBytesMax();
             isSorting = true;
         }
-        SortedChanges run = SortedChanges.of(first, unsorted);
-        while (!runs.isEmpty()
-                && runs.getLast().heapBytes() <= Math.min(2 * run.heapBytes(), runBytesMax - run.heapBytes())) {
-            run = runs.removeLast().followedBy(run);
-        }
-        runs.add(run);
-        synchronized (this) {
-            recent.sorted(runs);
-            isSorting = false;
+        try {
+            SortedChanges run = SortedChanges.of(first, unsorted);
+            while (!runs.isEmpty()
+                    && runs.getLast().heapBytes() <= Math.min(2 * run.heapBytes(), runBytesMax - run.heapBytes())) {
+                run = runs.removeLast().followedBy(run);
+            }
+            runs.add(run);
+            synchronized (this) {
+                recent.sorted(runs);
+            }
+        } finally {
+            synchronized (this) {
+                isSorting = false;
+            }
         }
     }
 
