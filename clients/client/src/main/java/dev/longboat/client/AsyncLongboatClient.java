@@ -100,6 +100,18 @@ public final class AsyncLongboatClient {
         }
     }
 
+    /// Like [#commit], for a transaction of puts whose versions are of no interest.
+    ///
+    /// @return its revision
+    /// @hidden
+    public CompletableFuture<Long> load(Transaction puts) {
+        try {
+            return calls.start(UnaryCall.load(puts));
+        } catch (LongboatException refusal) {
+            return CompletableFuture.failedFuture(refusal);
+        }
+    }
+
     /// Returns the server's version and statistics.
     public CompletableFuture<ServerStat> stat() {
         return calls.start(UnaryCall.stat());

@@ -13,6 +13,7 @@ import dev.longboat.proto.v1.DeleteResponse;
 import dev.longboat.proto.v1.LongboatGrpc;
 import dev.longboat.proto.v1.ScrubRequest;
 import dev.longboat.proto.v1.StatRequest;
+import dev.longboat.proto.v1.TransactResponse;
 import io.grpc.MethodDescriptor;
 import java.util.Optional;
 import java.util.function.Function;
@@ -51,6 +52,17 @@ record UnaryCall<Q, R, T>(MethodDescriptor<Q, R> method, Effect effect, Q reques
                 Effect.WRITE,
                 TransactionWire.encode(transaction),
                 wire -> TransactionWire.decode(calls, transaction, wire));
+    }
+
+    /// Like [#transact], for a caller who needs only the store's revision after the commit.
+    static UnaryCall<?, ?, Long> load(Transaction transaction) {
+        return new UnaryCall<>(
+                LongboatGrpc.getTransactMethod(),
+                Effect.WRITE,
+                TransactionWire.encode(transaction).toBuilder()
+                        .setWithoutResults(true)
+                        .build(),
+                TransactResponse::getRevision);
     }
 
     static UnaryCall<?, ?, ServerStat> stat() {

@@ -143,7 +143,7 @@ public final class TextReader extends Reader {
 
     @Override
     public int read() throws IOException {
-        return hasChars() ? take() : -1;
+        return hasChars() ? counted(chars.get()) : -1;
     }
 
     @Override
@@ -153,14 +153,14 @@ public final class TextReader extends Reader {
             return -1;
         }
         int count = Math.min(length, chars.remaining());
-        for (int i = 0; i < count; i++) {
-            target[offset + i] = take();
+        chars.get(target, offset, count);
+        for (int i = offset; i < offset + count; i++) {
+            counted(target[i]);
         }
         return count;
     }
 
-    private char take() {
-        char next = chars.get();
+    private char counted(char next) {
         if (next == '\r' || (next == '\n' && previous != '\r')) {
             line++;
         }

@@ -88,6 +88,17 @@ record ForgottenModel(StoreModel model) {
                 .isTrue();
     }
 
+    /// Under `newest-N`, a removal takes the place of the delete before it, and ends the key anew.
+    private boolean isToldByLaterRemoval(Key key, ModelEvent event) {
+        List<ModelEvent> later = model.events(key).stream()
+                .filter(it -> it.revision() > event.revision())
+                .toList();
+        return model.reach().limitsVersions()
+                && !(event instanceof Put)
+                && !later.isEmpty()
+                && later.stream().allMatch(Removal.class::isInstance);
+    }
+
     /// Checks that a watch has told every put and delete that was neither purged nor erased.
     void checkComplete(WatchQuery request, long from, long to, List<WatchEvent> told) {
         keys(request.keys()).forEach(key -> {
@@ -96,7 +107,10 @@ record ForgottenModel(StoreModel model) {
                     .filteredOn(event -> from <= event.revision() && event.revision() <= to)
                     .filteredOn(event -> event instanceof Put ? request.puts() : request.deletes())
                     .filteredOn(event -> !(event instanceof Removal) && !KeyModel.isRemoved(event, rewriting))
-                    .describedAs("%s of %d to %d", request, from, to)
+                    .filteredOn(event -> !isToldByLaterRemoval(key, event))
+                    .describedAs(
+                            "%s of %d to %d, where %s has %s under %s",
+                            request, from, to, key, model.events(key), model.reach())
                     .allMatch(event ->
                             told.stream().anyMatch(it -> it.key().equals(key) && it.revision() == event.revision()));
         });

@@ -10,7 +10,7 @@ public final class KeyPrefix {
         return of(key, 0, key.length);
     }
 
-    /// Does the same for a key that is a part of an array.
+    /// Does the same for a key that is a part of an array. A length below 0 counts as 0.
     public static long of(byte[] bytes, int from, int length) {
         if (length >= Long.BYTES) {
             return Long.reverseBytes(Layouts.longAt(bytes, from));

@@ -45,6 +45,9 @@ final class TransactionReply {
     ///
     /// @param bytesMax the room that there is for the answer; 8 MiB if the transaction only read
     static Reply of(Transaction transaction, Commit commit, long bytesMax) {
+        if (transaction.getWithoutResults()) {
+            return new TransactionReply(commit, 0).transaction(transaction, commit.succeeded(), List.of());
+        }
         long room = Math.min(bytesMax, WITH_KEYS_BYTES_MAX - (commit.changed() ? keyBytes(transaction) : 0));
         return new TransactionReply(commit, room).transaction(transaction, commit.succeeded(), commit.results());
     }

@@ -9,6 +9,7 @@ import dev.longboat.bench.results.Sheet;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -77,7 +78,7 @@ public final class CallsExperiment implements Callable<Integer> {
     private int status;
 
     /// A slice, and the cells that name it in the results. Immutable.
-    private record Turn(Slice slice, Row cell) {}
+    private record Turn(Api api, Slice slice, Row cell) {}
 
     @Override
     public Integer call() throws Exception {
@@ -166,12 +167,14 @@ public final class CallsExperiment implements Callable<Integer> {
                             if (job.keys() == Job.Keys.LOADED && loaded.add(prefix)) {
                                 slice.loadKeys();
                             }
-                            turns.add(new Turn(slice, cell));
+                            turns.add(new Turn(api, slice, cell));
                         }
                     }
                 }
             }
         }
+        // What a store does in the background after a job then slows its own next job, not a peer's.
+        turns.sort(Comparator.comparing(Turn::api));
         return turns;
     }
 }

@@ -1,6 +1,5 @@
 package dev.longboat.cli.verbs.imports;
 
-import dev.longboat.api.Commit;
 import dev.longboat.api.Lifetime;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
@@ -56,7 +55,7 @@ final class BatchWriter {
     private int keysMax = KEYS_MAX;
     private long keysStored;
 
-    private record Sent(List<Operation.Put> puts, CompletableFuture<Commit> answer) {}
+    private record Sent(List<Operation.Put> puts, CompletableFuture<Long> revision) {}
 
     BatchWriter(Call call, long keysTotal, LongConsumer progress) {
         this.client = call.client();
@@ -111,7 +110,7 @@ final class BatchWriter {
                 && change.isOne()
                 && !Thread.currentThread().isInterrupted()) {
             Transaction all = Transaction.of(puts.toArray(Operation[]::new)).noting(change.continuation());
-            sent.add(new Sent(puts, client.commitAsync(all)));
+            sent.add(new Sent(puts, client.async().load(all)));
         } else {
             finishSent();
             commitInTurn(puts);
@@ -121,7 +120,7 @@ final class BatchWriter {
     private void awaitOldest() {
         Sent oldest = sent.remove();
         try {
-            revisions.add(oldest.answer().join().revision());
+            revisions.add(oldest.revision().join());
             keysStored += oldest.puts().size();
             progress.accept(keysStored);
         } catch (CompletionException e) {

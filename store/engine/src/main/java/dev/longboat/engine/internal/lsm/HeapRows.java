@@ -96,18 +96,20 @@ final class HeapRows implements Memtable.Place {
     private synchronized void catchUp() {
         long[] added = sorted(orderedCount + 1);
         for (long address : added) {
-            order.insert(address, rows.keyPrefix(address));
+            order.insert(address, rows.keyPrefix(address, 0));
         }
         orderedCount += added.length;
     }
 
     /// Returns the addresses of the rows from a number on, in order.
     private long[] sorted(int first) {
-        long[] words = new long[rows.count() - first + 1];
-        Arrays.setAll(words, i -> rows.keyPrefix(rows.address(first + i)));
-        int[] places = KeySort.order(words, (a, b) -> rows.compare(rows.address(first + a), rows.address(first + b)));
-        Arrays.setAll(words, i -> rows.address(first + places[i]));
-        return words;
+        int[] places = KeySort.order(
+                rows.count() - first + 1,
+                (i, offset) -> rows.keyPrefix(rows.address(first + i), offset),
+                (a, b) -> rows.compare(rows.address(first + a), rows.address(first + b)));
+        long[] addresses = new long[places.length];
+        Arrays.setAll(addresses, i -> rows.address(first + places[i]));
+        return addresses;
     }
 
     /// Sorts all rows. This builds no skip list, which only cursors need.

@@ -4,15 +4,25 @@ import dev.longboat.table.KeyPrefix;
 import java.util.Arrays;
 import java.util.function.IntBinaryOperator;
 
-/// Sorts keys by a radix sort of their [KeyPrefix]es, from the highest digit down. A key itself is
-/// read only if its prefix decides nothing. Such keys are merged, and cost one comparison each if
-/// they are in order already. Confined to one thread.
+/// Sorts keys by a radix sort of their [KeyPrefix]es, from the highest digit down. Keys with the
+/// same prefix, as those of one folder often have, are sorted by their next eight bytes in the same
+/// way. They cost one comparison each if they are in order already. Confined to one thread.
 final class KeySort {
     /// So few keys are sorted by insertion.
     private static final int FEW = 12;
 
     private static final int DIGIT_BITS_MAX = 12;
 
+    /// Keys that agree in so many bytes are merged, which bounds the depth of the recursion.
+    private static final int OFFSET_MAX = 128;
+
+    /// The keys to sort, by their numbers. Confined to one thread.
+    interface Keys {
+        /// Returns the [KeyPrefix] of what a key has from an offset on.
+        long prefix(int number, int offset);
+    }
+
+    private final Keys keys;
     private final long[] prefixes;
     private final IntBinaryOperator ties;
     private final int[] numbers;
@@ -20,8 +30,9 @@ final class KeySort {
     /// Holds a copy of the numbers that are being moved.
     private final int[] spare;
 
-    private KeySort(long[] prefixes, IntBinaryOperator ties) {
-        this.prefixes = prefixes;
+    private KeySort(int count, Keys keys, IntBinaryOperator ties) {
+        this.keys = keys;
+        this.prefixes = new long[count];
         this.ties = ties;
         this.numbers = new int[prefixes.length];
         this.spare = new int[prefixes.length];
@@ -30,16 +41,23 @@ final class KeySort {
     /// Returns the numbers of some keys, from 0, in ascending order of the keys. The sort is
     /// stable.
     ///
-    /// @param prefixes that of each key
     /// @param ties compares two keys with the same prefix, by their numbers
-    static int[] order(long[] prefixes, IntBinaryOperator ties) {
-        KeySort sort = new KeySort(prefixes, ties);
+    static int[] order(int count, Keys keys, IntBinaryOperator ties) {
+        KeySort sort = new KeySort(count, keys, ties);
         Arrays.setAll(sort.numbers, i -> i);
-        sort.sort(0, prefixes.length);
+        sort.sortFrom(0, count, 0);
         return sort.numbers;
     }
 
-    private void sort(int from, int to) {
+    /// Sorts keys that agree in the bytes before an offset.
+    private void sortFrom(int from, int to, int offset) {
+        for (int i = from; i < to; i++) {
+            prefixes[numbers[i]] = keys.prefix(numbers[i], offset);
+        }
+        sort(from, to, offset);
+    }
+
+    private void sort(int from, int to, int offset) {
         if (to - from <= FEW) {
             insert(from, to);
             return;
@@ -48,17 +66,27 @@ final class KeySort {
         for (int i = from; i < to; i++) {
             differences |= prefixes[numbers[i]] ^ prefixes[numbers[from]];
         }
-        if (differences == 0) {
-            merge(from, to);
-            return;
-        }
-        int start = from;
-        for (int end : distribute(from, to, differences)) {
-            if (end - start > 1) {
-                sort(start, end);
+        if (differences != 0) {
+            int start = from;
+            for (int end : distribute(from, to, differences)) {
+                if (end - start > 1) {
+                    sort(start, end, offset);
+                }
+                start = end;
             }
-            start = end;
+        } else if (offset == OFFSET_MAX || (offset > 0 && prefixes[numbers[from]] == 0)) {
+            merge(from, to); // These are mostly versions of one key.
+        } else if (!isAscending(from, to)) {
+            sortFrom(from, to, offset + Long.BYTES);
         }
+    }
+
+    private boolean isAscending(int from, int to) {
+        int next = from + 1;
+        while (next < to && !isAfter(numbers[next - 1], numbers[next])) {
+            next++;
+        }
+        return next == to;
     }
 
     /// Orders keys by the digit that begins with the highest bit in which they differ.

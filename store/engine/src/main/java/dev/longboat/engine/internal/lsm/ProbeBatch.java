@@ -43,9 +43,11 @@ final class ProbeBatch {
     ProbeBatch(TableSet set, List<Key> wanted, long revision) {
         this.set = set;
         this.revision = revision;
-        long[] prefixes = new long[wanted.size()];
-        Arrays.setAll(prefixes, i -> KeyPrefix.of(wanted.get(i).stored()));
-        this.places = KeySort.order(prefixes, (a, b) -> wanted.get(a).compareTo(wanted.get(b)));
+        this.places = KeySort.order(
+                wanted.size(),
+                (i, offset) -> KeyPrefix.of(
+                        wanted.get(i).stored(), offset, wanted.get(i).stored().length - offset),
+                (a, b) -> wanted.get(a).compareTo(wanted.get(b)));
         this.keys = new byte[places.length][];
         Arrays.setAll(keys, i -> wanted.get(places[i]).stored());
         this.hashes = new long[keys.length];

@@ -158,10 +158,10 @@ final class RowArena {
         return byKey != 0 ? byKey : Long.compare(revision(other), revision(one));
     }
 
-    /// Returns the [KeyPrefix] of a row's key.
-    long keyPrefix(long address) {
+    /// Returns the [KeyPrefix] of what a row's key has from an offset on.
+    long keyPrefix(long address, int offset) {
         byte[] chunk = chunk(address);
-        return KeyPrefix.of(chunk, (int) address + HEAD_BYTES, (int) INT.get(chunk, (int) address));
+        return KeyPrefix.of(chunk, (int) address + HEAD_BYTES + offset, (int) INT.get(chunk, (int) address) - offset);
     }
 
     /// Returns a copy of a row's key.

@@ -3,6 +3,7 @@ package dev.longboat.engine.internal.lsm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.table.KeyPrefix;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Random;
@@ -17,10 +18,12 @@ final class KeySortTest {
         Random random = new Random(1);
         for (int round = 0; round < 200; round++) {
             byte[][] keys = new byte[random.nextInt(1 << random.nextInt(11))][];
-            int common = random.nextInt(10);
+            int common = random.nextInt(random.nextBoolean() ? 10 : 150);
+            byte shared = (byte) random.nextInt(2);
             int letters = 1 << random.nextInt(9);
             for (int i = 0; i < keys.length; i++) {
-                keys[i] = new byte[random.nextInt(14)];
+                keys[i] = new byte[Math.max(0, common - 9) + random.nextInt(24)];
+                Arrays.fill(keys[i], shared);
                 for (int at = common; at < keys[i].length; at++) {
                     keys[i][at] = (byte) -random.nextInt(letters);
                 }
@@ -46,10 +49,25 @@ final class KeySortTest {
         assertThat(comparisons).hasValueLessThan(keys.length);
     }
 
+    @Test
+    void keysOfOneFolder_areHardlyCompared() {
+        Random random = new Random(1);
+        byte[][] keys = new byte[2000][];
+        Arrays.setAll(keys, _ -> ("customers/europe/orders/" + random.nextLong()).getBytes(StandardCharsets.UTF_8));
+        AtomicInteger comparisons = new AtomicInteger();
+
+        assertThat(Arrays.stream(order(keys, comparisons))
+                        .mapToObj(i -> keys[i])
+                        .toList())
+                .isSortedAccordingTo(Arrays::compareUnsigned);
+        assertThat(comparisons).hasValueLessThan(keys.length / 10);
+    }
+
     private static int[] order(byte[][] keys, AtomicInteger comparisons) {
-        return KeySort.order(Arrays.stream(keys).mapToLong(KeyPrefix::of).toArray(), (a, b) -> {
-            comparisons.incrementAndGet();
-            return Arrays.compareUnsigned(keys[a], keys[b]);
-        });
+        return KeySort.order(
+                keys.length, (i, offset) -> KeyPrefix.of(keys[i], offset, keys[i].length - offset), (a, b) -> {
+                    comparisons.incrementAndGet();
+                    return Arrays.compareUnsigned(keys[a], keys[b]);
+                });
     }
 }
