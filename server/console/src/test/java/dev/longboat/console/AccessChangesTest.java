@@ -50,7 +50,7 @@ final class AccessChangesTest {
                  'if_ranges': [{'may': 'write', 'prefix': 'dev/'}]}""");
         assertThat(app.get("/session").at("/sees_all")).isEqualTo("true");
         assertThatThrownBy(() -> app.send("PUT", "/value", "key", "dev/a", "value", "1"))
-                .hasCauseInstanceOf(DeniedException.class);
+                .isInstanceOf(DeniedException.class);
         assertThatThrownBy(() -> send(app, "POST /access/user", "{'name': 'x'}"))
                 .isInstanceOf(DeniedException.class);
 

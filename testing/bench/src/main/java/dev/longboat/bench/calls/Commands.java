@@ -85,16 +85,17 @@ final class Commands {
         time("import", LBCLIENT, pairs, 1, lbclient() + "import pairs.csv");
         timeRedis("import", pairs, "--pipe <pairs.resp");
         time("export", LBCLIENT, pairs, 1, lbclient() + "export bulk/ -o csv");
-        time("backup", LBCLIENT, pairs, 1, lbclient() + "backup --to backup");
-        time("backup", "cp", pairs, 1, "cp -r --reflink=never backup copy && sync -f copy");
-        time("restore", LBCLIENT, pairs, 1, lbclient() + "restore --from backup --data restored");
-        time("restore", "cp", pairs, 1, "cp -r --reflink=never backup restored-copy && sync -f restored-copy");
-        time("get --backup", LBCLIENT, pairs, 1, lbclient() + "get --backup backup user/7");
         time("del --prefix", LBCLIENT, pairs, 1, lbclient() + "del --prefix bulk/");
         try (LongboatClient client = LongboatClient.connect(servers.longboat().endpoint())) {
             time("undo", LBCLIENT, pairs, 1, lbclient() + "undo " + client.revision());
             Calls.check(client.count(RangeQuery.prefix("bulk/")) == pairs);
         }
+        // With this history, a million pairs take about 300 MB.
+        time("backup", LBCLIENT, pairs, 1, lbclient() + "backup --to backup");
+        time("backup", "cp", pairs, 1, "cp -r --reflink=never backup copy && sync -f copy");
+        time("restore", LBCLIENT, pairs, 1, lbclient() + "restore --from backup --data restored");
+        time("restore", "cp", pairs, 1, "cp -r --reflink=never backup restored-copy && sync -f restored-copy");
+        time("get --backup", LBCLIENT, pairs, 1, lbclient() + "get --backup backup user/7");
     }
 
     /// Writes a file with a record for each pair, in an order that is not that of the keys.
