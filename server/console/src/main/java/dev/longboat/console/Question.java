@@ -217,7 +217,6 @@ record Question(Request request, Map<String, String> parameters) {
             throw Json.malformed("the parameters of " + route + " belong in a JSON body, not in the address");
         }
         if (isInAddress && !isRead) {
-            checkIsText(request.query());
             checkIsNoForm(request);
         }
         if (route.equals("POST /transaction") || AccessChanges.WITH_LISTS.contains(route)) {
@@ -232,15 +231,6 @@ record Question(Request request, Map<String, String> parameters) {
     private static void checkIsNoForm(Request request) {
         if (request.header("content-type").orElse("").startsWith("multipart/form-data")) {
             throw Json.malformed("the body must be the file itself, not a form; with curl, use --data-binary @FILE");
-        }
-    }
-
-    /// Refuses a key in an address whose decoding has replaced bytes that are not UTF-8 (I2).
-    private static void checkIsText(Map<String, String> query) {
-        for (String name : List.of("key", "prefix")) {
-            if (query.getOrDefault(name, "").indexOf('\uFFFD') >= 0) {
-                throw Json.malformed(name + " is not UTF-8; use " + name + BASE64);
-            }
         }
     }
 

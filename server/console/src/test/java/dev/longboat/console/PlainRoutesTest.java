@@ -79,8 +79,7 @@ final class PlainRoutesTest {
                         "such as 30s", new Object[] {"key", "k", "ttl", ""},
                         "lease is empty", new Object[] {"key", "k", "lease", ""},
                         "not both", new Object[] {"key", "k", "ttl", "1h", "lease", 7},
-                        "no field value", new Object[] {"key", "k", "value", "2"},
-                        "use key_base64", new Object[] {"key", "\uFFFD"})
+                        "no field value", new Object[] {"key", "k", "value", "2"})
                 .forEach((message, query) -> assertThatThrownBy(() -> curl.upload("PUT", "/value/raw", "2", query))
                         .hasMessageContaining(message));
         assertThatThrownBy(() -> curl.upload("DELETE", "/value/raw", "{\"if_revision\": 1}", "key", "k"))

@@ -1,5 +1,6 @@
 package dev.longboat.web;
 
+import dev.longboat.api.internal.Utf8;
 import dev.longboat.calls.Failure;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.proto.v1.ErrorReason;
@@ -37,16 +38,35 @@ record Head(String method, String path, Map<String, String> query, Map<String, S
         }
         String method = request.method().name();
         try {
-            QueryStringDecoder address = new QueryStringDecoder(
-                    percentEncoded(request.uri()), StandardCharsets.UTF_8, true, PARAMETERS_MAX, true);
-            Map<String, String> query = new HashMap<>();
-            address.parameters().forEach((name, values) -> query.put(name, values.getLast()));
+            String address = percentEncoded(request.uri());
             return new Head(
-                    method.equals("HEAD") ? "GET" : method, address.path(), Map.copyOf(query), Map.copyOf(headers));
+                    method.equals("HEAD") ? "GET" : method,
+                    new QueryStringDecoder(address).path(),
+                    query(address),
+                    Map.copyOf(headers));
         } catch (IllegalArgumentException e) {
             throw new RefusedException(Failure.of(
                     ErrorReason.MESSAGE_MALFORMED, "the address of the request cannot be decoded: " + e.getMessage()));
         }
+    }
+
+    /// Refuses what might name another key than the caller means: a parameter with two values, or
+    /// one that is not UTF-8. Netty would replace such bytes, so it is asked for Latin-1.
+    private static Map<String, String> query(String address) {
+        Map<String, String> query = new HashMap<>();
+        new QueryStringDecoder(address, StandardCharsets.ISO_8859_1, true, PARAMETERS_MAX, true)
+                .parameters()
+                .forEach((name, values) -> {
+                    if (!values.stream().allMatch(values.getFirst()::equals)) {
+                        throw new IllegalArgumentException(name + " is given twice");
+                    }
+                    query.put(
+                            name,
+                            Utf8.decode(values.getFirst().getBytes(StandardCharsets.ISO_8859_1))
+                                    .orElseThrow(() -> new IllegalArgumentException(
+                                            name + " is not UTF-8; use key_base64 or prefix_base64 for such keys")));
+                });
+        return Map.copyOf(query);
     }
 
     /// Encodes the bytes beyond ASCII, which curl sends as they are in a query. Netty gives each as

@@ -213,6 +213,13 @@ final class SiteTest {
     }
 
     @Test
+    void addressThatMightNameAnotherKey_isRefused() throws Exception {
+        assertThat(web.get("/api/v1/value?key=caf%E9").body()).contains("key is not UTF-8; use key_base64");
+        assertThat(web.get("/api/v1/value?key=a&key=b").body()).contains("key is given twice");
+        assertThat(web.get("/api/v1/value?key=caf%EF%BF%BD").statusCode()).isNotEqualTo(400);
+    }
+
+    @Test
     void failureOfAWrite_saysWhetherItMayHaveBeenApplied() throws Exception {
         assertThat(post("/api/v1/conflict")).contains("\"applied\": \"no\"");
         assertThat(post("/api/v1/broken")).contains("\"applied\": \"unknown\"");
