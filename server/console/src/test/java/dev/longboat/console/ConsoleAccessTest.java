@@ -176,7 +176,7 @@ final class ConsoleAccessTest {
                 .containsExactly("1", "3", "4");
         assertThatThrownBy(() -> eva.get("/value", "key", "prod/a")).isInstanceOf(DeniedException.class);
         assertThatThrownBy(() -> eva.send("PUT", "/value", "key", "test/a", "value", "5"))
-                .hasCauseInstanceOf(DeniedException.class);
+                .isInstanceOf(DeniedException.class);
         for (String path : List.of("/storage", "/slow", "/settings", "/pulse", "/access", "/audit")) {
             assertThatThrownBy(() -> eva.get(path)).as(path).hasMessageStartingWith("the user eva may not see ");
         }

@@ -88,15 +88,11 @@ record ForgottenModel(StoreModel model) {
                 .isTrue();
     }
 
-    /// Under `newest-N`, a removal takes the place of the delete before it, and ends the key anew.
-    private boolean isToldByLaterRemoval(Key key, ModelEvent event) {
-        List<ModelEvent> later = model.events(key).stream()
-                .filter(it -> it.revision() > event.revision())
-                .toList();
+    /// Under `newest-N`, a removal from a key that has ended is all that is left of the key.
+    private boolean isOnlyItsEndKnown(Key key) {
         return model.reach().limitsVersions()
-                && !(event instanceof Put)
-                && !later.isEmpty()
-                && later.stream().allMatch(Removal.class::isInstance);
+                && model.events(key).getLast() instanceof Removal
+                && model.find(key, model.revision(), View.NEWEST).isEmpty();
     }
 
     /// Checks that a watch has told every put and delete that was neither purged nor erased.
@@ -107,7 +103,7 @@ record ForgottenModel(StoreModel model) {
                     .filteredOn(event -> from <= event.revision() && event.revision() <= to)
                     .filteredOn(event -> event instanceof Put ? request.puts() : request.deletes())
                     .filteredOn(event -> !(event instanceof Removal) && !KeyModel.isRemoved(event, rewriting))
-                    .filteredOn(event -> !isToldByLaterRemoval(key, event))
+                    .filteredOn(_ -> !isOnlyItsEndKnown(key))
                     .describedAs(
                             "%s of %d to %d, where %s has %s under %s",
                             request, from, to, key, model.events(key), model.reach())
