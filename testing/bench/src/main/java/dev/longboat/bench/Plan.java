@@ -80,8 +80,8 @@ final class Plan {
             new Part(
                     "calls --apis=redis,java,etcd-gateway,json --callers=32 --value-bytes=100 --pairs=1000000"
                             + " --jobs=get,set,set-ttl,put,put-if-absent,increment,increment-one,increment-apart,transfer"
-                            + ",lock,queue-add,queue-work --runs=3 --seconds=2 --warm-up=2",
-                    480,
+                            + ",lock,queue-add,queue-work --runs=3 --seconds=2 --warm-up=6",
+                    720,
                     4),
             new Part(BATCHES + " --pairs=2000000 --runs=3", 200),
             new Part(BATCHES + " --pairs=10000000 --runs=1", 400, 10),

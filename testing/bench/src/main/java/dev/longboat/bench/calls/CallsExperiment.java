@@ -69,7 +69,10 @@ public final class CallsExperiment implements Callable<Integer> {
     @Option(names = "--seconds", paramLabel = "S", description = "Time of a job in each run (default 1).")
     private double seconds = 1;
 
-    @Option(names = "--warm-up", paramLabel = "N", description = "Runs before these that do not count (default 1).")
+    @Option(
+            names = "--warm-up",
+            paramLabel = "N",
+            description = "Runs before these that do not count; peers take only the last (default 1).")
     private int warmUps = 1;
 
     @Mixin
@@ -124,6 +127,9 @@ public final class CallsExperiment implements Callable<Integer> {
                 System.err.println(
                         turns.size() + " slices " + (run < 1 ? "to warm up" : "of run " + run + " of " + runs));
                 for (Turn turn : turns) {
+                    if (run < 0 && turn.api().peer().isEmpty()) {
+                        continue; // A peer has no JIT compiler.
+                    }
                     try {
                         Slice.Figures figures = turn.slice().measure(time);
                         if (run >= 1) {
