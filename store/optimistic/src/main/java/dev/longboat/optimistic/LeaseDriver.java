@@ -6,6 +6,7 @@ import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.StoreException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
@@ -13,6 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
 /// The leases under which one store or client holds its locks and jobs. Each serves one of them at
@@ -21,18 +24,24 @@ import java.util.concurrent.locks.ReentrantLock;
 final class LeaseDriver {
     static final String CLOSED = "the store is closed";
 
-    /// Each spare lease takes a thread and renewals, so there are only so many beside one for each
-    /// worker.
-    private static final int SPARES_MAX = 64;
+    /// Each spare lease takes a thread and renewals. So further ones end when no lock or job has
+    /// needed them for a second.
+    private static final int SPARES_KEPT = 64;
+
+    private static final Executor IN_A_SECOND = CompletableFuture.delayedExecutor(
+            1, TimeUnit.SECONDS, Thread.ofVirtual().name("lock-release")::start);
 
     private final StorePort port;
     private final Map<Long, Held> open = new ConcurrentHashMap<>();
 
     /// Leases whose locks and jobs have ended, the latest last. To use them again saves a grant and
-    /// a revocation. This and the next field are guarded by this deque's monitor.
+    /// a revocation. This and the next two fields are guarded by this deque's monitor.
     private final Deque<Held> spares = new ArrayDeque<>();
 
-    private int sparesMax = SPARES_MAX;
+    /// The fewest spares that there have been since a trim became due.
+    private int unneeded;
+
+    private boolean isTrimDue;
     private volatile boolean isClosed;
 
     LeaseDriver(StorePort port) {
@@ -59,6 +68,7 @@ final class LeaseDriver {
                 Held spare = each.next();
                 if (spare.ttl.equals(ttl) && spare.isHeld()) {
                     each.remove();
+                    unneeded = Math.min(unneeded, spares.size());
                     return Optional.of(spare);
                 }
             }
@@ -66,11 +76,26 @@ final class LeaseDriver {
         }
     }
 
-    /// Lets more spare leases be kept, or fewer for a negative count.
-    void allowSpares(int count) {
+    private void trimSoon() {
         synchronized (spares) {
-            sparesMax += count;
+            if (spares.size() > SPARES_KEPT && !isTrimDue) {
+                isTrimDue = true;
+                unneeded = spares.size();
+                IN_A_SECOND.execute(this::trim);
+            }
         }
+    }
+
+    private void trim() {
+        List<Held> oldest = new ArrayList<>();
+        synchronized (spares) {
+            for (int left = Math.min(unneeded, spares.size()); left > SPARES_KEPT; left--) {
+                oldest.add(spares.removeFirst());
+            }
+            isTrimDue = false;
+        }
+        trimSoon();
+        oldest.forEach(Held::abandon);
     }
 
     boolean has(long lease) {
@@ -149,16 +174,12 @@ final class LeaseDriver {
 
         /// Offers a lease that certainly has no key to the next lock or claim.
         void recycle() {
-            Held oldest = null;
             onLoss = () -> {};
             synchronized (spares) {
                 if (!lost.isDone()) {
                     spares.add(this);
-                    oldest = spares.size() > sparesMax ? spares.removeFirst() : null;
+                    trimSoon();
                 }
-            }
-            if (oldest != null) {
-                var unused = oldest.abandonInBackground();
             }
         }
 

@@ -80,7 +80,6 @@ final class WorkersDriver<T> implements JobWorkers {
     /// A worker has two leases, because it claims a job in the commit that ends the last.
     private void work() {
         LeaseDriver leases = queue.claims().leases;
-        leases.allowSpares(LEASES);
         try {
             boolean shouldRest = false;
             while (!isStopping) {
@@ -96,7 +95,6 @@ final class WorkersDriver<T> implements JobWorkers {
                 }
             }
         } finally {
-            leases.allowSpares(-LEASES);
             for (int i = 0; i < LEASES; i++) {
                 leases.takeSpare(queue.ttl()).ifPresent(LeaseDriver.Held::abandon);
             }

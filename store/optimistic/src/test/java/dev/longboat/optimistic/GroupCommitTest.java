@@ -41,6 +41,21 @@ final class GroupCommitTest {
     }
 
     @Test
+    void manyLocksAtOnce_keepTheirLeasesWhileTheyAreNeeded_andThenEndMost() throws InterruptedException {
+        for (int round = 0; round < 3; round++) {
+            List<FencedLock> locks = new ArrayList<>();
+            for (int i = 0; i < 200; i++) {
+                locks.add(client.lock("l" + i));
+            }
+            locks.forEach(FencedLock::close);
+        }
+        // A long pause of this thread may have cost the leases of one round.
+        assertThat(client.grants).hasValueLessThan(200 + 2 * 136);
+        server.revocations.acquire(client.grants.get() - 64);
+        assertThat(server.revocations.availablePermits()).isZero();
+    }
+
+    @Test
     void lockThatIsClosedAgain_leavesItsLeaseToTheNextLock() throws InterruptedException {
         FencedLock first = client.lock("l");
         first.close();

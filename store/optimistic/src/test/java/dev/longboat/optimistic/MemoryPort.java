@@ -85,6 +85,7 @@ final class MemoryPort implements StorePort {
     }
 
     final AtomicInteger reads = new AtomicInteger();
+    final Semaphore revocations = new Semaphore(0);
     final AtomicInteger commits = new AtomicInteger();
     final AtomicLong pausedNanos = new AtomicLong();
     final AtomicBoolean losesNextResponse = new AtomicBoolean();
@@ -284,6 +285,7 @@ final class MemoryPort implements StorePort {
         @Override
         public void close() {
             port.store.revoke(lease.id());
+            port.revocations.release();
         }
     }
 
