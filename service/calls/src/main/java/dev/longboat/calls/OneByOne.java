@@ -8,7 +8,8 @@ import java.util.concurrent.Executor;
 /// Runs work that can take seconds, one piece after the other. So it never takes more than one
 /// thread of the [ReaderPool] from the short reads of everybody. Safe for concurrent use.
 public final class OneByOne implements Executor {
-    private static final int WAITING_MAX = 100;
+    /// One connection gets a fifth of these, and all threads of a Java client share one.
+    private static final int WAITING_MAX = 2000;
 
     private final ReaderPool readers;
 

@@ -22,6 +22,18 @@ final class OneByOneTest {
     }
 
     @Test
+    void manyThreadsOfOneClient_mayWaitTogether_butNotWithoutLimit() {
+        ReaderPool logs = OneByOne.pool(new ReaderPool(looks::add, 100));
+        ConnectionBudget client = budget.open();
+        int waiting = 0;
+        while (logs.tryExecute(client, () -> {})) {
+            waiting++;
+        }
+
+        assertThat(waiting).isEqualTo(400);
+    }
+
+    @Test
     void longWorkOfAllKinds_takesOneSpareReader() {
         ConnectionBudget greedy = budget.open();
         ReaderPool timelines = OneByOne.pool(readers);
