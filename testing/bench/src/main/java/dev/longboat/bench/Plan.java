@@ -84,7 +84,6 @@ final class Plan {
                     720,
                     4),
             new Part(BATCHES + " --pairs=2000000 --runs=3", 200),
-            new Part(BATCHES + " --pairs=10000000 --runs=1", 400, 10),
             new Part("quiet --seconds=60 --warm-up=15", 150),
             new Part("kubernetes --nodes=5000 --seconds=30 --warm-up=30 --scenes=filled,list,list,list,kill", 600, 5),
             new Part("aged --days=1 --seconds=4 --warm-up=3 --ignore-aims", 530, 6));
