@@ -231,6 +231,17 @@ final class TransactTest {
     }
 
     @Test
+    void withoutResults_writes_andTellsOnlyTheRevision() {
+        TransactResponse done =
+                transact(Transaction.newBuilder().setWithoutResults(true).addThen(set("k", "v")));
+        TransactResponse read = transact(Transaction.newBuilder().addThen(get("k")));
+
+        assertThat(done.getResultsList()).isEmpty();
+        assertThat(done.getRevision())
+                .isEqualTo(read.getResults(0).getGet().getVersion().getRevision());
+    }
+
+    @Test
     void bulk_allowsConditionsAndDeletes_butNoReads() {
         Condition absent = condition("k", Comparison.EQUAL).setExists(false).build();
         Transaction.Builder bulk =
