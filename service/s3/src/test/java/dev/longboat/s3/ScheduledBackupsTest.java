@@ -267,6 +267,7 @@ final class ScheduledBackupsTest {
             Files.move(directory.resolve("away"), place);
             await(() -> backups.age().isPresent() && backups.failure().isEmpty());
             between = Instant.now();
+            await(() -> Instant.now().isAfter(between.plusMillis(1))); // A moment has its whole millisecond.
             store.delete("a");
             await(() -> Files.exists(place.resolve("backups/0000000002")));
         }

@@ -208,20 +208,28 @@ final class ModelledStore implements AutoCloseable {
                 .filter(key -> RuleModel.along(key, model.reach()).horizon() >= undone)
                 .map(model::revisionsOf)
                 .anyMatch(revisions -> !revisions.isEmpty() && revisions.getLast() == undone);
-        StoreModel.Outcome expected = model.undo(undone, author, clock.wallMillis());
         Undo undo = Undo.of(undone).skippingConflicts();
         Undone done;
         try {
             done = store.undo(undo, author);
             assertThat(needsForgottenKey).isFalse();
         } catch (RevisionException e) {
+            if (e.reason() == RevisionException.Reason.FORGOTTEN
+                    && model.reach().limitsVersions()) {
+                // A merge since the preview may have dropped a delete that the retention hides.
+                new ForgottenModel(model).check(e, View.at(undone - 1), model.reach());
+                assertThat(store.revision()).isEqualTo(model.revision());
+                return;
+            }
             assertThat(RuleModel.refuses(KeyRange.all(), undone - 1, model.reach(), () -> {
                         throw e;
                     }))
+                    .describedAs("undo of %d under %s: %s", undone, model.reach(), e)
                     .isTrue();
             done = store.undo(undo.without(store.prefixHorizons().forgottenAt(KeyRange.all(), undone - 1)), author);
         }
 
+        StoreModel.Outcome expected = model.undo(undone, author, clock.wallMillis());
         assertThat(Told.undone(done.revision(), done)).isEqualTo(expected.told());
         answers.update(expected.told().getBytes(StandardCharsets.UTF_8));
     }

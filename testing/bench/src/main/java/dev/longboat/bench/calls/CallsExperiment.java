@@ -179,7 +179,7 @@ public final class CallsExperiment implements Callable<Integer> {
                 }
             }
         }
-        // What a store does in the background after a job then slows its own next job, not a peer's.
+        // A store's background work after a job then slows its own next job, and not a peer's.
         turns.sort(Comparator.comparing(Turn::api));
         return turns;
     }

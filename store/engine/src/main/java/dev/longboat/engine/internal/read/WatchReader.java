@@ -30,7 +30,7 @@ import java.util.Optional;
 ///   a site has, the first is enough.
 /// - A removal that no later one covers is reported if it may have changed which version is the
 ///   newest. It appears as a put of that version, or as the end of the key. Under `newest-N`,
-///   a removal from a deleted key looks like a purge, so a watch that is behind learns only that end.
+///   a removal from a deleted key looks like a purge, so a late watch learns only that end.
 /// - If a trim or the retention has removed a change, the watch fails, unless it skips those.
 ///   What the retention hides is still reported to a watch that had begun before the change, as
 ///   long as its row is there. Otherwise two quick writes of a key would end every watch.
