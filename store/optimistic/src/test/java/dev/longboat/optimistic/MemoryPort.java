@@ -183,32 +183,30 @@ final class MemoryPort implements StorePort {
     }
 
     private OperationResult evaluate(Operation operation, List<Operation> writes) {
-        switch (operation) {
+        return switch (operation) {
             case Operation.Put put -> {
                 writes.add(put);
-                return new OperationResult.Put(
+                yield new OperationResult.Put(
                         next(put.key(), put.lease(), put.value().size()), pair(put.key()));
             }
             case Operation.Increment increment
             when adds -> {
                 long sum = increment.addTo(pair(increment.key()).map(KeyValue::value));
                 writes.add(Operation.put(increment.key(), Value.of("" + sum)));
-                return new OperationResult.Increment(next(increment.key(), 0, ("" + sum).length()), sum);
+                yield new OperationResult.Increment(next(increment.key(), 0, ("" + sum).length()), sum);
             }
             case Operation.Delete delete -> {
                 writes.add(delete);
-                return new OperationResult.Delete(pairs(delete.keys(), 0));
+                yield new OperationResult.Delete(pairs(delete.keys(), 0));
             }
             case Operation.Nested(Transaction part) -> {
                 boolean succeeded = part.conditions().stream().allMatch(this::holds);
                 writes.addAll(succeeded ? part.then() : List.of());
-                return new OperationResult.Nested(succeeded, List.of());
+                yield new OperationResult.Nested(succeeded, List.of());
             }
-            case Operation.Get get -> {
-                return new OperationResult.Get(pair(get.key()));
-            }
+            case Operation.Get get -> new OperationResult.Get(pair(get.key()));
             default -> throw new Failure(StoreException.Kind.INVALID, Outcome.NOT_APPLIED, "no such operation");
-        }
+        };
     }
 
     private Optional<KeyValue> pair(Key key) {

@@ -1,10 +1,9 @@
 package dev.longboat.engine.internal.lsm;
 
-import dev.longboat.table.KeyPrefix;
 import java.util.Arrays;
 import java.util.function.IntBinaryOperator;
 
-/// Sorts keys by a radix sort of their [KeyPrefix]es, from the highest digit down. Keys with the
+/// Sorts keys by a radix sort of their `KeyPrefix`es, from the highest digit down. Keys with the
 /// same prefix, as those of one folder often have, are sorted by their next eight bytes in the same
 /// way. They cost one comparison each if they are in order already. Confined to one thread.
 final class KeySort {
@@ -18,7 +17,7 @@ final class KeySort {
 
     /// The keys to sort, by their numbers. Confined to one thread.
     interface Keys {
-        /// Returns the [KeyPrefix] of what a key has from an offset on.
+        /// Returns the `KeyPrefix` of what a key has from an offset on.
         long prefix(int number, int offset);
     }
 
