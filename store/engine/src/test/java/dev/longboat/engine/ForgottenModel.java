@@ -80,6 +80,23 @@ record ForgottenModel(StoreModel model) {
         return refusal != null;
     }
 
+    /// Checks the refusal of an undo whose preview was accepted, and returns whether it is final.
+    /// Under `newest-N`, a merge since the preview may have dropped a hidden delete. Otherwise the
+    /// rule of a prefix must be the reason, and the undo can go on without that prefix.
+    boolean endsUndo(Store store, long undone, RevisionException refusal) {
+        assertThat(store.revision()).isEqualTo(model.revision());
+        if (refusal.reason() == RevisionException.Reason.FORGOTTEN
+                && model.reach().limitsVersions()) {
+            return true;
+        }
+        assertThat(RuleModel.refuses(KeyRange.all(), undone - 1, model.reach(), () -> {
+                    throw refusal;
+                }))
+                .describedAs("undo of %d under %s: %s", undone, model.reach(), refusal)
+                .isTrue();
+        return false;
+    }
+
     /// Checks the refusal of a watch that is to report the revisions from `next` on.
     void checkRefusal(WatchQuery request, long next) {
         assertThat(request.skipsForgotten()).isFalse();

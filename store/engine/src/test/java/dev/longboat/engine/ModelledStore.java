@@ -214,18 +214,9 @@ final class ModelledStore implements AutoCloseable {
             done = store.undo(undo, author);
             assertThat(needsForgottenKey).isFalse();
         } catch (RevisionException e) {
-            if (e.reason() == RevisionException.Reason.FORGOTTEN
-                    && model.reach().limitsVersions()) {
-                // A merge since the preview may have dropped a delete that the retention hides.
-                new ForgottenModel(model).check(e, View.at(undone - 1), model.reach());
-                assertThat(store.revision()).isEqualTo(model.revision());
+            if (new ForgottenModel(model).endsUndo(store, undone, e)) {
                 return;
             }
-            assertThat(RuleModel.refuses(KeyRange.all(), undone - 1, model.reach(), () -> {
-                        throw e;
-                    }))
-                    .describedAs("undo of %d under %s: %s", undone, model.reach(), e)
-                    .isTrue();
             done = store.undo(undo.without(store.prefixHorizons().forgottenAt(KeyRange.all(), undone - 1)), author);
         }
 
