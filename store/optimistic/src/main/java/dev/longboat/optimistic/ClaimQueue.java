@@ -86,6 +86,9 @@ final class ClaimQueue {
         private volatile boolean hasTurn;
         private boolean isPaused;
 
+        /// Is set before the turn ends, so that whoever has waited for that sees it.
+        private volatile boolean hasLeft;
+
         /// This field and the next belong to the owner.
         private int periodsLeft = PERIODS_MAX;
 
@@ -112,7 +115,7 @@ final class ClaimQueue {
                     invalidates = other.footprint != null && other.footprint.invalidates(wanted);
                 }
                 await(other, change);
-                invalidated |= invalidates && other.isReleased();
+                invalidated |= invalidates && other.hasLeft;
             }
         }
 
@@ -203,10 +206,6 @@ final class ClaimQueue {
             }
         }
 
-        private boolean isReleased() {
-            return released.getCount() == 0;
-        }
-
         /// Notes that the claimed keys have been written.
         void noteCommit() {
             hasCommitted = true;
@@ -237,6 +236,7 @@ final class ClaimQueue {
         }
 
         private void leave() {
+            hasLeft = true;
             if (footprint != null) {
                 peers(footprint).remove(this);
             }

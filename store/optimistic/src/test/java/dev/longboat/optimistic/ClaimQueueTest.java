@@ -39,11 +39,13 @@ final class ClaimQueueTest {
 
     @Test
     void twoThatWantEachOthersKeys_goOneAfterTheOther() throws Exception {
-        Phaser begun = new Phaser(2);
         try (ExecutorService threads = Executors.newFixedThreadPool(2)) {
-            List<Future<Boolean>> waited = threads.invokeAll(List.of(claiming(1, 2, begun), claiming(2, 1, begun)));
+            for (int round = 0; round < 500; round++) {
+                Phaser begun = new Phaser(2);
+                List<Future<Boolean>> waited = threads.invokeAll(List.of(claiming(1, 2, begun), claiming(2, 1, begun)));
 
-            assertThat(List.of(waited.get(0).get(), waited.get(1).get())).contains(true);
+                assertThat(List.of(waited.get(0).get(), waited.get(1).get())).contains(true);
+            }
         }
     }
 
