@@ -6,10 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.longboat.api.Operation;
 import dev.longboat.api.RangeCursor;
 import dev.longboat.client.LongboatClient;
+import dev.longboat.concurrent.Codec;
+import dev.longboat.concurrent.StoreMap;
 import dev.longboat.rig.Ports;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,6 +44,20 @@ final class ServedTypedStoreTest extends ClientContract {
     @Override
     String endpoints() {
         return server.endpoint();
+    }
+
+    @Test
+    void storeWithoutHistory_returnsAnOldValueThatNoAnswerHolds(@TempDir Path directory) throws IOException {
+        String large = "x".repeat(12_000_000);
+        try (ServedStore brief = ServedStore.start(directory, "--retention=newest-1");
+                LongboatClient client = LongboatClient.connect(brief.endpoint(), PATIENT)) {
+            StoreMap<String, String> map = client.map("m/", Codec.TEXT, Codec.TEXT);
+            List.of("a", "b", "c").forEach(key -> client.put("m/" + key, large));
+
+            assertThat(Stream.of(map.put("a", "new"), map.replace("b", "new"), map.remove("c"))
+                            .map(large::equals))
+                    .containsExactly(true, true, true);
+        }
     }
 
     @Test

@@ -93,7 +93,7 @@ final class LogCalls {
     /// server is asked until it has said yes once.
     static void checkKept(CallDriver calls, Note note) {
         if (note.hasText() && !calls.writeIds().keepsNotes) {
-            if (!calls.run(keepsNotes())) {
+            if (!calls.run(horizons()).getKeepsNotes()) {
                 throw Failures.invalid(
                         ErrorReason.OPERATION_MISSING,
                         "messages are kept once the server, or every node, runs release 2.0.0; until then, write without one");
@@ -102,11 +102,11 @@ final class LogCalls {
         }
     }
 
-    static UnaryCall<?, ?, Boolean> keepsNotes() {
+    static UnaryCall<?, ?, ListHorizonsResponse> horizons() {
         return new UnaryCall<>(
                 LongboatGrpc.getListHorizonsMethod(),
                 Effect.READ,
                 ListHorizonsRequest.getDefaultInstance(),
-                ListHorizonsResponse::getKeepsNotes);
+                wire -> wire);
     }
 }

@@ -455,7 +455,7 @@ public final class LongboatClient extends AbstractStore {
     ///
     /// @hidden
     public boolean keepsNotes() {
-        return calls.run(LogCalls.keepsNotes());
+        return calls.run(LogCalls.horizons()).getKeepsNotes();
     }
 
     /// Returns what an undo would do now, with up to `itemsMax` of its changes, at most 1,000.

@@ -12,9 +12,11 @@ import dev.longboat.optimistic.Backend;
 import dev.longboat.optimistic.StorePort;
 import dev.longboat.optimistic.Transactor;
 import dev.longboat.proto.v1.ErrorReason;
+import io.grpc.Deadline;
 import io.grpc.Status.Code;
 import java.time.Duration;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /// Connects a client with its maps, locks and queues. All their reads are linearizable. Safe for
@@ -29,6 +31,11 @@ final class ServerPort implements StorePort {
 
     private final LongboatClient client;
     private final CallDriver calls;
+
+    /// What the server has last said of its retention, and until when that is believed.
+    private volatile boolean keepsReplaced;
+
+    private volatile Deadline retentionKnown = Deadline.after(0, TimeUnit.SECONDS);
 
     ServerPort(LongboatClient client, CallDriver calls) {
         this.client = client;
@@ -64,6 +71,15 @@ final class ServerPort implements StorePort {
     public Commit commit(Transaction transaction, boolean isInterruptible) {
         Supplier<Commit> sending = () -> calls.run(UnaryCall.transact(calls, transaction));
         return isInterruptible ? sending.get() : WaitDriver.uninterruptibly(sending);
+    }
+
+    @Override
+    public boolean keepsReplaced() {
+        if (retentionKnown.isExpired()) {
+            keepsReplaced = calls.run(LogCalls.horizons()).getKeepsReplaced();
+            retentionKnown = Deadline.after(1, TimeUnit.SECONDS);
+        }
+        return keepsReplaced;
     }
 
     @Override

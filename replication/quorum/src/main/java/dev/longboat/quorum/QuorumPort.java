@@ -6,6 +6,7 @@ import dev.longboat.api.KeyValue;
 import dev.longboat.api.Lease;
 import dev.longboat.api.RangeCursor;
 import dev.longboat.api.RangeQuery;
+import dev.longboat.api.Retention;
 import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.View;
 import dev.longboat.api.internal.LeaseRights;
@@ -33,6 +34,11 @@ record QuorumPort(Quorum store, MemberStores stores, Transactor transactor, Stri
     @Override
     public boolean outwaitsOutages() {
         return true;
+    }
+
+    @Override
+    public boolean keepsReplaced() {
+        return !(store.store().settings().retention() instanceof Retention.Versions);
     }
 
     @Override

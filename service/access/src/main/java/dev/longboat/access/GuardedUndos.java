@@ -7,6 +7,7 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.LogPage;
 import dev.longboat.api.LogQuery;
 import dev.longboat.api.Note;
+import dev.longboat.api.Retention;
 import dev.longboat.api.Revert;
 import dev.longboat.api.Reverted;
 import dev.longboat.api.RevisionException;
@@ -92,6 +93,11 @@ public final class GuardedUndos {
     /// Whether changes keep their messages and their revisions together.
     public boolean keepsNotes() {
         return store.core().parts().keepsNotes();
+    }
+
+    /// Whether a value can still be read just after it has been replaced or deleted.
+    public boolean keepsReplaced() {
+        return !(store.settings().retention() instanceof Retention.Versions);
     }
 
     LogPage log(LogQuery query) {

@@ -5,6 +5,7 @@ import dev.longboat.api.KeptLease;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.RangeQuery;
+import dev.longboat.api.Retention;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
 import dev.longboat.optimistic.Backend;
@@ -22,6 +23,11 @@ record EnginePort(Store store, Transactor transactor) implements StorePort {
     @Override
     public Backend backend(long revision) {
         return new Pinned(store, View.at(revision));
+    }
+
+    @Override
+    public boolean keepsReplaced() {
+        return !(store.settings().retention() instanceof Retention.Versions);
     }
 
     @Override

@@ -157,10 +157,11 @@ final class PrefixMap<K, V> extends AbstractMap<K, V> implements StoreMap<K, V> 
         }
     }
 
-    /// Like [Selection#direct], for a write that must be taken back if the codec refuses the old
-    /// value. Inside an open change, an undo would take back the whole change.
+    /// Like [Selection#direct], for a write that learns the old value afterwards, and is taken back
+    /// if the codec refuses that. So the store must keep the value, and no change may be open.
     private @Nullable DirectWrite exchanging(byte[] key) {
-        return selection.port().transactor().changes().isNoting() ? null : selection.direct(key);
+        DirectWrite direct = selection.port().transactor().changes().isNoting() ? null : selection.direct(key);
+        return direct != null && selection.port().keepsReplaced() ? direct : null;
     }
 
     private V valueOf(KeyValue pair) {

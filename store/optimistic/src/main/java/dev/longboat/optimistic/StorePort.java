@@ -59,6 +59,10 @@ public interface StorePort {
         return commit(transaction, true);
     }
 
+    /// Whether a value can still be read just after it has been replaced or deleted. If not, a
+    /// write that returns the old value must read that first.
+    boolean keepsReplaced();
+
     /// Whether the calling thread may wait for other threads. If not, the store refuses its calls.
     default boolean mayWait() {
         return true;

@@ -43,6 +43,11 @@ final class MemoryClient implements StorePort, AutoCloseable {
     }
 
     @Override
+    public boolean keepsReplaced() {
+        return true;
+    }
+
+    @Override
     public Transactor transactor() {
         return transactor;
     }

@@ -218,6 +218,11 @@ final class MemoryPort implements StorePort {
     }
 
     @Override
+    public boolean keepsReplaced() {
+        return true;
+    }
+
+    @Override
     public Transactor transactor() {
         return transactor;
     }

@@ -125,7 +125,8 @@ record HistoryOperations(CallResources resources) {
     void listHorizons(Responder responder) {
         read(responder, () -> {
             ListHorizonsResponse.Builder response = ListHorizonsResponse.newBuilder()
-                    .setKeepsNotes(responder.store().undos().keepsNotes());
+                    .setKeepsNotes(responder.store().undos().keepsNotes())
+                    .setKeepsReplaced(responder.store().undos().keepsReplaced());
             for (PrefixHorizon horizon : responder.store().prefixHorizons().all()) {
                 response.addHorizonsBuilder()
                         .setPrefix(ByteString.copyFrom(horizon.prefix().bytes()))
