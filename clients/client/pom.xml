@@ -18,7 +18,6 @@
 
   <dependencies>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-proto</artifactId></dependency>
-    <dependency><groupId>dev.longboat</groupId><artifactId>longboat-text</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-optimistic</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-core</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-netty</artifactId></dependency>

@@ -37,7 +37,6 @@
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-raft</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-proto</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-etcdproto</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.longboat</groupId><artifactId>longboat-text</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-certs</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-access</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-survey</artifactId><version>${project.version}</version></dependency>

@@ -14,7 +14,6 @@
 
   <dependencies>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-engine</artifactId></dependency>
-    <dependency><groupId>dev.longboat</groupId><artifactId>longboat-text</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-access</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-proto</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-etcdproto</artifactId></dependency>

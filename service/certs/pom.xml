@@ -14,7 +14,6 @@
 
   <dependencies>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-disk</artifactId></dependency>
-    <dependency><groupId>dev.longboat</groupId><artifactId>longboat-text</artifactId></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>
   </dependencies>
 

@@ -12,8 +12,7 @@
   <name>Longboat text</name>
   <description>Reads what people write: text files, sizes, durations and paths.</description>
 
-  <properties>
-    <!-- The client needs this module. -->
-    <maven.compiler.release>21</maven.compiler.release>
-  </properties>
+  <dependencies>
+    <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId></dependency>
+  </dependencies>
 </project>

@@ -1,7 +1,6 @@
 /// The Java client. It needs Java 21 or later.
 module dev.longboat.client {
     requires transitive dev.longboat.optimistic;
-    requires dev.longboat.text;
     requires longboat.proto;
     requires io.grpc.internal;
     requires io.grpc.netty;

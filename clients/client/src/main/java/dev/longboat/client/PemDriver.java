@@ -1,9 +1,7 @@
 package dev.longboat.client;
 
-import dev.longboat.text.TextReader;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -25,11 +23,9 @@ final class PemDriver {
         }
     }
 
+    /// The content of a PEM file is ASCII in any encoding, so the other bytes are dropped: those of
+    /// comments, byte order marks, and the zeros of UTF-16.
     static String text(byte[] pem) {
-        try (TextReader text = TextReader.of(new ByteArrayInputStream(pem), "PEM")) {
-            return text.readPem();
-        } catch (IOException e) {
-            throw new UncheckedIOException("an array cannot fail to be read", e);
-        }
+        return new String(pem, StandardCharsets.ISO_8859_1).replaceAll("[^\\x01-\\x7f]", "");
     }
 }

@@ -1,6 +1,5 @@
 package dev.longboat.certs;
 
-import dev.longboat.text.TextReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -76,9 +75,8 @@ public final class Certificates {
             if (Files.size(file) > FILE_BYTES_MAX) {
                 throw new CertificateFileException(file + " is too long for a certificate or a key");
             }
-            try (TextReader text = TextReader.open(file)) {
-                return text.readPem();
-            }
+            // The content is ASCII. Comments, byte order marks and the zeros of UTF-16 are not.
+            return Files.readString(file, StandardCharsets.ISO_8859_1).replaceAll("[^\\x01-\\x7f]", "");
         } catch (CertificateFileException e) {
             throw e;
         } catch (NoSuchFileException e) {

@@ -16,6 +16,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The text of a stream, and the encoding that was chosen for it. Confined to one thread.
+///
+/// Java reads a .properties file in UTF-8 or else ISO 8859-1, but only into a map without order or
+/// lines, so that rule is repeated here. In such an encoding any bytes are text, and only their
+/// signatures keep archives from being imported as keys.
 record Decoding(TextReader text, Charset encoding) {
     private static final int HEAD_BYTES = 512 << 10;
 

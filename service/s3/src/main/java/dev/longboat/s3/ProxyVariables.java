@@ -15,7 +15,8 @@ import java.util.function.Function;
 
 /// Chooses a proxy by `https_proxy`, `http_proxy` and `no_proxy`, or else by their upper-case
 /// forms. The scheme of the request decides which one counts. Without it, Java's own properties
-/// apply. Immutable.
+/// apply. The AWS SDK's own reader takes a domain in `no_proxy` for one host, unlike curl.
+/// Immutable.
 final class ProxyVariables extends ProxySelector {
     private static final int HTTP_PORT = 80;
 

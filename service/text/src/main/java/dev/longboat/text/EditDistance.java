@@ -1,6 +1,7 @@
 package dev.longboat.text;
 
-/// Measures how far a misspelled word is from a known one. Immutable.
+/// Measures how far a misspelled word is from a known one. picocli suggests by shared pairs of
+/// letters, which misses the slips in short words such as `gte`. Immutable.
 public final class EditDistance {
     private EditDistance() {}
 

@@ -1,6 +1,6 @@
-/// Text that people write: files from any editor, sizes, durations and paths. The server, the
-/// command line and the Java client all read it here, so it means the same to each. This module
-/// needs only the JDK, and is no API for other programs.
+/// Text that people write: files from any editor, sizes, durations and paths. The server and
+/// the command line both read it here, so it means the same to each. It is no API for other
+/// programs.
 ///
 /// **Nouns.** A [TextReader] decodes a file or a stream, and a [MalformedTextException] names the
 /// line that it cannot decode. [Sizes] and [Durations] parse amounts with units. A [TypedPath] is a

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
 import java.util.List;
+import org.apache.commons.io.IOUtils;
 import org.junit.jupiter.api.Test;
 
 /// Tests the decoding of text (TX1).
@@ -22,17 +23,16 @@ final class TextReaderTest {
                 text.getBytes(UTF_8), marked.getBytes(UTF_8), marked.getBytes(UTF_16LE), marked.getBytes(UTF_16BE));
     }
 
-    private static TextReader reader(byte[] bytes) {
+    private static TextReader reader(byte[] bytes) throws IOException {
         return TextReader.of(new ByteArrayInputStream(bytes), "f");
     }
 
     @Test
     void everyEncoding_givesTheSameText_howeverItIsCut() throws IOException {
-        for (String text : List.of("", "\n", "a", "é", "Ċ上\n", "⛵", "a\r\nb\rc\n", "añ⛵😀\r\n".repeat(5000))) {
+        for (String text : List.of("", "\n", "a", "é", "Ċ上\n", "⛵", "👍🏿", "a\r\nb\rc\n", "añ⛵😀\r\n".repeat(5000))) {
             for (byte[] bytes : encodings(text)) {
-                assertThat(reader(bytes).readPem()).isEqualTo(text);
-                assertThat(TextReader.unbuffered(new ByteArrayInputStream(bytes), "f")
-                                .readPem())
+                assertThat(IOUtils.toString(reader(bytes))).isEqualTo(text);
+                assertThat(IOUtils.toString(TextReader.unbuffered(new ByteArrayInputStream(bytes), "f")))
                         .isEqualTo(text);
             }
         }
@@ -45,22 +45,22 @@ final class TextReaderTest {
         assertThat(reader.readLine()).contains("a");
         assertThat(reader.readLine()).contains("b");
         assertThatThrownBy(reader::readLine).hasMessageStartingWith("f:3 is not UTF-8");
-        assertThat(reader.readPem()).isEqualTo("c");
+        assertThat(IOUtils.toString(reader)).isEqualTo("\nc");
         assertThat(reader.place()).isEqualTo("f:4");
     }
 
     @Test
-    void halfACharacterOfUtf16_costsOnlyItsLine() throws IOException {
+    void halfACharacterOfUtf16_isMalformed() throws IOException {
         byte[] bytes = "\ufeffa?\nb\n".getBytes(UTF_16BE);
         bytes[4] = (byte) 0xd8;
         TextReader reader = reader(bytes);
 
         assertThatThrownBy(reader::readLine).hasMessageStartingWith("f:1 is not UTF-8");
-        assertThat(reader.readLine()).contains("b");
+        assertThat(IOUtils.toString(reader)).endsWith("b\n");
     }
 
     @Test
-    void textThatEndsInsideACharacter_isMalformed() {
+    void textThatEndsInsideACharacter_isMalformed() throws IOException {
         for (byte[] bytes : List.of(new byte[] {'a', (byte) 0xc3}, new byte[] {(byte) 0xff, (byte) 0xfe, 'a'})) {
             assertThatThrownBy(reader(bytes)::readLine).isInstanceOf(MalformedTextException.class);
         }
@@ -74,7 +74,7 @@ final class TextReaderTest {
                 "\ufeffa\nb\n".getBytes(Charset.forName("UTF-32LE")),
                 "\ufeffa\nb\n".getBytes(Charset.forName("UTF-32BE")))) {
             TextReader reader = reader(bytes);
-            assertThatThrownBy(reader::read).hasMessageStartingWith("f:1 is not UTF-8");
+            assertThatThrownBy(reader::readLine).hasMessageStartingWith("f:1 is not UTF-8");
             assertThat(reader.readLine()).isEmpty();
         }
     }
