@@ -6,18 +6,22 @@ import dev.longboat.proto.v1.AccessGrpc;
 import dev.longboat.proto.v1.AuditRequest;
 import dev.longboat.proto.v1.ConfirmUsersRequest;
 import dev.longboat.proto.v1.CreateTokenRequest;
+import dev.longboat.proto.v1.CreateTokenResponse;
 import dev.longboat.proto.v1.DeleteRoleRequest;
 import dev.longboat.proto.v1.DeleteUserRequest;
 import dev.longboat.proto.v1.ListRolesRequest;
 import dev.longboat.proto.v1.ListTokensRequest;
 import dev.longboat.proto.v1.ListUsersRequest;
 import dev.longboat.proto.v1.LoginRequest;
+import dev.longboat.proto.v1.LoginResponse;
 import dev.longboat.proto.v1.PutRoleRequest;
 import dev.longboat.proto.v1.PutUserRequest;
 import dev.longboat.proto.v1.RevokeCertificatesRequest;
 import dev.longboat.proto.v1.RevokeTokenRequest;
+import dev.longboat.proto.v1.Right;
 import dev.longboat.proto.v1.SetAuthRequest;
 import dev.longboat.proto.v1.WhoAmIRequest;
+import dev.longboat.proto.v1.WhoAmIResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -45,22 +49,20 @@ public final class AccessCalls {
     ///
     /// @param ttl how long the token is good for; [Duration#ZERO] means 30 days
     public Login login(String user, String password, Duration ttl) {
-        return calls.read(
-                AccessGrpc.getLoginMethod(),
-                LoginRequest.newBuilder()
-                        .setUser(user)
-                        .setPassword(password)
-                        .setTtlMs(ttl.isZero() ? 0 : Lifetime.of(ttl).ttlMs())
-                        .build(),
-                wire -> new Login(wire.getToken(), wire.getId(), wire.getExpiresMs()));
+        var request =
+                LoginRequest.newBuilder().setUser(user).setPassword(password).setTtlMs(millis(ttl));
+        LoginResponse wire = calls.read(AccessGrpc.getLoginMethod(), request.build());
+        return new Login(wire.getToken(), wire.getId(), wire.getExpiresMs());
+    }
+
+    private static long millis(Duration ttl) {
+        return ttl.isZero() ? 0 : Lifetime.of(ttl).ttlMs();
     }
 
     /// Returns who the server takes this client for, and what it may do.
     public WhoAmI whoAmI() {
-        return calls.read(
-                AccessGrpc.getWhoAmIMethod(),
-                WhoAmIRequest.getDefaultInstance(),
-                wire -> new WhoAmI(wire.getUser(), wire.getRolesList(), AccessWire.grants(wire.getGrantsList())));
+        WhoAmIResponse wire = calls.read(AccessGrpc.getWhoAmIMethod(), WhoAmIRequest.getDefaultInstance());
+        return new WhoAmI(wire.getUser(), wire.getRolesList(), grants(wire.getGrantsList()));
     }
 
     /// Makes a user, or changes one. The first user of a server must have the role `root` and a
@@ -87,7 +89,7 @@ public final class AccessCalls {
     ///
     /// @throws LongboatException.Conflict if the user has got other roles or been deleted since
     public void changeUser(User seen, Optional<String> password, Optional<List<String>> roles) {
-        put(request(seen.name(), password, roles).setSeen(AccessWire.user(seen)));
+        put(request(seen.name(), password, roles).setSeen(user(seen)));
     }
 
     private static PutUserRequest.Builder request(
@@ -99,7 +101,7 @@ public final class AccessCalls {
     }
 
     private boolean put(PutUserRequest.Builder request) {
-        return calls.write(AccessGrpc.getPutUserMethod(), request.build(), wire -> wire.getCreated());
+        return calls.write(AccessGrpc.getPutUserMethod(), request.build()).getCreated();
     }
 
     /// Returns a text as it is sent. The server takes an empty one for none.
@@ -113,78 +115,64 @@ public final class AccessCalls {
     /// Deletes a user with their tokens. What they have written still names them. Returns false if
     /// there was no such user.
     public boolean deleteUser(String name) {
-        return calls.write(
-                AccessGrpc.getDeleteUserMethod(),
-                DeleteUserRequest.newBuilder().setName(name).build(),
-                wire -> wire.getDeleted());
+        var request = DeleteUserRequest.newBuilder().setName(name).build();
+        return calls.write(AccessGrpc.getDeleteUserMethod(), request).getDeleted();
     }
 
     /// Returns all users in the order of their names.
     public List<User> users() {
-        return calls.read(
-                AccessGrpc.getListUsersMethod(),
-                ListUsersRequest.getDefaultInstance(),
-                wire -> wire.getUsersList().stream().map(AccessWire::user).toList());
+        var request = ListUsersRequest.getDefaultInstance();
+        return WireDecoder.each(
+                calls.read(AccessGrpc.getListUsersMethod(), request).getUsersList(), AccessCalls::user);
     }
 
     /// Makes a role, or replaces its grants. Returns whether the role is new.
     public boolean putRole(Role role) {
-        return calls.write(
-                AccessGrpc.getPutRoleMethod(),
-                PutRoleRequest.newBuilder().setRole(AccessWire.role(role)).build(),
-                wire -> wire.getCreated());
+        return put(role, PutRoleRequest.newBuilder());
     }
 
     /// Like [#putRole], but only makes a new role.
     ///
     /// @throws LongboatException.Conflict if there is such a role already
     public void addRole(Role role) {
-        PutRoleRequest request = PutRoleRequest.newBuilder()
-                .setRole(AccessWire.role(role))
-                .setOnlyNew(true)
-                .build();
-        calls.write(AccessGrpc.getPutRoleMethod(), request, wire -> wire.getCreated());
+        put(role, PutRoleRequest.newBuilder().setOnlyNew(true));
     }
 
     /// Gives other grants to a role that [#roles] has shown.
     ///
     /// @throws LongboatException.Conflict if the role has been changed or deleted since
     public void changeGrants(Role seen, List<Grant> grants) {
-        PutRoleRequest request = PutRoleRequest.newBuilder()
-                .setRole(AccessWire.role(new Role(seen.name(), grants)))
-                .setSeen(AccessWire.role(seen))
-                .build();
-        calls.write(AccessGrpc.getPutRoleMethod(), request, wire -> wire.getCreated());
+        put(new Role(seen.name(), grants), PutRoleRequest.newBuilder().setSeen(role(seen)));
+    }
+
+    private boolean put(Role role, PutRoleRequest.Builder request) {
+        request.setRole(role(role));
+        return calls.write(AccessGrpc.getPutRoleMethod(), request.build()).getCreated();
     }
 
     /// Deletes a role. Users who had it lose its grants. Returns false if there was no such role.
     public boolean deleteRole(String name) {
-        return calls.write(
-                AccessGrpc.getDeleteRoleMethod(),
-                DeleteRoleRequest.newBuilder().setName(name).build(),
-                wire -> wire.getDeleted());
+        var request = DeleteRoleRequest.newBuilder().setName(name).build();
+        return calls.write(AccessGrpc.getDeleteRoleMethod(), request).getDeleted();
     }
 
     /// Returns all roles in the order of their names.
     public List<Role> roles() {
-        return calls.read(
-                AccessGrpc.getListRolesMethod(),
-                ListRolesRequest.getDefaultInstance(),
-                wire -> wire.getRolesList().stream().map(AccessWire::role).toList());
+        return WireDecoder.each(listRoles(), wire -> new Role(wire.getName(), grants(wire.getGrantsList())));
     }
 
     /// Returns the keys that each role may write without reading, by its name. Only the etcd API
     /// gives and honours this permission.
     public Map<String, List<KeyRange>> writeOnly() {
-        return calls.read(
-                AccessGrpc.getListRolesMethod(),
-                ListRolesRequest.getDefaultInstance(),
-                wire -> wire.getRolesList().stream()
-                        .collect(Collectors.toUnmodifiableMap(
-                                role -> role.getName(),
-                                role -> AccessWire.grants(role.getWriteOnlyList()).stream()
-                                        .map(Grant::keys)
-                                        .toList())));
+        return listRoles().stream()
+                .collect(Collectors.toUnmodifiableMap(
+                        role -> role.getName(),
+                        role -> WireDecoder.each(grants(role.getWriteOnlyList()), Grant::keys)));
+    }
+
+    private List<dev.longboat.proto.v1.Role> listRoles() {
+        return calls.read(AccessGrpc.getListRolesMethod(), ListRolesRequest.getDefaultInstance())
+                .getRolesList();
     }
 
     /// Makes a token for a program.
@@ -194,51 +182,41 @@ public final class AccessCalls {
     /// @param ttl  how long the token is good for; [Duration#ZERO] means for ever
     /// @throws IllegalArgumentException if the user is an empty text
     public CreatedToken createToken(Optional<String> user, String note, Duration ttl) {
-        return calls.write(
-                AccessGrpc.getCreateTokenMethod(),
-                CreateTokenRequest.newBuilder()
-                        .setUser(wire("user", user))
-                        .setNote(note)
-                        .setTtlMs(ttl.isZero() ? 0 : Lifetime.of(ttl).ttlMs())
-                        .build(),
-                wire -> new CreatedToken(wire.getToken(), AccessWire.token(wire.getAbout())));
+        var request = CreateTokenRequest.newBuilder()
+                .setUser(wire("user", user))
+                .setNote(note)
+                .setTtlMs(millis(ttl));
+        CreateTokenResponse wire = calls.write(AccessGrpc.getCreateTokenMethod(), request.build());
+        return new CreatedToken(wire.getToken(), token(wire.getAbout()));
     }
 
     /// Revokes a token. Returns false if there was no such token.
     ///
     /// @param id the id of the token, see [Token#id]
     public boolean revokeToken(String id) {
-        return calls.write(
-                AccessGrpc.getRevokeTokenMethod(),
-                RevokeTokenRequest.newBuilder().setId(id).build(),
-                wire -> wire.getRevoked());
+        var request = RevokeTokenRequest.newBuilder().setId(id).build();
+        return calls.write(AccessGrpc.getRevokeTokenMethod(), request).getRevoked();
     }
 
     /// Lets the users of a store in again that was recovered from damage. Check them and their
     /// roles first. Returns false if they were not waiting for this.
     public boolean confirmUsers() {
-        return calls.write(
-                AccessGrpc.getConfirmUsersMethod(),
-                ConfirmUsersRequest.getDefaultInstance(),
-                wire -> wire.getConfirmed());
+        return calls.write(AccessGrpc.getConfirmUsersMethod(), ConfirmUsersRequest.getDefaultInstance())
+                .getConfirmed();
     }
 
     /// Turns authentication off, so that everybody may do everything, or on again. The users stay.
     /// A server that requires users refuses to turn it off.
     public void setAuthEnabled(boolean enabled) {
-        calls.write(
-                AccessGrpc.getSetAuthMethod(),
-                SetAuthRequest.newBuilder().setDisabled(!enabled).build(),
-                wire -> wire);
+        var request = SetAuthRequest.newBuilder().setDisabled(!enabled).build();
+        calls.write(AccessGrpc.getSetAuthMethod(), request);
     }
 
     /// Ends all certificates of a user that were made until now. Later ones are valid. Returns
     /// false if there is no such user.
     public boolean revokeCertificates(String user) {
-        return calls.write(
-                AccessGrpc.getRevokeCertificatesMethod(),
-                RevokeCertificatesRequest.newBuilder().setUser(user).build(),
-                wire -> wire.getRevoked());
+        var request = RevokeCertificatesRequest.newBuilder().setUser(user).build();
+        return calls.write(AccessGrpc.getRevokeCertificatesMethod(), request).getRevoked();
     }
 
     /// Returns the tokens of a user, oldest first.
@@ -246,10 +224,9 @@ public final class AccessCalls {
     /// @param user the user; empty for all whose tokens the caller may see
     /// @throws IllegalArgumentException if the user is an empty text
     public List<Token> tokens(Optional<String> user) {
-        return calls.read(
-                AccessGrpc.getListTokensMethod(),
-                ListTokensRequest.newBuilder().setUser(wire("user", user)).build(),
-                wire -> wire.getTokensList().stream().map(AccessWire::token).toList());
+        var request = ListTokensRequest.newBuilder().setUser(wire("user", user)).build();
+        return WireDecoder.each(
+                calls.read(AccessGrpc.getListTokensMethod(), request).getTokensList(), AccessCalls::token);
     }
 
     /// Returns what has happened apart from changes of keys, newest first.
@@ -257,10 +234,66 @@ public final class AccessCalls {
     /// @param beforeId only events with a lower id are returned; 0 starts at the newest
     /// @param limit    the most events to return, up to 1,000; 0 means 100
     public List<AuditEvent> audit(long beforeId, int limit) {
-        return calls.read(
-                AccessGrpc.getAuditMethod(),
-                AuditRequest.newBuilder().setBeforeId(beforeId).setLimit(limit).build(),
-                wire -> wire.getEventsList().stream().map(AccessWire::event).toList());
+        var request = AuditRequest.newBuilder().setBeforeId(beforeId).setLimit(limit);
+        return WireDecoder.each(
+                calls.read(AccessGrpc.getAuditMethod(), request.build()).getEventsList(), AccessCalls::event);
+    }
+
+    private static User user(dev.longboat.proto.v1.User wire) {
+        return new User(wire.getName(), wire.getRolesList(), wire.getHasPassword());
+    }
+
+    private static dev.longboat.proto.v1.User user(User user) {
+        return dev.longboat.proto.v1.User.newBuilder()
+                .setName(user.name())
+                .addAllRoles(user.roles())
+                .setHasPassword(user.hasPassword())
+                .build();
+    }
+
+    private static dev.longboat.proto.v1.Role role(Role role) {
+        var wire = dev.longboat.proto.v1.Role.newBuilder().setName(role.name());
+        role.grants().forEach(grant -> wire.addGrants(grant(grant)));
+        return wire.build();
+    }
+
+    private static Token token(dev.longboat.proto.v1.Token wire) {
+        return new Token(wire.getId(), wire.getUser(), wire.getNote(), wire.getCreatedMs(), wire.getExpiresMs());
+    }
+
+    private static AuditEvent event(dev.longboat.proto.v1.AuditEvent wire) {
+        return new AuditEvent(
+                wire.getId(), wire.getTimeMs(), wire.getUser(), wire.getAddress(), wire.getWhat(), wire.getDetail());
+    }
+
+    static List<Grant> grants(List<dev.longboat.proto.v1.Grant> wire) {
+        return wire.stream().map(AccessCalls::grant).toList();
+    }
+
+    private static Grant grant(dev.longboat.proto.v1.Grant wire) {
+        Grant.Right right = WireDecoder.named(wire.getRight(), Grant.Right.values(), "a right");
+        KeyRange keys = switch (wire.getKeysCase()) {
+            case KEY -> KeyRange.only(WireDecoder.key(wire.getKey()));
+            case PREFIX -> KeyRange.prefix(wire.getPrefix().toByteArray());
+            case RANGE -> {
+                byte[] from = wire.getRange().getFrom().toByteArray();
+                byte[] to = wire.getRange().getTo().toByteArray();
+                yield to.length == 0 ? KeyRange.from(from) : KeyRange.between(from, to);
+            }
+            case KEYS_NOT_SET -> throw WireDecoder.notUnderstood("the keys of a grant");
+        };
+        return new Grant(right, keys);
+    }
+
+    static dev.longboat.proto.v1.Grant grant(Grant grant) {
+        var wire = dev.longboat.proto.v1.Grant.newBuilder();
+        wire.setRight(Right.valueOf(grant.right().name()));
+        grant.keys()
+                .single()
+                .ifPresentOrElse(
+                        key -> wire.setKey(WireEncoder.key(key)),
+                        () -> WireEncoder.select(grant.keys(), wire::setPrefix, wire::setRange));
+        return wire.build();
     }
 
     /// Something that has happened on the server and is not a change of a key, such as a login.

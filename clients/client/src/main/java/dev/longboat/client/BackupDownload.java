@@ -63,7 +63,7 @@ final class BackupDownload {
             throw e;
         }
         if (!ended) {
-            throw Failures.local(Code.UNAVAILABLE, "the backup ended before it was whole", Effect.READ, true);
+            throw Failures.local(Code.UNAVAILABLE, "the backup ended before it was whole");
         }
     }
 

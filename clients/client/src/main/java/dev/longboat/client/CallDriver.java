@@ -41,35 +41,30 @@ final class CallDriver {
     private final WriteIdDriver writeIds;
 
     CallDriver(ManagedChannel channel, ClientOptions options, boolean severalNodes, OpenStreams streams) {
-        this(
-                channel,
-                options,
-                severalNodes,
-                streams,
-                new Transactor(),
-                channel instanceof Nodes nodes ? nodes.writeIds() : new WriteIdDriver(() -> {}));
-    }
-
-    private CallDriver(
-            ManagedChannel channel,
-            ClientOptions options,
-            boolean severalNodes,
-            OpenStreams streams,
-            Transactor transactor,
-            WriteIdDriver writeIds) {
-        this.writeIds = writeIds;
-        this.transactor = transactor;
-        this.streams = streams;
-        this.severalNodes = severalNodes;
         this.channel = channel;
         this.asking = Bookmark.asking(channel, options.freshness());
         this.options = options;
         this.retry = RetryPolicy.of(options);
+        this.severalNodes = severalNodes;
+        this.streams = streams;
+        this.transactor = new Transactor();
+        this.writeIds = channel instanceof Nodes nodes ? nodes.writeIds() : new WriteIdDriver(() -> {});
+    }
+
+    private CallDriver(CallDriver other, Freshness freshness) {
+        this.channel = other.channel;
+        this.asking = Bookmark.asking(channel, freshness);
+        this.options = other.options.freshness(freshness);
+        this.retry = other.retry;
+        this.severalNodes = other.severalNodes;
+        this.streams = other.streams;
+        this.transactor = other.transactor;
+        this.writeIds = other.writeIds;
     }
 
     /// Returns a driver on the same channel whose reads have another freshness.
     CallDriver reading(Freshness freshness) {
-        return new CallDriver(channel, options.freshness(freshness), severalNodes, streams, transactor, writeIds);
+        return new CallDriver(this, freshness);
     }
 
     Transactor transactor() {
@@ -131,21 +126,24 @@ final class CallDriver {
         return run(deadline, () -> once(call, deadline));
     }
 
-    /// Makes a call that changes nothing, or may be repeated, and decodes its answer.
-    <Q, R, T> T read(MethodDescriptor<Q, R> method, Q request, Function<R, T> decoder) {
-        return run(new UnaryCall<>(method, Effect.READ, request, decoder));
+    /// Makes a call that changes nothing, or may be repeated, and returns its answer.
+    <Q, R> R read(MethodDescriptor<Q, R> method, Q request) {
+        return run(method, Effect.READ, request);
     }
 
-    /// Makes a call that changes something, and decodes its answer.
-    <Q, R, T> T write(MethodDescriptor<Q, R> method, Q request, Function<R, T> decoder) {
-        return run(new UnaryCall<>(method, Effect.WRITE, request, decoder));
+    /// Makes a call that changes something, and returns its answer.
+    <Q, R> R write(MethodDescriptor<Q, R> method, Q request) {
+        return run(method, Effect.WRITE, request);
     }
 
-    /// Like [#run(UnaryCall)], for a call that looks at any number of keys. It may take ten times
-    /// as long as others.
-    <Q, R, T> T runLong(UnaryCall<Q, R, T> call) {
+    <Q, R> R run(MethodDescriptor<Q, R> method, Effect effect, Q request) {
+        return run(new UnaryCall<>(method, effect, request, answer -> answer));
+    }
+
+    /// Makes a call that looks at any number of keys. It may take ten times as long as others.
+    <Q, R> R runLong(MethodDescriptor<Q, R> method, Effect effect, Q request) {
         Deadline deadline = longDeadline();
-        return run(deadline, () -> once(call, deadline));
+        return run(deadline, () -> once(new UnaryCall<Q, R, R>(method, effect, request, answer -> answer), deadline));
     }
 
     /// Runs a step that fails with a [LongboatException], as a call does. Runs it again while that
@@ -175,9 +173,8 @@ final class CallDriver {
         SendTracer tracer = new SendTracer();
         WriteAttempt write = new WriteAttempt(this);
         try {
-            return call.decoder()
-                    .apply(write.answered(
-                            send(call, write, callOptions(deadline, tracer)).await()));
+            R answer = send(call, write, callOptions(deadline, tracer)).await();
+            return call.decoder().apply(write.answered(answer));
         } catch (CompletionException e) {
             LongboatException failure = failure(Objects.requireNonNull(e.getCause()), call.effect(), tracer.sent());
             if (!write.failed(failure)) {
@@ -297,7 +294,7 @@ final class CallDriver {
         WriteAttempt write = new WriteAttempt(this);
         UnaryReply<R> reply = send(call, write, callOptions(deadline, tracer));
         cancelWith(future, reply.call());
-        Consumer<R> answered = answer -> Delivery.run(() -> complete(future, call, write.answered(answer)));
+        Consumer<R> answered = answer -> Delivery.run(() -> complete(future, call.decoder(), write.answered(answer)));
         when(reply.whole(), answered, thrown -> {
             LongboatException failure = failure(thrown, call.effect(), tracer.sent());
             if (write.failed(failure) && !future.isDone()) {
@@ -332,12 +329,8 @@ final class CallDriver {
         if (future.isDone()) {
             return;
         }
-        CompletableFuture<T> running = step.get();
-        CompletableFuture<?> unusedCancel = future.whenComplete((answer, thrown) -> running.cancel(false));
-        CompletableFuture<?> unused = running.whenComplete((result, thrown) -> {
-            if (thrown == null) {
-                future.complete(result);
-            } else if (!(thrown instanceof LongboatException failure
+        when(endingWith(future, step.get()), future::complete, thrown -> {
+            if (!(thrown instanceof LongboatException failure
                     && retryLater(failure, attempt, deadline, () -> attempt(step, future, deadline, attempt + 1)))) {
                 future.completeExceptionally(thrown);
             }
@@ -356,9 +349,10 @@ final class CallDriver {
         return true;
     }
 
-    private static <R, T> void complete(CompletableFuture<T> future, UnaryCall<?, R, T> call, R answer) {
+    /// Completes a future with the decoded answer, or fails it if that is not understood.
+    static <R, T> void complete(CompletableFuture<T> future, Function<R, T> decoder, R answer) {
         try {
-            future.complete(call.decoder().apply(answer));
+            future.complete(decoder.apply(answer));
         } catch (LongboatException notUnderstood) {
             future.completeExceptionally(notUnderstood);
         }
@@ -389,15 +383,9 @@ final class CallDriver {
     /// up.
     static <T, U> CompletableFuture<U> composed(CompletableFuture<T> call, Function<T, CompletableFuture<U>> next) {
         CompletableFuture<U> result = new CompletableFuture<>();
-        CompletableFuture<?> unused = endingWith(result, call)
-                .thenCompose(first -> endingWith(result, next.apply(first)))
-                .whenComplete((value, thrown) -> {
-                    if (thrown == null) {
-                        result.complete(value);
-                    } else {
-                        result.completeExceptionally(thrown);
-                    }
-                });
+        CompletableFuture<U> both =
+                endingWith(result, call).thenCompose(first -> endingWith(result, next.apply(first)));
+        when(both, result::complete, result::completeExceptionally);
         return result;
     }
 

@@ -5,6 +5,8 @@ import io.grpc.LoadBalancerRegistry;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.NameResolverRegistry;
+import io.grpc.internal.DnsNameResolverProvider;
+import io.grpc.internal.PickFirstLoadBalancerProvider;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.MetadataUtils;
 import io.netty.buffer.ByteBufAllocator;
@@ -33,7 +35,7 @@ final class Channels {
     ///
     /// @param threads the client's own network thread; empty if it shares those of other clients
     static NettyChannelBuilder builder(Endpoint where, ClientOptions options, Optional<EventLoopGroup> threads) {
-        GrpcProviders.complete(NameResolverRegistry.getDefaultRegistry(), LoadBalancerRegistry.getDefaultRegistry());
+        addProviders(NameResolverRegistry.getDefaultRegistry(), LoadBalancerRegistry.getDefaultRegistry());
         NettyChannelBuilder channel = NettyChannelBuilder.forAddress(where.host(), where.port())
                 .directExecutor()
                 .intercept(new GetMarshaller.Interceptor())
@@ -55,6 +57,21 @@ final class Channels {
         Metadata credentials = new Metadata();
         credentials.put(AUTHORIZATION, "Bearer " + options.token());
         return channel.intercept(MetadataUtils.newAttachHeadersInterceptor(credentials));
+    }
+
+    /// Registers the name resolver and the load balancer that every channel needs, where gRPC has
+    /// not found them itself. It replaces nothing that the program has registered.
+    ///
+    /// gRPC finds its providers through files in `META-INF/services`. Several of its jars have
+    /// files of the same name, and a shaded jar keeps only the first of each unless it is told to
+    /// merge them. A merged file in our own jar would help only if that jar came first.
+    static void addProviders(NameResolverRegistry resolvers, LoadBalancerRegistry balancers) {
+        if (resolvers.getProviderForScheme("dns") == null) {
+            resolvers.register(new DnsNameResolverProvider());
+        }
+        if (balancers.getProvider("pick_first") == null) {
+            balancers.register(new PickFirstLoadBalancerProvider());
+        }
     }
 
     /// Returns a network thread for one client.

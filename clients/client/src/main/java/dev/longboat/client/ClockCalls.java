@@ -19,7 +19,7 @@ public final class ClockCalls {
 
     /// Compares the last commit with the server's clock.
     public ClockReading read() {
-        return calls.read(ClocksGrpc.getReadClockMethod(), ReadClockRequest.getDefaultInstance(), ClockCalls::reading);
+        return reading(calls.read(ClocksGrpc.getReadClockMethod(), ReadClockRequest.getDefaultInstance()));
     }
 
     /// Gives new commits the time of the server's clock, which must be right. Stored stamps stay.
@@ -27,8 +27,7 @@ public final class ClockCalls {
     ///
     /// @return the reading before the correction
     public ClockReading correct() {
-        return calls.write(
-                ClocksGrpc.getCorrectClockMethod(), CorrectClockRequest.getDefaultInstance(), ClockCalls::reading);
+        return reading(calls.write(ClocksGrpc.getCorrectClockMethod(), CorrectClockRequest.getDefaultInstance()));
     }
 
     private static ClockReading reading(ClockState wire) {

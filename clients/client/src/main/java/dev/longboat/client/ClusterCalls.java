@@ -3,17 +3,23 @@ package dev.longboat.client;
 import dev.longboat.api.Retention;
 import dev.longboat.client.internal.WriteBackCalls;
 import dev.longboat.proto.internal.AdviceGrpc;
+import dev.longboat.proto.v1.ChangedCredential;
 import dev.longboat.proto.v1.ClusterChange;
 import dev.longboat.proto.v1.ClusterGrpc;
 import dev.longboat.proto.v1.ClusterStatusRequest;
 import dev.longboat.proto.v1.CompareReplicasRequest;
+import dev.longboat.proto.v1.CompareReplicasResponse;
 import dev.longboat.proto.v1.DescribeNodeRequest;
 import dev.longboat.proto.v1.ListConditionsRequest;
 import dev.longboat.proto.v1.ListConditionsResponse;
 import dev.longboat.proto.v1.NodeHash;
+import dev.longboat.proto.v1.NodeRotation;
 import dev.longboat.proto.v1.RetentionOptions;
 import dev.longboat.proto.v1.RotateCaRequest;
+import dev.longboat.proto.v1.RotateCaResponse;
+import dev.longboat.proto.v1.RotationStage;
 import dev.longboat.proto.v1.SettingsGrpc;
+import dev.longboat.proto.v1.ShownCertificate;
 import dev.longboat.proto.v1.VacuumRequest;
 import io.grpc.MethodDescriptor;
 import java.time.Duration;
@@ -36,6 +42,8 @@ import java.util.OptionalLong;
 /// }
 /// ```
 public final class ClusterCalls {
+    private static final String STAGE_PREFIX = "ROTATION_";
+
     static {
         WriteBackCalls.ACCESSOR.set(cluster -> new FollowedEtcdCalls(cluster.calls));
     }
@@ -48,31 +56,21 @@ public final class ClusterCalls {
 
     /// Returns how the node is to which the client's calls go. It needs no rights and no leader.
     public NodeState describe() {
-        return calls.read(
-                ClusterGrpc.getDescribeMethod(), DescribeNodeRequest.getDefaultInstance(), ClusterCalls::node);
+        return node(calls.read(ClusterGrpc.getDescribeMethod(), DescribeNodeRequest.getDefaultInstance()));
     }
 
     /// Returns how all nodes are, which takes up to a second. It needs the right to read all keys,
     /// but no leader.
     public ClusterStatus status() {
-        return calls.read(
-                ClusterGrpc.getStatusMethod(), ClusterStatusRequest.getDefaultInstance(), ClusterCalls::status);
-    }
-
-    private static ClusterStatus status(dev.longboat.proto.v1.ClusterStatus wire) {
+        var wire = calls.read(ClusterGrpc.getStatusMethod(), ClusterStatusRequest.getDefaultInstance());
         return new ClusterStatus(
-                switch (wire.getHealth()) {
-                    case HEALTHY -> ClusterStatus.Health.HEALTHY;
-                    case DEGRADED -> ClusterStatus.Health.DEGRADED;
-                    case DOWN -> ClusterStatus.Health.DOWN;
-                    case HEALTH_UNSPECIFIED, UNRECOGNIZED -> throw WireDecoder.notUnderstood("the health of a cluster");
-                },
+                WireDecoder.named(wire.getHealth(), ClusterStatus.Health.values(), "the health of a cluster"),
                 wire.getVerdict(),
                 wire.getFailuresTolerated(),
                 wire.getTakesWrites(),
                 wire.getLeader(),
                 wire.getTerm(),
-                wire.getNodesList().stream().map(ClusterCalls::node).toList(),
+                WireDecoder.each(wire.getNodesList(), ClusterCalls::node),
                 wire.getAnsweredBy());
     }
 
@@ -88,14 +86,10 @@ public final class ClusterCalls {
     }
 
     private List<HealthCondition> ask(MethodDescriptor<ListConditionsRequest, ListConditionsResponse> method) {
-        return calls.read(method, ListConditionsRequest.getDefaultInstance(), ClusterCalls::decode);
-    }
-
-    private static List<HealthCondition> decode(ListConditionsResponse wire) {
-        return wire.getConditionsList().stream()
-                .map(it -> new HealthCondition(
-                        it.getName(), it.getCritical(), it.getNode(), it.getMessage(), it.getNextStep()))
-                .toList();
+        return WireDecoder.each(
+                calls.read(method, ListConditionsRequest.getDefaultInstance()).getConditionsList(),
+                it -> new HealthCondition(
+                        it.getName(), it.getCritical(), it.getNode(), it.getMessage(), it.getNextStep()));
     }
 
     /// Invites a new node, which [ClusterChanged#joinCommand] starts. It copies the data as a
@@ -152,11 +146,9 @@ public final class ClusterCalls {
     /// Like [#configureRetention(Retention)], for any of the values of [#retention()], such as
     /// `Map.of("retention-for", "session/=1h")`. Returns all values afterwards.
     public Map<String, String> configureRetention(Map<String, String> values) {
-        return calls.run(new UnaryCall<>(
-                SettingsGrpc.getRetentionMethod(),
-                values.isEmpty() ? Effect.READ : Effect.WRITE,
-                RetentionOptions.newBuilder().putAllValues(values).build(),
-                RetentionOptions::getValuesMap));
+        Effect effect = values.isEmpty() ? Effect.READ : Effect.WRITE;
+        var request = RetentionOptions.newBuilder().putAllValues(values).build();
+        return calls.run(SettingsGrpc.getRetentionMethod(), effect, request).getValuesMap();
     }
 
     /// Has every node write its files anew, without the values that have been purged, erased or
@@ -165,23 +157,15 @@ public final class ClusterCalls {
     ///
     /// @param id a new random number for each vacuum, but not 0
     public List<NodeVacuum> vacuum(long id) {
-        return calls.read(
-                ClusterGrpc.getVacuumMethod(),
-                VacuumRequest.newBuilder().setId(id).build(),
-                wire -> wire.getNodesList().stream().map(ClusterCalls::progress).toList());
+        VacuumRequest request = VacuumRequest.newBuilder().setId(id).build();
+        return WireDecoder.each(
+                calls.read(ClusterGrpc.getVacuumMethod(), request).getNodesList(), ClusterCalls::progress);
     }
 
     private static NodeVacuum progress(dev.longboat.proto.v1.NodeVacuum wire) {
-        return new NodeVacuum(
-                wire.getName(),
-                switch (wire.getState()) {
-                    case UNKNOWN, UNRECOGNIZED -> NodeVacuum.State.UNKNOWN;
-                    case RUNNING -> NodeVacuum.State.RUNNING;
-                    case DONE -> NodeVacuum.State.DONE;
-                    case FAILED -> NodeVacuum.State.FAILED;
-                },
-                wire.getBytesLeft(),
-                wire.getDetail());
+        NodeVacuum.State state =
+                WireDecoder.named(wire.getState(), NodeVacuum.State.values()).orElse(NodeVacuum.State.UNKNOWN);
+        return new NodeVacuum(wire.getName(), state, wire.getBytesLeft(), wire.getDetail());
     }
 
     /// Has every node hash its keys and values at one revision, and compares the hashes. Call it
@@ -189,25 +173,17 @@ public final class ClusterCalls {
     ///
     /// @param id a new random number for each comparison, but not 0
     public ReplicaComparison compare(long id) {
-        return calls.read(
-                ClusterGrpc.getCompareReplicasMethod(),
-                CompareReplicasRequest.newBuilder().setId(id).build(),
-                wire -> new ReplicaComparison(
-                        wire.getDone(),
-                        wire.getRevision(),
-                        wire.getVerdict(),
-                        wire.getNodesList().stream().map(ClusterCalls::compared).toList()));
+        var request = CompareReplicasRequest.newBuilder().setId(id).build();
+        CompareReplicasResponse wire = calls.read(ClusterGrpc.getCompareReplicasMethod(), request);
+        var nodes = WireDecoder.each(wire.getNodesList(), ClusterCalls::compared);
+        return new ReplicaComparison(wire.getDone(), wire.getRevision(), wire.getVerdict(), nodes);
     }
 
     private static ReplicaComparison.ComparedNode compared(NodeHash wire) {
         return new ReplicaComparison.ComparedNode(
                 wire.getName(),
-                switch (wire.getState()) {
-                    case NOT_COMPARED, UNRECOGNIZED -> ReplicaComparison.Agreement.NOT_COMPARED;
-                    case RUNNING -> ReplicaComparison.Agreement.RUNNING;
-                    case AGREES -> ReplicaComparison.Agreement.AGREES;
-                    case DIFFERS -> ReplicaComparison.Agreement.DIFFERS;
-                },
+                WireDecoder.named(wire.getState(), ReplicaComparison.Agreement.values())
+                        .orElse(ReplicaComparison.Agreement.NOT_COMPARED),
                 wire.hasHash() ? OptionalLong.of(Integer.toUnsignedLong(wire.getHash())) : OptionalLong.empty(),
                 wire.getBytesRead(),
                 wire.getDetail());
@@ -230,21 +206,55 @@ public final class ClusterCalls {
     /// @param stage `NONE` cancels, which is possible before `ISSUED`
     /// @param force whether to drop a CA although clients still have certificates of it
     public CaRotation rotateCa(CaRotation.CaStage stage, boolean force) {
-        return rotation(RotateCaRequest.newBuilder()
-                .setStage(RotationWire.encode(stage))
-                .setForce(force));
+        RotationStage wanted = RotationStage.valueOf(STAGE_PREFIX + stage.name());
+        return rotation(RotateCaRequest.newBuilder().setStage(wanted).setForce(force));
     }
 
     /// A step may be sent twice, like a read.
     private CaRotation rotation(RotateCaRequest.Builder request) {
-        return calls.read(ClusterGrpc.getRotateCaMethod(), request.build(), RotationWire::decode);
+        RotateCaResponse wire = calls.read(ClusterGrpc.getRotateCaMethod(), request.build());
+        return new CaRotation(
+                wire.getDone(),
+                stage(wire.getStage()),
+                wire.getFingerprint(),
+                wire.getTrustedList(),
+                wire.getDroppedList(),
+                WireDecoder.each(wire.getNodesList(), ClusterCalls::rotating),
+                WireDecoder.each(wire.getCertificatesList(), ClusterCalls::certificate),
+                WireDecoder.each(wire.getCredentialsList(), ClusterCalls::credential));
+    }
+
+    private static CaRotation.CaStage stage(RotationStage wire) {
+        if (wire == RotationStage.UNRECOGNIZED) {
+            throw WireDecoder.notUnderstood("the stage of a rotation");
+        }
+        return CaRotation.CaStage.valueOf(wire.name().substring(STAGE_PREFIX.length()));
+    }
+
+    private static CaRotation.RotatingNode rotating(NodeRotation wire) {
+        return new CaRotation.RotatingNode(
+                wire.getName(),
+                wire.hasStage() ? Optional.of(stage(wire.getStage())) : Optional.empty(),
+                wire.getObstacle());
+    }
+
+    private static CaRotation.AwaitedCertificate certificate(ShownCertificate wire) {
+        return new CaRotation.AwaitedCertificate(
+                wire.getUser(), wire.getFingerprint(), Instant.ofEpochMilli(wire.getSeenMillis()), wire.getConnected());
+    }
+
+    private static CaRotation.RecentCredential credential(ChangedCredential wire) {
+        return new CaRotation.RecentCredential(
+                wire.getKind(),
+                wire.getName(),
+                wire.getOwner(),
+                wire.getAuthor(),
+                Instant.ofEpochMilli(wire.getTimeMillis()));
     }
 
     private ClusterChanged change(ClusterChange.Builder change) {
-        return calls.write(
-                ClusterGrpc.getChangeMethod(),
-                change.build(),
-                wire -> new ClusterChanged(wire.getMessage(), wire.getJoinCommand(), wire.getLeader()));
+        var wire = calls.write(ClusterGrpc.getChangeMethod(), change.build());
+        return new ClusterChanged(wire.getMessage(), wire.getJoinCommand(), wire.getLeader());
     }
 
     static NodeState node(dev.longboat.proto.v1.NodeState wire) {
@@ -253,15 +263,7 @@ public final class ClusterCalls {
                 wire.getId(),
                 wire.getPeerAddress(),
                 wire.getClientAddress(),
-                switch (wire.getRole()) {
-                    case UNKNOWN, UNRECOGNIZED -> NodeState.Role.UNKNOWN;
-                    case ALONE -> NodeState.Role.ALONE;
-                    case LEADER -> NodeState.Role.LEADER;
-                    case FOLLOWER -> NodeState.Role.FOLLOWER;
-                    case LEARNER -> NodeState.Role.LEARNER;
-                    case FRONT -> NodeState.Role.FRONT;
-                    case OUTSIDER -> NodeState.Role.OUTSIDER;
-                },
+                WireDecoder.named(wire.getRole(), NodeState.Role.values()).orElse(NodeState.Role.UNKNOWN),
                 wire.getVoter(),
                 wire.getReady(),
                 wire.getTrouble(),

@@ -4,8 +4,8 @@ import dev.longboat.proto.v1.ClusterGrpc;
 import dev.longboat.proto.v1.ClusterStatus;
 import dev.longboat.proto.v1.ClusterStatusRequest;
 import dev.longboat.proto.v1.NodeState;
+import io.grpc.CallOptions;
 import io.grpc.Status;
-import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -119,24 +119,17 @@ final class DiscoveredNodes {
     }
 
     private void ask(NodeLink node) {
-        ClusterGrpc.newStub(node.channel())
-                .withDeadlineAfter(STATUS_PERIOD_MS, TimeUnit.MILLISECONDS)
-                .status(ClusterStatusRequest.getDefaultInstance(), new StreamObserver<>() {
-                    @Override
-                    public void onNext(ClusterStatus status) {
+        CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(STATUS_PERIOD_MS, TimeUnit.MILLISECONDS);
+        var call = node.channel().newCall(ClusterGrpc.getStatusMethod(), options);
+        var unused = UnaryReply.to(call, ClusterStatusRequest.getDefaultInstance())
+                .whole()
+                .whenComplete((status, thrown) -> {
+                    if (thrown == null) {
                         news.add(status);
                         wakeMonitor.run();
+                    } else if (Status.fromThrowable(thrown).getCode() == Status.Code.PERMISSION_DENIED) {
+                        mayAsk = false;
                     }
-
-                    @Override
-                    public void onError(Throwable thrown) {
-                        if (Status.fromThrowable(thrown).getCode() == Status.Code.PERMISSION_DENIED) {
-                            mayAsk = false;
-                        }
-                    }
-
-                    @Override
-                    public void onCompleted() {}
                 });
     }
 }

@@ -96,7 +96,13 @@ final class Failures {
         return of(code, message(code, rich, origin), rich, effect, true, origin);
     }
 
-    /// Returns the exception for a failure that the client itself has found.
+    /// Returns the exception for a failure that the client itself has found, in a call that has
+    /// certainly changed nothing.
+    static LongboatException local(Code code, String message) {
+        return local(code, message, Effect.READ, false);
+    }
+
+    /// Like [#local(Code, String)], for any call.
     ///
     /// @param sent whether any part of the call may have reached the server
     static LongboatException local(Code code, String message, Effect effect, boolean sent) {
@@ -123,7 +129,7 @@ final class Failures {
 
     /// Returns the exception for a call that was not sent, because no node of a cluster answers.
     static LongboatException noNode(String troubles) {
-        return local(Code.UNAVAILABLE, "no node can be reached (" + troubles + ")", Effect.READ, false);
+        return local(Code.UNAVAILABLE, "no node can be reached (" + troubles + ")");
     }
 
     /// Returns the exception for a call that was not sent, because it has waited in vain for a node
@@ -192,20 +198,11 @@ final class Failures {
     /// Returns whether the same call may be sent again: it changed nothing, and it may succeed next
     /// time (K1).
     static boolean mayRepeat(LongboatException failure) {
-        return switch (failure) {
-            case LongboatException.Unavailable unavailable ->
-                Encryption.fault(unavailable.getCause()).isEmpty();
-            case LongboatException.ResourceExhausted exhausted ->
-                exhausted.reason().equals(ErrorReason.OVERLOADED.name());
-            case LongboatException.InvalidRequest unused -> false;
-            case LongboatException.DeadlineExceeded unused -> false;
-            case LongboatException.AnswerLost unused -> false;
-            case LongboatException.OutcomeUnknown unused -> false;
-            case LongboatException.Conflict unused -> false;
-            case LongboatException.NotPermitted unused -> false;
-            case LongboatException.ServerFault unused -> false;
-            case LongboatException.Cancelled unused -> false;
-        };
+        if (failure instanceof LongboatException.Unavailable) {
+            return Encryption.fault(failure.getCause()).isEmpty();
+        }
+        return failure instanceof LongboatException.ResourceExhausted
+                && failure.reason().equals(ErrorReason.OVERLOADED.name());
     }
 
     private static LongboatException of(

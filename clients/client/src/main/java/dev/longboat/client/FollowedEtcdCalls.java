@@ -61,10 +61,7 @@ record FollowedEtcdCalls(CallDriver calls) implements WriteBackCalls {
     }
 
     private byte[] call(MethodDescriptor<BytesValue, BytesValue> method, Effect effect, byte[] request) {
-        return calls.run(new UnaryCall<>(
-                method,
-                effect,
-                BytesValue.of(ByteString.copyFrom(request)),
-                response -> response.getValue().toByteArray()));
+        BytesValue response = calls.run(method, effect, BytesValue.of(ByteString.copyFrom(request)));
+        return response.getValue().toByteArray();
     }
 }

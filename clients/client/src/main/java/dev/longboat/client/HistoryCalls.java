@@ -13,28 +13,28 @@ import dev.longboat.api.internal.SweptBatch;
 import dev.longboat.client.internal.SweepQuery;
 import dev.longboat.proto.v1.AdminGrpc;
 import dev.longboat.proto.v1.AdvanceRevisionRequest;
-import dev.longboat.proto.v1.AdvanceRevisionResponse;
 import dev.longboat.proto.v1.CompactRequest;
 import dev.longboat.proto.v1.EraseRequest;
-import dev.longboat.proto.v1.EraseResponse;
 import dev.longboat.proto.v1.FindRevisionRequest;
+import dev.longboat.proto.v1.FindRevisionResponse;
 import dev.longboat.proto.v1.HistoryEvent;
 import dev.longboat.proto.v1.HistoryRequest;
+import dev.longboat.proto.v1.HistoryResponse;
 import dev.longboat.proto.v1.LongboatGrpc;
 import dev.longboat.proto.v1.SweepRequest;
+import dev.longboat.proto.v1.SweepResponse;
 import dev.longboat.proto.v1.TrimToRequest;
-import dev.longboat.proto.v1.TrimToResponse;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/// Builds the calls that read or remove old versions. Immutable.
+/// Makes the calls that read or remove old versions. Immutable.
 final class HistoryCalls {
     private HistoryCalls() {}
 
-    static UnaryCall<?, ?, HistoryPage> history(CallDriver calls, HistoryQuery query) {
+    static HistoryPage history(CallDriver calls, HistoryQuery query) {
         HistoryRequest.Builder request = HistoryRequest.newBuilder()
                 .setKey(WireEncoder.key(query.key()))
                 .setBeforeRevision(query.beforeRevision())
@@ -43,15 +43,8 @@ final class HistoryCalls {
         if (!query.view().isNewest()) {
             request.setView(WireEncoder.view(query.view()));
         }
-        return new UnaryCall<>(
-                LongboatGrpc.getHistoryMethod(),
-                Effect.READ,
-                request.build(),
-                wire -> new HistoryPage(
-                        wire.getEventsList().stream()
-                                .map(each -> event(calls, each))
-                                .toList(),
-                        wire.getMore()));
+        HistoryResponse wire = calls.read(LongboatGrpc.getHistoryMethod(), request.build());
+        return new HistoryPage(WireDecoder.each(wire.getEventsList(), each -> event(calls, each)), wire.getMore());
     }
 
     static KeyEvent event(CallDriver calls, HistoryEvent wire) {
@@ -62,61 +55,42 @@ final class HistoryCalls {
                 : new KeyEvent.Put(WireDecoder.pair(calls, version, wire.getValue(), wire.getValueOmitted()));
     }
 
-    static UnaryCall<?, ?, PointInTime> findRevision(Instant time) {
+    static PointInTime findRevision(CallDriver calls, Instant time) {
         long millis = Math.max(0, TimeUnit.MILLISECONDS.convert(Duration.between(Instant.EPOCH, time)));
-        return new UnaryCall<>(
-                LongboatGrpc.getFindRevisionMethod(),
-                Effect.READ,
-                FindRevisionRequest.newBuilder().setTimeMs(millis).build(),
-                found -> found.getRevisionMax() > 0
-                        ? new PointInTime(
-                                found.getRevision(), found.getRevisionMax(), Instant.ofEpochMilli(found.getTimeMs()))
-                        // A server before 2.0 rounds down to the second.
-                        : new PointInTime(
-                                found.getRevision(), found.getRevision(), time.truncatedTo(ChronoUnit.SECONDS)));
+        var request = FindRevisionRequest.newBuilder().setTimeMs(millis).build();
+        FindRevisionResponse found = calls.read(LongboatGrpc.getFindRevisionMethod(), request);
+        return found.getRevisionMax() > 0
+                ? new PointInTime(found.getRevision(), found.getRevisionMax(), Instant.ofEpochMilli(found.getTimeMs()))
+                // A server before 2.0 rounds down to the second.
+                : new PointInTime(found.getRevision(), found.getRevision(), time.truncatedTo(ChronoUnit.SECONDS));
     }
 
-    static UnaryCall<?, ?, Boolean> erase(Key key, long revision) {
-        return new UnaryCall<>(
-                LongboatGrpc.getEraseMethod(),
-                Effect.WRITE,
-                EraseRequest.newBuilder()
-                        .setKey(WireEncoder.key(key))
-                        .setRevision(revision)
-                        .build(),
-                EraseResponse::getErased);
+    static boolean erase(CallDriver calls, Key key, long revision) {
+        var request = EraseRequest.newBuilder().setKey(WireEncoder.key(key)).setRevision(revision);
+        return calls.write(LongboatGrpc.getEraseMethod(), request.build()).getErased();
     }
 
-    static UnaryCall<?, ?, Long> trimTo(long revision) {
-        return new UnaryCall<>(
-                LongboatGrpc.getTrimToMethod(),
-                Effect.WRITE,
-                TrimToRequest.newBuilder().setRevision(revision).build(),
-                TrimToResponse::getOldestRevision);
+    static long trimTo(CallDriver calls, long revision) {
+        TrimToRequest request = TrimToRequest.newBuilder().setRevision(revision).build();
+        return calls.write(LongboatGrpc.getTrimToMethod(), request).getOldestRevision();
     }
 
-    static UnaryCall<?, ?, Long> advanceRevision(long revision) {
-        return new UnaryCall<>(
-                AdminGrpc.getAdvanceRevisionMethod(),
-                Effect.WRITE,
-                AdvanceRevisionRequest.newBuilder().setRevision(revision).build(),
-                AdvanceRevisionResponse::getRevision);
+    static long advanceRevision(CallDriver calls, long revision) {
+        var request = AdvanceRevisionRequest.newBuilder().setRevision(revision).build();
+        return calls.write(AdminGrpc.getAdvanceRevisionMethod(), request).getRevision();
     }
 
-    static UnaryCall<?, ?, Long> compact(long revision) {
-        return new UnaryCall<>(
-                AdminGrpc.getCompactMethod(),
-                Effect.WRITE,
-                CompactRequest.newBuilder().setRevision(revision).build(),
-                unused -> revision);
+    static void compact(CallDriver calls, long revision) {
+        var request = CompactRequest.newBuilder().setRevision(revision).build();
+        calls.write(AdminGrpc.getCompactMethod(), request);
     }
 
     static SweptBatch sweepFirst(CallDriver calls, KeyRange range, Sweep sweep, Note note) {
-        SweepQuery.Batch batch = calls.run(sweep(new SweepQuery(range, sweep, false), Optional.empty(), note));
+        SweepQuery.Batch batch = sweep(calls, new SweepQuery(range, sweep, false), Optional.empty(), note);
         return new SweptBatch(batch.keys(), batch.revision(), batch.next().map(next -> range.startingAt(next.bytes())));
     }
 
-    static UnaryCall<?, ?, SweepQuery.Batch> sweep(SweepQuery query, Optional<Key> from, Note note) {
+    static SweepQuery.Batch sweep(CallDriver calls, SweepQuery query, Optional<Key> from, Note note) {
         SweepRequest.Builder request = SweepRequest.newBuilder()
                 .setFrom(WireEncoder.key(from))
                 .setDryRun(query.dryRun())
@@ -129,11 +103,8 @@ final class HistoryCalls {
             case Sweep.Keep(int versions) -> request.setKeepNewest(versions);
             case Sweep.Before(long revision) -> request.setBeforeRevision(revision);
         }
-        return new UnaryCall<>(
-                LongboatGrpc.getSweepMethod(),
-                query.dryRun() ? Effect.READ : Effect.WRITE,
-                request.build(),
-                wire -> new SweepQuery.Batch(
-                        wire.getKeys(), wire.getRevision(), WireDecoder.optionalKey(wire.getNext())));
+        Effect effect = query.dryRun() ? Effect.READ : Effect.WRITE;
+        SweepResponse wire = calls.run(LongboatGrpc.getSweepMethod(), effect, request.build());
+        return new SweepQuery.Batch(wire.getKeys(), wire.getRevision(), WireDecoder.optionalKey(wire.getNext()));
     }
 }

@@ -9,6 +9,7 @@ import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.proto.v1.GetRequest;
 import dev.longboat.proto.v1.GetStreamResponse;
 import dev.longboat.proto.v1.LongboatGrpc;
+import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Status.Code;
 import io.grpc.stub.ClientCalls;
@@ -23,14 +24,13 @@ final class LargeGet implements StreamObserver<GetStreamResponse> {
     private static final int ARRAY_BYTES_MAX = Integer.MAX_VALUE - 8;
 
     private final CallDriver calls;
-    private final CompletableFuture<Optional<KeyValue>> future;
+    private final CompletableFuture<Optional<KeyValue>> future = new CompletableFuture<>();
     private @Nullable KeyVersion version;
     private byte[] value = new byte[0];
     private int received;
 
-    private LargeGet(CallDriver calls, CompletableFuture<Optional<KeyValue>> future) {
+    private LargeGet(CallDriver calls) {
         this.calls = calls;
-        this.future = future;
     }
 
     /// Returns an array for the value of a version.
@@ -47,15 +47,14 @@ final class LargeGet implements StreamObserver<GetStreamResponse> {
     /// at the revision of that version, which may be older than the oldest readable one. So if the
     /// key has changed meanwhile, a read of the newest version returns the newer value.
     static CompletableFuture<Optional<KeyValue>> start(CallDriver calls, View view, KeyVersion omitted) {
-        CompletableFuture<Optional<KeyValue>> future = new CompletableFuture<>();
+        LargeGet get = new LargeGet(calls);
         GetRequest request = WireEncoder.get(omitted.key(), view, false);
-        ClientCall<GetRequest, GetStreamResponse> call = calls.channel()
-                .newCall(
-                        LongboatGrpc.getGetStreamMethod(),
-                        CallDriver.callOptions(calls.deadline(omitted.valueBytes()), new SendTracer()));
-        CallDriver.cancelWith(future, call);
-        ClientCalls.asyncServerStreamingCall(call, request, new LargeGet(calls, future));
-        return future;
+        CallOptions options = CallOptions.DEFAULT.withDeadline(calls.deadline(omitted.valueBytes()));
+        ClientCall<GetRequest, GetStreamResponse> call =
+                calls.channel().newCall(LongboatGrpc.getGetStreamMethod(), options);
+        CallDriver.cancelWith(get.future, call);
+        ClientCalls.asyncServerStreamingCall(call, request, get);
+        return get.future;
     }
 
     @Override
@@ -93,10 +92,7 @@ final class LargeGet implements StreamObserver<GetStreamResponse> {
             future.complete(Optional.empty());
         } else if (received != value.length) {
             future.completeExceptionally(Failures.local(
-                    Code.UNAVAILABLE,
-                    "the value ended after " + received + " of " + value.length + " bytes",
-                    Effect.READ,
-                    true));
+                    Code.UNAVAILABLE, "the value ended after " + received + " of " + value.length + " bytes"));
         } else {
             future.complete(Optional.of(new KeyValue(found, Value.wrap(value))));
         }

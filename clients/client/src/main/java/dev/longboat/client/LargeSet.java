@@ -8,6 +8,7 @@ import dev.longboat.api.OperationResult;
 import dev.longboat.proto.v1.LongboatGrpc;
 import dev.longboat.proto.v1.SetResponse;
 import dev.longboat.proto.v1.SetStreamRequest;
+import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Status.Code;
 import io.grpc.stub.ClientCallStreamObserver;
@@ -26,28 +27,21 @@ final class LargeSet implements ClientResponseObserver<SetStreamRequest, SetResp
     private final Operation.Put set;
     private final ByteString value;
     private final Note note;
-    private final SendTracer tracer;
+    private final SendTracer tracer = new SendTracer();
     private final WriteAttempt write;
-    private final CompletableFuture<OperationResult.Put> future;
+    private final CompletableFuture<OperationResult.Put> future = new CompletableFuture<>();
     private @Nullable SetResponse answer;
     private boolean begun;
     private volatile boolean committing;
     private int sentBytes;
 
-    private LargeSet(
-            CallDriver calls,
-            Operation.Put set,
-            Note note,
-            SendTracer tracer,
-            CompletableFuture<OperationResult.Put> future) {
+    private LargeSet(CallDriver calls, Operation.Put set, Note note) {
         this.calls = calls;
         this.set = set;
         this.note = note;
         var unused = WireEncoder.key(set.key()); // It is refused before the call begins.
         this.value = WireEncoder.value(set);
         this.write = new WriteAttempt(calls);
-        this.tracer = tracer;
-        this.future = future;
     }
 
     /// Sends the value as a part of the calling thread's change, and waits for the answer.
@@ -61,15 +55,13 @@ final class LargeSet implements ClientResponseObserver<SetStreamRequest, SetResp
     /// Starts to send the value. If it fails before the last chunk was sent, certainly nothing was
     /// stored.
     static CompletableFuture<OperationResult.Put> start(CallDriver calls, Operation.Put set, Note note) {
-        CompletableFuture<OperationResult.Put> future = new CompletableFuture<>();
-        SendTracer tracer = new SendTracer();
-        ClientCall<SetStreamRequest, SetResponse> call = calls.channel()
-                .newCall(
-                        LongboatGrpc.getSetStreamMethod(),
-                        CallDriver.callOptions(calls.deadline(set.value().size()), tracer));
-        CallDriver.cancelWith(future, call);
-        ClientCalls.asyncClientStreamingCall(call, new LargeSet(calls, set, note, tracer, future));
-        return future;
+        LargeSet upload = new LargeSet(calls, set, note);
+        CallOptions options = CallDriver.callOptions(calls.deadline(set.value().size()), upload.tracer);
+        ClientCall<SetStreamRequest, SetResponse> call =
+                calls.channel().newCall(LongboatGrpc.getSetStreamMethod(), options);
+        CallDriver.cancelWith(upload.future, call);
+        ClientCalls.asyncClientStreamingCall(call, upload);
+        return upload.future;
     }
 
     @Override

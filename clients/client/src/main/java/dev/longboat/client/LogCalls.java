@@ -9,8 +9,8 @@ import dev.longboat.api.LogQuery;
 import dev.longboat.api.Note;
 import dev.longboat.api.Revisions;
 import dev.longboat.proto.v1.DiffRequest;
+import dev.longboat.proto.v1.DiffResponse;
 import dev.longboat.proto.v1.EraseMessageRequest;
-import dev.longboat.proto.v1.EraseMessageResponse;
 import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.proto.v1.ListHorizonsRequest;
 import dev.longboat.proto.v1.ListHorizonsResponse;
@@ -21,30 +21,26 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// Builds the calls about changes and their messages. Immutable.
+/// Makes the calls about changes and their messages. Immutable.
 final class LogCalls {
     private LogCalls() {}
 
-    static UnaryCall<?, ?, LogPage> log(LogQuery query) {
+    static LogPage log(CallDriver calls, LogQuery query) {
         LogRequest.Builder request = LogRequest.newBuilder()
                 .setBefore(query.before())
                 .setRevision(query.revision())
                 .setLimit(query.limit());
         WireEncoder.select(query.keys(), request::setPrefix, request::setRange);
-        return new UnaryCall<>(
-                LongboatGrpc.getLogMethod(),
-                Effect.READ,
-                request.build(),
-                wire -> new LogPage(
-                        wire.getEntriesList().stream().map(LogCalls::entry).toList(),
-                        Optional.of(query.before(wire.getNextBefore()).at(wire.getNextRevision()))
-                                .filter(next -> next.before() != 0)));
+        LogResponse wire = calls.runLong(LongboatGrpc.getLogMethod(), Effect.READ, request.build());
+        return new LogPage(
+                WireDecoder.each(wire.getEntriesList(), LogCalls::entry),
+                Optional.of(query.before(wire.getNextBefore()).at(wire.getNextRevision()))
+                        .filter(next -> next.before() != 0));
     }
 
     private static LogEntry entry(LogResponse.Entry wire) {
-        List<Revisions.Span> undone = wire.getUndoesList().stream()
-                .map(span -> new Revisions.Span(span.getFirst(), span.getLast()))
-                .toList();
+        List<Revisions.Span> undone =
+                WireDecoder.each(wire.getUndoesList(), span -> new Revisions.Span(span.getFirst(), span.getLast()));
         return new LogEntry(
                 wire.getChange(),
                 wire.getRevision(),
@@ -59,41 +55,34 @@ final class LogCalls {
                 wire.getDeleted());
     }
 
-    static UnaryCall<?, ?, DiffPage> diff(CallDriver calls, DiffQuery query) {
+    static DiffPage diff(CallDriver calls, DiffQuery query) {
         DiffRequest.Builder request = DiffRequest.newBuilder()
                 .setFromRevision(query.from())
                 .setToRevision(query.to())
                 .setChange(query.change())
                 .setLimit(query.limit());
         WireEncoder.select(query.keys(), request::setPrefix, request::setRange);
-        return new UnaryCall<>(
-                LongboatGrpc.getDiffMethod(),
-                Effect.READ,
-                request.build(),
-                wire -> new DiffPage(
-                        wire.getItemsList().stream()
-                                .map(item -> new Difference(
-                                        WireDecoder.pair(calls, item.hasBefore(), item.getBefore()),
-                                        WireDecoder.pair(calls, item.hasAfter(), item.getAfter())))
-                                .toList(),
-                        wire.getRevision(),
-                        WireDecoder.optionalKey(wire.getNext())
-                                .map(next -> query.startingAt(next, wire.getRevision()))));
+        DiffResponse wire = calls.runLong(LongboatGrpc.getDiffMethod(), Effect.READ, request.build());
+        return new DiffPage(
+                WireDecoder.each(
+                        wire.getItemsList(),
+                        item -> new Difference(
+                                WireDecoder.pair(calls, item.hasBefore(), item.getBefore()),
+                                WireDecoder.pair(calls, item.hasAfter(), item.getAfter()))),
+                wire.getRevision(),
+                WireDecoder.optionalKey(wire.getNext()).map(next -> query.startingAt(next, wire.getRevision())));
     }
 
-    static UnaryCall<?, ?, Boolean> eraseMessage(long change) {
-        return new UnaryCall<>(
-                LongboatGrpc.getEraseMessageMethod(),
-                Effect.WRITE,
-                EraseMessageRequest.newBuilder().setChange(change).build(),
-                EraseMessageResponse::getErased);
+    static boolean eraseMessage(CallDriver calls, long change) {
+        var request = EraseMessageRequest.newBuilder().setChange(change).build();
+        return calls.write(LongboatGrpc.getEraseMessageMethod(), request).getErased();
     }
 
     /// Refuses a message for a server of release 1.5.0, which would drop it without a word. The
     /// server is asked until it has said yes once.
     static void checkKept(CallDriver calls, Note note) {
         if (note.hasText() && !calls.writeIds().keepsNotes) {
-            if (!calls.run(horizons()).getKeepsNotes()) {
+            if (!horizons(calls).getKeepsNotes()) {
                 throw Failures.invalid(
                         ErrorReason.OPERATION_MISSING,
                         "messages are kept once the server, or every node, runs release 2.0.0; until then, write without one");
@@ -102,11 +91,7 @@ final class LogCalls {
         }
     }
 
-    static UnaryCall<?, ?, ListHorizonsResponse> horizons() {
-        return new UnaryCall<>(
-                LongboatGrpc.getListHorizonsMethod(),
-                Effect.READ,
-                ListHorizonsRequest.getDefaultInstance(),
-                wire -> wire);
+    static ListHorizonsResponse horizons(CallDriver calls) {
+        return calls.read(LongboatGrpc.getListHorizonsMethod(), ListHorizonsRequest.getDefaultInstance());
     }
 }

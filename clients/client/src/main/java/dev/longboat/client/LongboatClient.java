@@ -112,7 +112,7 @@ public final class LongboatClient extends AbstractStore {
         Function<Endpoint, ManagedChannel> channels =
                 endpoint -> Channels.open(endpoint, options, threads, bookmark, multiplexing);
         boolean several = distinct.size() > 1 || options.spreading() == Spreading.ALWAYS;
-        ManagedChannel channel = several ? Nodes.of(distinct, channels, options) : channels.apply(distinct.getFirst());
+        ManagedChannel channel = several ? new Nodes(distinct, channels, options) : channels.apply(distinct.getFirst());
         OpenStreams streams = new OpenStreams();
         return new LongboatClient(new CallDriver(channel, options, several, streams), null, held -> {
             held.close(!Delivery.isRunning());
@@ -349,12 +349,12 @@ public final class LongboatClient extends AbstractStore {
 
     @Override
     protected HistoryPage historyAlone(HistoryQuery query) {
-        return calls.run(HistoryCalls.history(calls, query));
+        return HistoryCalls.history(calls, query);
     }
 
     @Override
     public PointInTime findRevision(Instant time) {
-        return calls.run(HistoryCalls.findRevision(time));
+        return HistoryCalls.findRevision(calls, time);
     }
 
     /// Removes one version of a key for good. No read that begins afterwards sees it.
@@ -363,7 +363,7 @@ public final class LongboatClient extends AbstractStore {
     /// @return false if there was no such version
     public boolean erase(Key key, long revision) {
         calls.refuseInTransaction("an erase");
-        return calls.run(HistoryCalls.erase(key, revision));
+        return HistoryCalls.erase(calls, key, revision);
     }
 
     /// Makes `revision` the oldest one that can be read. Versions that could only be seen at
@@ -372,7 +372,7 @@ public final class LongboatClient extends AbstractStore {
     /// @return the oldest revision that can be read now
     public long trimTo(long revision) {
         calls.refuseInTransaction("a trim");
-        return calls.run(HistoryCalls.trimTo(revision));
+        return HistoryCalls.trimTo(calls, revision);
     }
 
     /// Moves the revision of the store ahead for good, unless it has come that far. This is for a
@@ -381,14 +381,14 @@ public final class LongboatClient extends AbstractStore {
     /// @return the revision of the store now
     public long advanceRevision(long revision) {
         calls.refuseInTransaction("a move of the revision");
-        return calls.run(HistoryCalls.advanceRevision(revision));
+        return HistoryCalls.advanceRevision(calls, revision);
     }
 
     /// Tells the clients of the etcd API that the revisions before this one are compacted. Unlike
     /// [#trimTo], it leaves them readable for this client, as long as the server keeps them.
     public void compact(long revision) {
         calls.refuseInTransaction("a compact");
-        var unused = calls.run(HistoryCalls.compact(revision));
+        HistoryCalls.compact(calls, revision);
     }
 
     /// Runs one batch of a sweep. Use it instead of [#sweep] to show progress, to stop between
@@ -400,7 +400,7 @@ public final class LongboatClient extends AbstractStore {
     public SweepQuery.Batch sweepBatch(SweepQuery query, Optional<Key> from) {
         calls.refuseInTransaction("a batch of a sweep");
         SweepQuery.Batch batch =
-                calls.run(HistoryCalls.sweep(query, from, changes().chain().note()));
+                HistoryCalls.sweep(calls, query, from, changes().chain().note());
         changes().wrote(batch.keys() == 0 || query.dryRun() ? 0 : batch.revision());
         return batch;
     }
@@ -412,7 +412,7 @@ public final class LongboatClient extends AbstractStore {
 
     @Override
     protected Batch<Reverted> revertBatch(Revert revert, Batch.Start start) {
-        return calls.runLong(RevertCalls.revert(revert, start));
+        return RevertCalls.revert(calls, revert, start);
     }
 
     /// Returns what a revert would do now, without doing it.
@@ -420,12 +420,12 @@ public final class LongboatClient extends AbstractStore {
     /// @param itemsMax the most changes to list, up to 1,000; with 0, they are only counted
     public RevertPreview foreseeRevert(Revert revert, int itemsMax) {
         calls.refuseInTransaction("the preview of a revert");
-        return calls.runLong(RevertCalls.foresee(calls, revert, itemsMax));
+        return RevertCalls.foresee(calls, revert, itemsMax);
     }
 
     @Override
     protected Batch<Undone> undoBatch(Undo undo, Batch.Start start) {
-        return calls.runLong(RevertCalls.undo(undo, start));
+        return RevertCalls.undo(calls, undo, start);
     }
 
     @Override
@@ -436,32 +436,32 @@ public final class LongboatClient extends AbstractStore {
     @Override
     public LogPage log(LogQuery query) {
         calls.refuseInTransaction("the log");
-        return calls.runLong(LogCalls.log(query));
+        return LogCalls.log(calls, query);
     }
 
     @Override
     public DiffPage diff(DiffQuery query) {
         calls.refuseInTransaction("a diff");
-        return calls.runLong(LogCalls.diff(calls, query));
+        return LogCalls.diff(calls, query);
     }
 
     @Override
     public boolean eraseMessage(long change) {
         calls.refuseInTransaction("the erasure of a message");
-        return calls.run(LogCalls.eraseMessage(change));
+        return LogCalls.eraseMessage(calls, change);
     }
 
     /// Whether the revisions of a change stay together. They do not at a node of release 1.5.0.
     ///
     /// @hidden
     public boolean keepsNotes() {
-        return calls.run(LogCalls.horizons()).getKeepsNotes();
+        return LogCalls.horizons(calls).getKeepsNotes();
     }
 
     /// Returns what an undo would do now, with up to `itemsMax` of its changes, at most 1,000.
     public UndoPreview foreseeUndo(Undo undo, int itemsMax) {
         calls.refuseInTransaction("the preview of an undo");
-        return calls.runLong(RevertCalls.foreseeUndo(calls, undo, itemsMax));
+        return RevertCalls.foreseeUndo(calls, undo, itemsMax);
     }
 
     @Override
@@ -475,7 +475,7 @@ public final class LongboatClient extends AbstractStore {
     /// @param ttl 1 ms to 9,000,000,000 s
     public Lease grant(long id, Duration ttl) {
         calls.refuseInTransaction("the grant of a lease");
-        return calls.run(LeaseCalls.grant(id, ttl));
+        return LeaseCalls.grant(calls, id, ttl);
     }
 
     @Override
@@ -483,13 +483,13 @@ public final class LongboatClient extends AbstractStore {
         return structures.keepLease(ttl);
     }
 
-    ServerLease keepLease(Duration ttl, Supplier<LeaseTimer.Moment> clock) {
-        return ServerLease.begin(calls, ttl, clock);
+    RenewalDriver keepLease(Duration ttl, Supplier<LeaseTimer.Moment> clock) {
+        return RenewalDriver.begin(calls, ttl, clock);
     }
 
     @Override
     public Optional<Duration> renew(long id) {
-        return LeaseCalls.ifAlive(calls, LeaseCalls.renew(id));
+        return LeaseCalls.ifAlive(() -> calls.run(LeaseCalls.renew(id)));
     }
 
     @Override
@@ -513,7 +513,7 @@ public final class LongboatClient extends AbstractStore {
         if (keysLimit != 0) {
             calls.refuseInTransaction("a list of the keys of a lease");
         }
-        return LeaseCalls.ifAlive(calls, LeaseCalls.get(id, keysAfter, keysLimit));
+        return LeaseCalls.ifAlive(() -> LeaseCalls.get(calls, id, keysAfter, keysLimit));
     }
 
     @Override
@@ -526,7 +526,7 @@ public final class LongboatClient extends AbstractStore {
     /// @param after only leases with a higher id are returned; 0 starts at the first
     /// @param limit the most leases to return, up to 1,000; 0 means 1,000
     public LeasePage leases(long after, int limit) {
-        return calls.run(LeaseCalls.list(after, limit));
+        return LeaseCalls.list(calls, after, limit);
     }
 
     /// Opens a session, which keeps many operations in flight on one stream. The caller must close

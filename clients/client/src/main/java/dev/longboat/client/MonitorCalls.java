@@ -3,8 +3,10 @@ package dev.longboat.client;
 import dev.longboat.api.FileUse;
 import dev.longboat.proto.v1.AdminGrpc;
 import dev.longboat.proto.v1.FilesRequest;
+import dev.longboat.proto.v1.FilesResponse;
 import dev.longboat.proto.v1.PulseRequest;
 import dev.longboat.proto.v1.SlowCallsRequest;
+import dev.longboat.proto.v1.SlowCallsResponse;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -29,13 +31,9 @@ public final class MonitorCalls {
     /// @param over  only calls that took at least this long; [Duration#ZERO] selects all
     /// @param limit the most calls to return, up to 1,000; 0 means 100
     public List<SlowCall> slowCalls(Duration over, int limit) {
-        return calls.read(
-                AdminGrpc.getSlowCallsMethod(),
-                SlowCallsRequest.newBuilder()
-                        .setOverMs(over.toNanos() / NANOS_PER_MILLI)
-                        .setLimit(limit)
-                        .build(),
-                wire -> wire.getCallsList().stream().map(MonitorCalls::slow).toList());
+        var request = SlowCallsRequest.newBuilder().setLimit(limit).setOverMs(over.toNanos() / NANOS_PER_MILLI);
+        SlowCallsResponse wire = calls.read(AdminGrpc.getSlowCallsMethod(), request.build());
+        return WireDecoder.each(wire.getCallsList(), MonitorCalls::slow);
     }
 
     private static SlowCall slow(dev.longboat.proto.v1.SlowCall wire) {
@@ -54,10 +52,8 @@ public final class MonitorCalls {
     ///
     /// @param after only seconds that ended after this time; [Instant#EPOCH] selects all
     public List<PulseSample> pulse(Instant after) {
-        return calls.read(
-                AdminGrpc.getPulseMethod(),
-                PulseRequest.newBuilder().setAfterMs(after.toEpochMilli()).build(),
-                wire -> wire.getSamplesList().stream().map(MonitorCalls::sample).toList());
+        var request = PulseRequest.newBuilder().setAfterMs(after.toEpochMilli()).build();
+        return WireDecoder.each(calls.read(AdminGrpc.getPulseMethod(), request).getSamplesList(), MonitorCalls::sample);
     }
 
     private static PulseSample sample(dev.longboat.proto.v1.PulseSample wire) {
@@ -74,19 +70,16 @@ public final class MonitorCalls {
     /// Returns what each file of the store holds. The server looks at every row for this, so the
     /// call may take ten times as long as [ClientOptions#deadline] says.
     public List<FileUse> files() {
-        return calls.runLong(new UnaryCall<>(
-                AdminGrpc.getFilesMethod(),
-                Effect.READ,
-                FilesRequest.getDefaultInstance(),
-                wire -> wire.getFilesList().stream()
-                        .map(file -> new FileUse(
-                                file.getName(),
-                                file.getBytes(),
-                                file.getLiveBytes(),
-                                file.getHistoryBytes(),
-                                file.getGarbageBytes(),
-                                file.getMerging()))
-                        .toList()));
+        FilesResponse wire = calls.runLong(AdminGrpc.getFilesMethod(), Effect.READ, FilesRequest.getDefaultInstance());
+        return WireDecoder.each(
+                wire.getFilesList(),
+                file -> new FileUse(
+                        file.getName(),
+                        file.getBytes(),
+                        file.getLiveBytes(),
+                        file.getHistoryBytes(),
+                        file.getGarbageBytes(),
+                        file.getMerging()));
     }
 
     /// What the server did in one second. Immutable.

@@ -53,7 +53,8 @@ final class Nodes extends ManagedChannel {
     private volatile @Nullable NodeLink chosen;
     private volatile boolean closed;
 
-    private Nodes(List<Endpoint> endpoints, Function<Endpoint, ManagedChannel> channels, ClientOptions options) {
+    /// @param channels opens a channel to one of the nodes
+    Nodes(List<Endpoint> endpoints, Function<Endpoint, ManagedChannel> channels, ClientOptions options) {
         Function<Endpoint, NodeLink> connect =
                 endpoint -> new NodeLink(endpoint, () -> channels.apply(endpoint), monitor::wake, options.deadline());
         this.links = endpoints.stream().map(connect).toList();
@@ -65,12 +66,6 @@ final class Nodes extends ManagedChannel {
         // reason.
         Duration still = options.idleDeadline().minus(options.idleDeadline().dividedBy(50));
         this.patience = options.deadline().compareTo(still) < 0 ? options.deadline() : still;
-    }
-
-    /// Returns a channel to these nodes, to each of which `channels` knows the way.
-    static ManagedChannel of(
-            List<Endpoint> endpoints, Function<Endpoint, ManagedChannel> channels, ClientOptions options) {
-        return new Nodes(endpoints, channels, options);
     }
 
     @Override

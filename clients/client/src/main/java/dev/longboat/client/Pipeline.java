@@ -65,11 +65,11 @@ final class Pipeline {
             return attempt != null && attempt.failed(failure);
         }
 
-        void answer(SessionResponse response) {
-            try {
-                future.complete(decoder.apply(response));
-            } catch (LongboatException notUnderstood) {
-                future.completeExceptionally(notUnderstood);
+        void complete(SessionResponse response, @Nullable LongboatException failure) {
+            if (failure == null) {
+                CallDriver.complete(future, decoder, response);
+            } else {
+                future.completeExceptionally(failure);
             }
         }
     }
@@ -124,7 +124,7 @@ final class Pipeline {
             why = closed || broken == null ? "the session is closed" : "the session has ended: " + broken.getMessage();
         }
         limit.leave(bytes);
-        return CompletableFuture.failedFuture(Failures.local(Code.UNAVAILABLE, why, effect, false));
+        return CompletableFuture.failedFuture(Failures.local(Code.UNAVAILABLE, why));
     }
 
     @GuardedBy("sendLock")
@@ -171,7 +171,7 @@ final class Pipeline {
     void abort(Code code, String why) {
         synchronized (sendLock) {
             closed = true;
-            broken = broken == null ? Failures.local(code, why, Effect.READ, true) : broken;
+            broken = broken == null ? Failures.local(code, why) : broken;
             if (leg != null) {
                 leg.isLeft = true;
                 leg.call.cancel(why, null);
@@ -409,10 +409,7 @@ final class Pipeline {
             }
             pending.remove(id);
             limit.leave(operation.bytes);
-            Delivery.run(
-                    failure == null
-                            ? () -> operation.answer(response)
-                            : () -> operation.future.completeExceptionally(failure));
+            Delivery.run(() -> operation.complete(response, failure));
         }
 
         @Override
@@ -422,7 +419,7 @@ final class Pipeline {
 
         @Override
         public void onCompleted() {
-            end(Failures.local(Code.UNAVAILABLE, "the server ended the session", Effect.READ, true));
+            end(Failures.local(Code.UNAVAILABLE, "the server ended the session"));
         }
 
         /// A stream can fail on the thread that sends. Actions of the caller must not run there,

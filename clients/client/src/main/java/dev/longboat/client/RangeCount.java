@@ -6,6 +6,7 @@ import dev.longboat.proto.v1.LongboatGrpc;
 import dev.longboat.proto.v1.RangeChunk;
 import dev.longboat.proto.v1.RangeEnd;
 import dev.longboat.proto.v1.RangeRequest;
+import io.grpc.CallOptions;
 import io.grpc.Status.Code;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
@@ -25,12 +26,11 @@ final class RangeCount {
     }
 
     private static RangeEnd once(CallDriver calls, RangeRequest request) {
-        SendTracer tracer = new SendTracer();
         try {
             Iterator<RangeChunk> chunks = ClientCalls.blockingServerStreamingCall(
                     calls.channel(),
                     LongboatGrpc.getRangeMethod(),
-                    CallDriver.callOptions(calls.deadline(), tracer).withOption(ReadBalancer.IS_LONG, true),
+                    CallOptions.DEFAULT.withDeadline(calls.deadline()).withOption(ReadBalancer.IS_LONG, true),
                     request);
             while (chunks.hasNext()) {
                 RangeChunk chunk = chunks.next();
@@ -39,9 +39,9 @@ final class RangeCount {
                 }
             }
         } catch (StatusRuntimeException e) {
-            throw calls.failure(e, Effect.READ, tracer.sent());
+            throw calls.failure(e, Effect.READ, true);
         }
-        throw Failures.local(Code.UNAVAILABLE, "the count ended before it was whole", Effect.READ, true);
+        throw Failures.local(Code.UNAVAILABLE, "the count ended before it was whole");
     }
 
     static long revision(CallDriver calls) {

@@ -1,6 +1,8 @@
 package dev.longboat.client;
 
+import dev.longboat.api.KeptLease;
 import dev.longboat.api.Lease;
+import dev.longboat.api.StoreException;
 import dev.longboat.client.LeaseTimer.Moment;
 import dev.longboat.proto.v1.ErrorReason;
 import io.grpc.Status.Code;
@@ -11,11 +13,14 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Runs the thread that keeps a lease. The thread never waits for an answer, so it notices the end
-/// of the lease on time, whatever happens to its requests. It is a platform thread, because a
-/// virtual thread would be late when other virtual threads keep the processors busy. Safe for
-/// concurrent use.
-final class RenewalDriver {
+/// A lease at a server, with the thread that keeps it. It is renewed three times in its time to
+/// live, and more often while renewals fail. Actions that depend on [#lost] run on that thread, and
+/// may block it. Safe for concurrent use.
+///
+/// The thread never waits for an answer, so it notices the end of the lease on time, whatever
+/// happens to its requests. It is a platform thread, because a virtual thread would be late when
+/// other virtual threads keep the processors busy.
+final class RenewalDriver implements KeptLease {
     private enum State {
         KEPT,
         LOST,
@@ -46,6 +51,29 @@ final class RenewalDriver {
                 Thread.ofPlatform().daemon().name("lb-lease-" + lease.id()).unstarted(this::keep);
     }
 
+    /// Grants a lease, and begins to keep it.
+    static RenewalDriver begin(CallDriver calls, Duration ttl, Supplier<Moment> clock) {
+        RenewalDriver kept = twiceIfUnknown(calls, () -> {
+            Moment asked = clock.get();
+            return new RenewalDriver(calls, LeaseCalls.grant(calls, 0, ttl), asked, clock);
+        });
+        kept.start();
+        return kept;
+    }
+
+    /// Asks a cluster again if an outcome is unknown (K1). If a first grant has made a lease, that
+    /// has no keys and ends by itself. And a lease can end only once.
+    private static <T> T twiceIfUnknown(CallDriver calls, Supplier<T> step) {
+        try {
+            return step.get();
+        } catch (LongboatException.OutcomeUnknown unknown) {
+            if (!calls.hasCluster()) {
+                throw unknown;
+            }
+            return step.get();
+        }
+    }
+
     void start() {
         thread.start();
     }
@@ -54,7 +82,13 @@ final class RenewalDriver {
         return new Moment(System.nanoTime(), System.currentTimeMillis());
     }
 
-    boolean isHeld() {
+    @Override
+    public Lease lease() {
+        return lease;
+    }
+
+    @Override
+    public boolean isHeld() {
         return isHeld(clock.get());
     }
 
@@ -62,8 +96,42 @@ final class RenewalDriver {
         return state.get() == State.KEPT && timer.isHeld(at);
     }
 
-    CompletableFuture<LongboatException> lost() {
-        return lost;
+    @Override
+    public CompletableFuture<StoreException> lost() {
+        return lost.thenApply(why -> why);
+    }
+
+    @Override
+    public boolean hasEnded() {
+        return lost.isDone() && isGone(lost.resultNow());
+    }
+
+    /// Does nothing if the lease is already lost. An interrupt does not keep it from revoking the
+    /// lease, and stays set.
+    @Override
+    public void close() {
+        if (stop()) {
+            twiceIfUnknown(calls, this::revoke);
+        }
+    }
+
+    /// Returns how many keys have ended.
+    private long revoke() {
+        boolean interrupted = Thread.interrupted();
+        try {
+            return LeaseCalls.revokeAll(calls, lease.id(), unused -> {});
+        } catch (LongboatException e) {
+            if (Thread.currentThread().isInterrupted()) {
+                return revoke(); // A new interrupt has cancelled the call.
+            } else if (isGone(e)) {
+                return 0;
+            }
+            throw e;
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 
     /// Ends the thread.
@@ -117,10 +185,7 @@ final class RenewalDriver {
     private LongboatException notRenewed(@Nullable LongboatException failed) {
         String why = failed == null ? "" : ": " + failed.getMessage();
         return Failures.local(
-                Code.DEADLINE_EXCEEDED,
-                "lease " + lease.id() + " was not renewed for " + lease.ttl() + why,
-                Effect.READ,
-                true);
+                Code.DEADLINE_EXCEEDED, "lease " + lease.id() + " was not renewed for " + lease.ttl() + why);
     }
 
     /// Returns whether the server says that the lease no longer exists.

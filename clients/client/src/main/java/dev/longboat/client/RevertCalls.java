@@ -16,33 +16,25 @@ import dev.longboat.proto.v1.RevertItem;
 import dev.longboat.proto.v1.RevertRequest;
 import dev.longboat.proto.v1.RevertResponse;
 import dev.longboat.proto.v1.UndoBatchRequest;
+import dev.longboat.proto.v1.UndoBatchResponse;
 import dev.longboat.proto.v1.UndoResponse;
 import java.util.List;
 
-/// Builds the calls that bring keys back to what they were. Immutable.
+/// Makes the calls that bring keys back to what they were. Immutable.
 final class RevertCalls {
     private RevertCalls() {}
 
-    static UnaryCall<?, ?, Batch<Reverted>> revert(Revert revert, Batch.Start start) {
+    static Batch<Reverted> revert(CallDriver calls, Revert revert, Batch.Start start) {
         RevertRequest.Builder request = request(revert).setInBatches(true).setContinues(start.isChecked());
         WireEncoder.note(start.note(), request::setNote);
-        return new UnaryCall<>(
-                LongboatGrpc.getRevertMethod(),
-                Effect.WRITE,
-                request.build(),
-                wire -> new Batch<>(reverted(wire), wire.getChange(), WireDecoder.optionalKey(wire.getNext())));
+        RevertResponse wire = calls.runLong(LongboatGrpc.getRevertMethod(), Effect.WRITE, request.build());
+        return new Batch<>(reverted(wire), wire.getChange(), WireDecoder.optionalKey(wire.getNext()));
     }
 
-    static UnaryCall<?, ?, RevertPreview> foresee(CallDriver calls, Revert revert, int itemsMax) {
-        return new UnaryCall<>(
-                LongboatGrpc.getRevertMethod(),
-                Effect.READ,
-                request(revert).setDryRun(true).setItemsLimit(itemsMax).build(),
-                wire -> new RevertPreview(
-                        reverted(wire),
-                        wire.getItemsList().stream()
-                                .map(each -> item(calls, each))
-                                .toList()));
+    static RevertPreview foresee(CallDriver calls, Revert revert, int itemsMax) {
+        RevertRequest.Builder request = request(revert).setDryRun(true).setItemsLimit(itemsMax);
+        RevertResponse wire = calls.runLong(LongboatGrpc.getRevertMethod(), Effect.READ, request.build());
+        return new RevertPreview(reverted(wire), WireDecoder.each(wire.getItemsList(), each -> item(calls, each)));
     }
 
     private static RevertRequest.Builder request(Revert revert) {
@@ -70,8 +62,7 @@ final class RevertCalls {
     /// A node of 1.5.0 tells only the total and some keys.
     private static LeftAlone left(dev.longboat.proto.v1.LeftAlone wire, long total, List<ByteString> keys) {
         if (wire.getNamedCount() == 0) {
-            return LeftAlone.unexplained(
-                    total, keys.stream().map(WireDecoder::key).toList());
+            return LeftAlone.unexplained(total, WireDecoder.each(keys, WireDecoder::key));
         }
         return new LeftAlone(
                 wire.getChanged(),
@@ -93,29 +84,19 @@ final class RevertCalls {
                 WireDecoder.pair(calls, wire.hasAfter(), wire.getAfter()));
     }
 
-    static UnaryCall<?, ?, Batch<Undone>> undo(Undo undo, Batch.Start start) {
+    static Batch<Undone> undo(CallDriver calls, Undo undo, Batch.Start start) {
         UndoBatchRequest.Builder request = undoRequest(undo).setContinues(start.isChecked());
         WireEncoder.note(start.note(), request::setNote);
-        return new UnaryCall<>(
-                LongboatGrpc.getUndoBatchMethod(),
-                Effect.WRITE,
-                request.build(),
-                wire -> new Batch<>(
-                        undone(wire.getUndone()),
-                        wire.getUndone().getChange(),
-                        WireDecoder.optionalKey(wire.getNext())));
+        UndoBatchResponse wire = calls.runLong(LongboatGrpc.getUndoBatchMethod(), Effect.WRITE, request.build());
+        UndoResponse done = wire.getUndone();
+        return new Batch<>(undone(done), done.getChange(), WireDecoder.optionalKey(wire.getNext()));
     }
 
-    static UnaryCall<?, ?, UndoPreview> foreseeUndo(CallDriver calls, Undo undo, int itemsMax) {
-        return new UnaryCall<>(
-                LongboatGrpc.getUndoBatchMethod(),
-                Effect.READ,
-                undoRequest(undo).setDryRun(true).setItemsLimit(itemsMax).build(),
-                wire -> new UndoPreview(
-                        undone(wire.getUndone()),
-                        wire.getItemsList().stream()
-                                .map(each -> item(calls, each))
-                                .toList()));
+    static UndoPreview foreseeUndo(CallDriver calls, Undo undo, int itemsMax) {
+        UndoBatchRequest.Builder request = undoRequest(undo).setDryRun(true).setItemsLimit(itemsMax);
+        UndoBatchResponse wire = calls.runLong(LongboatGrpc.getUndoBatchMethod(), Effect.READ, request.build());
+        return new UndoPreview(
+                undone(wire.getUndone()), WireDecoder.each(wire.getItemsList(), each -> item(calls, each)));
     }
 
     private static UndoBatchRequest.Builder undoRequest(Undo undo) {

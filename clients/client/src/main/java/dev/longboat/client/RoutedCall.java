@@ -146,7 +146,7 @@ final class RoutedCall<Q, R> extends ClientCall<Q, R> {
     /// Ends the call if it is a watch, in such a way that the watch is resumed.
     void endIfWatch(String why) {
         if (method.equals(LongboatGrpc.getWatchMethod())) {
-            cancel(why, Failures.local(Status.Code.UNAVAILABLE, why, Effect.READ, true));
+            cancel(why, Failures.local(Status.Code.UNAVAILABLE, why));
         }
     }
 

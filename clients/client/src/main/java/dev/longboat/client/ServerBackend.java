@@ -36,8 +36,7 @@ final class ServerBackend implements Backend {
     @Override
     public Optional<KeyValue> get(byte[] key) {
         var request = WireEncoder.get(Key.ofStored(key), View.at(revision), false);
-        GetResponse response =
-                calls.run(new UnaryCall<>(LongboatGrpc.getGetMethod(), Effect.READ, request, wire -> wire));
+        GetResponse response = calls.read(LongboatGrpc.getGetMethod(), request);
         pin(response.getRevision());
         return WireDecoder.get(calls, response);
     }

@@ -83,7 +83,7 @@ final class ServerCursor implements RangeCursor, ForgottenCursors.Cursor {
         if (broken != null) {
             throw broken;
         } else if (closed && !hasEnded() && (query.limit() == 0 || delivered < query.limit())) {
-            throw Failures.local(Code.CANCELLED, "the cursor is closed", Effect.READ, true);
+            throw Failures.local(Code.CANCELLED, "the cursor is closed");
         }
         while (next == null && !closed) {
             next = assembler.poll();
@@ -134,7 +134,7 @@ final class ServerCursor implements RangeCursor, ForgottenCursors.Cursor {
         try {
             RangeChunk chunk = answers.read(calls, calls.idleMs(), "the range", "reading a range");
             if (chunk == null) {
-                throw Failures.local(Code.UNAVAILABLE, "the range ended before it was whole", Effect.READ, true);
+                throw Failures.local(Code.UNAVAILABLE, "the range ended before it was whole");
             }
             return chunk;
         } finally {

@@ -63,7 +63,7 @@ final class ServerPort implements StorePort {
             case CONFLICT ->
                 new LongboatException.Conflict(Failures.cause(Code.ABORTED, ErrorReason.CONFLICT, message));
             case TOO_LARGE -> Failures.invalid(ErrorReason.TRANSACTION_TOO_LARGE, message);
-            case INTERRUPTED, CLOSED -> Failures.local(Code.CANCELLED, message, Effect.WRITE, false);
+            case INTERRUPTED, CLOSED -> Failures.local(Code.CANCELLED, message);
         };
     }
 
@@ -76,7 +76,7 @@ final class ServerPort implements StorePort {
     @Override
     public boolean keepsReplaced() {
         if (retentionKnown.isExpired()) {
-            keepsReplaced = calls.run(LogCalls.horizons()).getKeepsReplaced();
+            keepsReplaced = LogCalls.horizons(calls).getKeepsReplaced();
             retentionKnown = Deadline.after(1, TimeUnit.SECONDS);
         }
         return keepsReplaced;
@@ -95,7 +95,7 @@ final class ServerPort implements StorePort {
 
     @Override
     public KeptLease keepLease(Duration ttl) {
-        return ServerLease.begin(calls, ttl, RenewalDriver::now);
+        return RenewalDriver.begin(calls, ttl, RenewalDriver::now);
     }
 
     @Override

@@ -87,7 +87,7 @@ final class ServerWatch implements Watch {
     static Watch begin(CallDriver calls, WatchQuery query, @Nullable Consumer<LongboatException> outages) {
         calls.refuseInTransaction("a watch");
         if (calls.isClosed()) {
-            throw Failures.local(Code.CANCELLED, "the client is closed", Effect.READ, false);
+            throw Failures.local(Code.CANCELLED, "the client is closed");
         }
         ServerWatch watch = new ServerWatch(calls, query, outages);
         try {
@@ -159,7 +159,7 @@ final class ServerWatch implements Watch {
             hasTime = advance(leftMs(end)) || !end.isExpired();
         }
         if (closed) {
-            throw Failures.local(Code.CANCELLED, "the watch is closed", Effect.READ, true);
+            throw Failures.local(Code.CANCELLED, "the watch is closed");
         }
         WatchBatch given = next;
         next = null;
@@ -203,7 +203,7 @@ final class ServerWatch implements Watch {
             return response != null;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw Failures.local(Code.CANCELLED, "interrupted while watching", Effect.READ, true);
+            throw Failures.local(Code.CANCELLED, "interrupted while watching");
         } catch (LongboatException failure) {
             if (!closed) {
                 resume(failure);
@@ -257,7 +257,7 @@ final class ServerWatch implements Watch {
         try {
             WatchResponse response = answers.read(millis);
             if (response == null) {
-                throw Failures.local(Code.UNAVAILABLE, "the watch was ended by the server", Effect.READ, true);
+                throw Failures.local(Code.UNAVAILABLE, "the watch was ended by the server");
             }
             silenceMs = 0;
             return response;
@@ -269,8 +269,7 @@ final class ServerWatch implements Watch {
                 return null;
             }
             answers.abandon("silent for too long", e);
-            throw Failures.local(
-                    Code.UNAVAILABLE, "the watch said nothing for " + calls.idleMs() + " ms", Effect.READ, true);
+            throw Failures.local(Code.UNAVAILABLE, "the watch said nothing for " + calls.idleMs() + " ms");
         }
     }
 

@@ -15,7 +15,6 @@ import io.grpc.Status.Code;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /// Keeps many operations in flight on one stream, which is several times faster than one call for
 /// each. Operations start in the order in which they are given, and their futures are completed on
@@ -144,34 +143,23 @@ public final class Session implements AutoCloseable {
         }
     }
 
+    /// Waits for room in the session, and fails if there is none. The thread that delivers answers
+    /// also makes room, so an operation given on that thread must not wait for it.
     private <T> CompletableFuture<T> send(
             SessionRequest.Builder request, Effect effect, long bytes, Function<SessionResponse, T> decoder) {
-        LongboatException refused = admit(bytes, effect);
-        return refused == null
-                ? pipeline.send(request, effect, bytes, decoder)
-                : CompletableFuture.failedFuture(refused);
-    }
-
-    /// Waits for room in the session, and returns the failure if there is none. The thread that
-    /// delivers answers also makes room, so an operation given on that thread must not wait for it.
-    private @Nullable LongboatException admit(long bytes, Effect effect) {
-        if (Delivery.isRunning()) {
-            limit.enterAnyway(bytes);
-            return null;
-        }
+        long waitMs = calls.options().deadline().toMillis();
         try {
-            return limit.enter(bytes, calls.options().deadline().toMillis())
-                    ? null
-                    : Failures.local(
-                            Code.DEADLINE_EXCEEDED,
-                            "no capacity in the session for "
-                                    + calls.options().deadline().toMillis() + " ms",
-                            effect,
-                            false);
+            if (Delivery.isRunning()) {
+                limit.enterAnyway(bytes);
+            } else if (!limit.enter(bytes, waitMs)) {
+                return CompletableFuture.failedFuture(
+                        Failures.local(Code.DEADLINE_EXCEEDED, "no capacity in the session for " + waitMs + " ms"));
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return Failures.local(
-                    Code.CANCELLED, "interrupted while waiting for capacity in the session", effect, false);
+            return CompletableFuture.failedFuture(
+                    Failures.local(Code.CANCELLED, "interrupted while waiting for capacity in the session"));
         }
+        return pipeline.send(request, effect, bytes, decoder);
     }
 }

@@ -6,12 +6,12 @@ import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Value;
 import dev.longboat.proto.v1.BringBackRequest;
 import dev.longboat.proto.v1.ConflictsRequest;
+import dev.longboat.proto.v1.ConflictsResponse;
 import dev.longboat.proto.v1.DescribeKeyRequest;
 import dev.longboat.proto.v1.KeyDescription;
+import dev.longboat.proto.v1.OtherSite;
 import dev.longboat.proto.v1.SiteChange;
-import dev.longboat.proto.v1.SiteChanged;
 import dev.longboat.proto.v1.SiteConfinement;
-import dev.longboat.proto.v1.SiteInvitation;
 import dev.longboat.proto.v1.SiteInviteRequest;
 import dev.longboat.proto.v1.SiteStatusRequest;
 import dev.longboat.proto.v1.SitesGrpc;
@@ -45,14 +45,41 @@ public final class SiteCalls {
 
     /// Returns how this site is. It needs the right to read all keys.
     public SiteStatus status() {
-        return calls.read(SitesGrpc.getStatusMethod(), SiteStatusRequest.getDefaultInstance(), SiteWire::status);
+        var wire = askStatus();
+        return new SiteStatus(
+                wire.getName(),
+                WireDecoder.named(wire.getHealth(), SiteStatus.Health.values(), "the health of a site"),
+                wire.getVerdict(),
+                wire.getBroker(),
+                wire.getTopic(),
+                wire.getShareList(),
+                WireDecoder.each(wire.getSitesList(), SiteCalls::other),
+                WireDecoder.each(
+                        wire.getStrangersList(),
+                        it -> new SiteStatus.Stranger(it.getName(), it.getWhy(), it.getLetters())),
+                wire.getConflicts());
+    }
+
+    private dev.longboat.proto.v1.SiteStatus askStatus() {
+        return calls.read(SitesGrpc.getStatusMethod(), SiteStatusRequest.getDefaultInstance());
+    }
+
+    private static SiteStatus.Other other(OtherSite wire) {
+        return new SiteStatus.Other(
+                wire.getName(),
+                WireDecoder.named(wire.getState(), SiteStatus.State.values(), "the state of a site"),
+                wire.getSilentMs() < 0 ? Optional.empty() : Optional.of(Duration.ofMillis(wire.getSilentMs())),
+                wire.getBehind() < 0 ? OptionalLong.empty() : OptionalLong.of(wire.getBehind()),
+                wire.getWaiting(),
+                Duration.ofMillis(wire.getClockAheadMs()),
+                wire.getShareList());
     }
 
     /// Returns what introduces this site to the others, as `NAME:KEY`. That is no secret. It needs
     /// the right to read all keys.
     public String invite() {
-        return calls.read(
-                SitesGrpc.getInviteMethod(), SiteInviteRequest.getDefaultInstance(), SiteInvitation::getIntroduction);
+        return calls.read(SitesGrpc.getInviteMethod(), SiteInviteRequest.getDefaultInstance())
+                .getIntroduction();
     }
 
     /// Trusts the site whose [#invite] has returned this, and says in a sentence what has been
@@ -66,20 +93,33 @@ public final class SiteCalls {
     /// release refuses this.
     public String add(String introduction, List<Grant> grants) {
         SiteConfinement.Builder confinement = SiteConfinement.newBuilder().setIntroduction(introduction);
-        grants.forEach(grant -> confinement.addGrants(AccessWire.grant(grant)));
+        grants.forEach(grant -> confinement.addGrants(AccessCalls.grant(grant)));
         return change(SiteChange.newBuilder().setConfine(confinement));
     }
 
     /// Returns the terms of the links to the other sites. It needs the right to read all keys.
     public List<SiteLink> links() {
-        return calls.read(SitesGrpc.getStatusMethod(), SiteStatusRequest.getDefaultInstance(), SiteWire::links);
+        return askStatus().getSitesList().stream()
+                .map(it -> new SiteLink(
+                        it.getName(),
+                        Duration.ofMillis(it.getHeartbeatMs()),
+                        AccessCalls.grants(it.getGrantedList()),
+                        AccessCalls.grants(it.getGrantedHereList()),
+                        it.getRefusedList(),
+                        it.getRefusedThereList()))
+                .toList();
     }
 
     /// Tells whether a key is shared, and whether it has a lease at another site.
     public KeySharing describe(Key key) {
-        DescribeKeyRequest request =
-                DescribeKeyRequest.newBuilder().setKey(WireEncoder.key(key)).build();
-        return calls.read(SitesGrpc.getDescribeMethod(), request, SiteWire::sharing);
+        var request = DescribeKeyRequest.newBuilder().setKey(WireEncoder.key(key));
+        KeyDescription wire = calls.read(SitesGrpc.getDescribeMethod(), request.build());
+        long deadlineMs = wire.getLeaseDeadlineMs();
+        return new KeySharing(
+                wire.getShared(),
+                Optional.of(wire.getLeaseSite()).filter(site -> !site.isEmpty()),
+                Duration.ofMillis(wire.getLeaseTtlMs()),
+                deadlineMs == 0 ? Optional.empty() : Optional.of(Instant.ofEpochMilli(deadlineMs)));
     }
 
     /// Returns when leases of other sites end those of up to 1,000 versions that have one.
@@ -88,7 +128,8 @@ public final class SiteCalls {
                 .setKey(WireEncoder.key(versions.getFirst().key()));
         versions.forEach(it ->
                 request.addVersionsBuilder().setKey(WireEncoder.key(it.key())).setRevision(it.revision()));
-        List<Long> ends = calls.read(SitesGrpc.getDescribeMethod(), request.build(), KeyDescription::getEndsMsList);
+        List<Long> ends =
+                calls.read(SitesGrpc.getDescribeMethod(), request.build()).getEndsMsList();
         return IntStream.range(0, ends.size())
                 .filter(i -> ends.get(i) != 0)
                 .boxed()
@@ -120,7 +161,7 @@ public final class SiteCalls {
     }
 
     private String change(SiteChange.Builder change) {
-        return calls.write(SitesGrpc.getChangeMethod(), change.build(), SiteChanged::getMessage);
+        return calls.write(SitesGrpc.getChangeMethod(), change.build()).getMessage();
     }
 
     /// Returns up to 1,000 conflicts of the keys that begin with a prefix, which may be empty. Keys
@@ -131,7 +172,18 @@ public final class SiteCalls {
 
     private ConflictPage conflicts(ConflictsRequest.Builder keys) {
         ConflictsRequest request = keys.setLimit(CONFLICTS_MAX).build();
-        return calls.read(SitesGrpc.getConflictsMethod(), request, SiteWire::page);
+        ConflictsResponse wire = calls.read(SitesGrpc.getConflictsMethod(), request);
+        return new ConflictPage(WireDecoder.each(wire.getConflictsList(), SiteCalls::conflict), wire.getMore());
+    }
+
+    private static Conflict conflict(dev.longboat.proto.v1.Conflict wire) {
+        List<Conflict.Rival> rivals = WireDecoder.each(wire.getRivalsList(), SiteCalls::rival);
+        return new Conflict(WireDecoder.key(wire.getKey()), wire.getOrdinal(), rivals, wire.getReplaced());
+    }
+
+    private static Conflict.Rival rival(dev.longboat.proto.v1.Rival wire) {
+        Value beginning = new ReceivedValue(wire.getValue());
+        return new Conflict.Rival(wire.getSite(), wire.getStampMs(), wire.getAuthor(), beginning, wire.getValueBytes());
     }
 
     /// Returns the newest 1,000 conflicts of one key.
@@ -150,10 +202,8 @@ public final class SiteCalls {
                 .setSite(site)
                 .setOrdinal(ordinal)
                 .build();
-        return calls.write(
-                SitesGrpc.getBringBackMethod(),
-                request,
-                wire -> new BroughtBack(wire.getRevision(), wire.getOrdinal()));
+        var wire = calls.write(SitesGrpc.getBringBackMethod(), request);
+        return new BroughtBack(wire.getRevision(), wire.getOrdinal());
     }
 
     /// How a site is in step with the others, as far as it knows without asking them. Immutable.

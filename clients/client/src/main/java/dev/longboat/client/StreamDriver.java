@@ -59,12 +59,11 @@ final class StreamDriver<A> {
             throw calls.failure(e, Effect.READ, true);
         } catch (TimeoutException e) {
             abandon("silent for too long", e);
-            throw Failures.local(
-                    Status.Code.DEADLINE_EXCEEDED, what + " stood still for " + millis + " ms", Effect.READ, true);
+            throw Failures.local(Status.Code.DEADLINE_EXCEEDED, what + " stood still for " + millis + " ms");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             abandon("interrupted", null);
-            throw Failures.local(Status.Code.CANCELLED, "interrupted while " + doing, Effect.READ, true);
+            throw Failures.local(Status.Code.CANCELLED, "interrupted while " + doing);
         }
     }
 

@@ -12,11 +12,15 @@ import dev.longboat.api.internal.LargeChange;
 import dev.longboat.api.internal.Utf8;
 import dev.longboat.proto.internal.AdviceGrpc;
 import dev.longboat.proto.v1.FoldersRequest;
+import dev.longboat.proto.v1.FoldersResponse;
 import dev.longboat.proto.v1.LargeChangesRequest;
-import dev.longboat.proto.v1.ListHorizonsRequest;
+import dev.longboat.proto.v1.LargeChangesResponse;
+import dev.longboat.proto.v1.ListHorizonsResponse;
 import dev.longboat.proto.v1.LongboatGrpc;
 import dev.longboat.proto.v1.TimelineRequest;
+import dev.longboat.proto.v1.TimelineResponse;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +55,11 @@ public final class SurveyCalls {
                 .setToMs(to.toEpochMilli())
                 .setParts(parts);
         WireEncoder.select(keys, request::setPrefix, request::setRange);
-        return calls.read(LongboatGrpc.getTimelineMethod(), request.build(), SurveyWire::activity);
+        TimelineResponse wire = calls.read(LongboatGrpc.getTimelineMethod(), request.build());
+        return new Activity(
+                WireDecoder.each(wire.getPartsList(), part -> new Activity.Part(part.getPuts(), part.getDeletes())),
+                WireDecoder.each(wire.getLargeList(), SurveyCalls::change),
+                !wire.getEstimated());
     }
 
     /// Returns the newest revisions that changed many keys, newest first.
@@ -59,10 +67,19 @@ public final class SurveyCalls {
     /// @param limit the most changes to return, up to 1,000; 0 means 100
     /// @hidden
     public List<LargeChange> largeChanges(int limit) {
-        return calls.read(
-                LongboatGrpc.getLargeChangesMethod(),
-                LargeChangesRequest.newBuilder().setLimit(limit).build(),
-                wire -> wire.getChangesList().stream().map(SurveyWire::change).toList());
+        var request = LargeChangesRequest.newBuilder().setLimit(limit).build();
+        LargeChangesResponse wire = calls.read(LongboatGrpc.getLargeChangesMethod(), request);
+        return WireDecoder.each(wire.getChangesList(), SurveyCalls::change);
+    }
+
+    private static LargeChange change(dev.longboat.proto.v1.LargeChange wire) {
+        return new LargeChange(
+                wire.getRevision(),
+                wire.getStampMs(),
+                wire.getAuthor(),
+                KeyRange.prefix(wire.getPrefix().toByteArray()),
+                wire.getPuts(),
+                wire.getDeletes());
     }
 
     /// Returns one page of what is directly in a folder. [FolderQuery] shows how to read all pages.
@@ -78,15 +95,43 @@ public final class SurveyCalls {
                 .setDeleted(query.withDeleted())
                 .addAllSkipPrefixes(WireEncoder.keys(query.leftOut()))
                 .build();
-        return calls.read(LongboatGrpc.getFoldersMethod(), request, wire -> SurveyWire.page(calls, wire));
+        FoldersResponse wire = calls.read(LongboatGrpc.getFoldersMethod(), request);
+        return new FolderPage(
+                wire.getRevision(),
+                tally(wire.getHolds()),
+                WireDecoder.each(wire.getEntriesList(), this::entry),
+                WireDecoder.optionalKey(wire.getNext()));
+    }
+
+    private FolderEntry entry(dev.longboat.proto.v1.FolderEntry wire) {
+        return switch (wire.getKindCase()) {
+            case FOLDER -> {
+                var folder = wire.getFolder();
+                yield new FolderEntry.Folder(
+                        WireDecoder.key(folder.getPrefix()), tally(folder.getHolds()), folder.getDiffers());
+            }
+            case KEY ->
+                new FolderEntry.Leaf(
+                        HistoryCalls.event(calls, wire.getKey()),
+                        WireDecoder.named(wire.getSince(), FolderEntry.Since.values(), "what has become of a key"));
+            case KIND_NOT_SET -> throw WireDecoder.notUnderstood("an entry of a folder");
+        };
+    }
+
+    private static Tally tally(dev.longboat.proto.v1.Tally wire) {
+        return new Tally(wire.getKeys(), wire.getValueBytes(), !wire.getEstimated());
     }
 
     /// Returns the prefixes whose history is shorter than that of the store.
     public List<PrefixHorizon> prefixHorizons() {
-        return calls.read(
-                LongboatGrpc.getListHorizonsMethod(),
-                ListHorizonsRequest.getDefaultInstance(),
-                wire -> wire.getHorizonsList().stream().map(SurveyWire::horizon).toList());
+        return WireDecoder.each(LogCalls.horizons(calls).getHorizonsList(), SurveyCalls::horizon);
+    }
+
+    private static PrefixHorizon horizon(ListHorizonsResponse.Entry wire) {
+        return new PrefixHorizon(
+                WireDecoder.key(wire.getPrefix()),
+                Optional.of(Duration.ofMillis(wire.getAgeMs())).filter(Duration::isPositive),
+                wire.getOldestRevision());
     }
 
     /// A rule for a prefix that waits for a Compact of etcd. Immutable.
@@ -97,10 +142,7 @@ public final class SurveyCalls {
 
     /// Returns the rules for prefixes that wait for a Compact of etcd.
     public List<WaitingRule> waitingRules() {
-        return calls.read(AdviceGrpc.getWaitingRulesMethod(), BytesValue.getDefaultInstance(), SurveyCalls::waits);
-    }
-
-    private static List<WaitingRule> waits(BytesValue wire) {
+        BytesValue wire = calls.read(AdviceGrpc.getWaitingRulesMethod(), BytesValue.getDefaultInstance());
         ByteBuffer bytes = wire.getValue().asReadOnlyByteBuffer();
         List<WaitingRule> rules = new ArrayList<>();
         while (bytes.hasRemaining()) {

@@ -14,12 +14,15 @@ import dev.longboat.api.View;
 import dev.longboat.api.internal.LeaseRights;
 import dev.longboat.proto.v1.Condition.Comparison;
 import dev.longboat.proto.v1.DeleteRangeRequest;
+import dev.longboat.proto.v1.DeleteResponse;
 import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.proto.v1.IncrementRequest;
 import dev.longboat.proto.v1.RangeResult;
+import dev.longboat.proto.v1.SetResponse;
 import dev.longboat.proto.v1.TransactResponse;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -187,24 +190,20 @@ final class TransactionWire {
         var wire = steps.get();
         return switch (operation) {
             case Operation.Put unused
-            when keeps ->
-                new OperationResult.Put(
-                        WireDecoder.version(wire.getSet().getWritten()),
-                        WireDecoder.pair(
-                                calls,
-                                wire.getSet().hasPrevious(),
-                                wire.getSet().getPrevious()));
+            when keeps -> {
+                SetResponse set = wire.getSet();
+                yield new OperationResult.Put(
+                        WireDecoder.version(set.getWritten()),
+                        WireDecoder.pair(calls, set.hasPrevious(), set.getPrevious()));
+            }
             case Operation.Put unused -> WireDecoder.set(wire.getSet());
             case Operation.Delete unused
-            when wire.hasDelete() ->
-                new OperationResult.Delete(
-                        wire.getDelete().getDeleted() ? 1 : 0,
-                        WireDecoder.pair(
-                                        calls,
-                                        wire.getDelete().hasPrevious(),
-                                        wire.getDelete().getPrevious())
-                                .stream()
-                                .toList());
+            when wire.hasDelete() -> {
+                DeleteResponse delete = wire.getDelete();
+                Optional<KeyValue> previous = WireDecoder.pair(calls, delete.hasPrevious(), delete.getPrevious());
+                yield new OperationResult.Delete(
+                        delete.getDeleted() ? 1 : 0, previous.stream().toList());
+            }
             case Operation.Delete unused
             when keeps -> {
                 List<KeyValue> versions = pairs(calls, wire.getRange());
@@ -240,8 +239,6 @@ final class TransactionWire {
     }
 
     private static List<KeyValue> pairs(CallDriver calls, RangeResult wire) {
-        return wire.getPairsList().stream()
-                .map(pair -> WireDecoder.pair(calls, pair))
-                .toList();
+        return WireDecoder.each(wire.getPairsList(), pair -> WireDecoder.pair(calls, pair));
     }
 }

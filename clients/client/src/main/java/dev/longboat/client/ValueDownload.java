@@ -115,7 +115,7 @@ final class ValueDownload extends InputStream implements ForgottenCursors.Cursor
     /// Waits until there are unread bytes, and returns false at the end of the value.
     private boolean hasUnread() {
         if (isClosed) {
-            throw Failures.local(Code.CANCELLED, "the stream of the value is closed", Effect.READ, true);
+            throw Failures.local(Code.CANCELLED, "the stream of the value is closed");
         }
         if (!unread.isEmpty()) {
             return true;
@@ -169,11 +169,7 @@ final class ValueDownload extends InputStream implements ForgottenCursors.Cursor
         if (received + chunk.size() > total) {
             throw WireDecoder.notUnderstood("more of a value than there is");
         } else if (part == null && received < total) {
-            throw Failures.local(
-                    Code.UNAVAILABLE,
-                    "the value ended after " + received + " of " + total + " bytes",
-                    Effect.READ,
-                    true);
+            throw Failures.local(Code.UNAVAILABLE, "the value ended after " + received + " of " + total + " bytes");
         }
         ByteString news = chunk.substring(Math.clamp(taken - received, 0, chunk.size()));
         unread = unread.concat(news);

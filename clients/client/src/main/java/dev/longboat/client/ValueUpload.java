@@ -69,11 +69,8 @@ final class ValueUpload {
     OperationResult.Put send(Key key, Lifetime lifetime, InputStream source, long bytesTotal) throws IOException {
         boolean answered = false;
         try {
-            if (write(head(
-                    key,
-                    lifetime,
-                    bytesTotal,
-                    calls.transactor().changes().chain().note()))) {
+            Note note = calls.transactor().changes().chain().note();
+            if (write(head(key, lifetime, bytesTotal, note))) {
                 hasRead = true;
                 sendChunks(source, bytesTotal);
                 Optional<SetStreamRequest> id = attempt.lastPart(key);
@@ -87,7 +84,7 @@ final class ValueUpload {
             answered = true;
             return WireDecoder.set(answer);
         } catch (StatusException e) {
-            LongboatException failure = failure(e);
+            LongboatException failure = calls.failure(e, Effect.WRITE, committing && tracer.sent());
             if (!attempt.failed(failure)) {
                 throw failure;
             }
@@ -135,10 +132,6 @@ final class ValueUpload {
             throw Failures.local(Code.INTERNAL, "the server ended the call without an answer", Effect.WRITE, true);
         }
         return answer;
-    }
-
-    private LongboatException failure(StatusException e) {
-        return calls.failure(e, Effect.WRITE, committing && tracer.sent());
     }
 
     static SetStreamRequest head(Key key, Lifetime lifetime, long bytesTotal, Note note) {

@@ -16,7 +16,9 @@ import io.grpc.Status.Code;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /// Converts messages of the server into the caller's types. Immutable.
 final class WireDecoder {
@@ -24,6 +26,25 @@ final class WireDecoder {
     private static final byte[] BEFORE_KEYS = KeyRange.all().storedFrom();
 
     private WireDecoder() {}
+
+    static <W, T> List<T> each(List<W> wire, Function<W, T> decoder) {
+        return wire.stream().map(decoder).toList();
+    }
+
+    /// Returns the constant that has the name of a message's one; empty if this client has none.
+    static <E extends Enum<E>> Optional<E> named(Enum<?> wire, E[] constants) {
+        for (E constant : constants) {
+            if (constant.name().equals(wire.name())) {
+                return Optional.of(constant);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /// Returns the constant that has the name of a message's one, or throws [#notUnderstood].
+    static <E extends Enum<E>> E named(Enum<?> wire, E[] constants, String what) {
+        return named(wire, constants).orElseThrow(() -> notUnderstood(what));
+    }
 
     static KeyVersion version(dev.longboat.proto.v1.KeyVersion wire) {
         return new KeyVersion(
@@ -105,21 +126,15 @@ final class WireDecoder {
     }
 
     static ScrubReport scrub(ScrubResponse wire) {
-        ScrubReport.State state = switch (wire.getState()) {
-            case IDLE -> ScrubReport.State.IDLE;
-            case RUNNING -> ScrubReport.State.RUNNING;
-            case PAUSED -> ScrubReport.State.PAUSED;
-            case UNRECOGNIZED -> throw notUnderstood("a state of the scrub");
-        };
         return new ScrubReport(
-                state,
+                named(wire.getState(), ScrubReport.State.values(), "a state of the scrub"),
                 wire.getPasses(),
                 wire.getFile(),
                 wire.getPassBytes(),
                 wire.getPassBytesTotal(),
                 wire.getLastPassMs() == 0 ? Optional.empty() : Optional.of(Instant.ofEpochMilli(wire.getLastPassMs())),
                 wire.getBytesPerSecond(),
-                wire.getFindingsList().stream().map(WireDecoder::finding).toList(),
+                each(wire.getFindingsList(), WireDecoder::finding),
                 wire.getHealed());
     }
 
@@ -144,6 +159,6 @@ final class WireDecoder {
     /// Returns the exception for the answer to a read that this client does not understand, because
     /// the server is newer or faulty.
     static LongboatException notUnderstood(String what) {
-        return Failures.local(Code.INTERNAL, "the server sent " + what + " that is not understood", Effect.READ, true);
+        return Failures.local(Code.INTERNAL, "the server sent " + what + " that is not understood");
     }
 }

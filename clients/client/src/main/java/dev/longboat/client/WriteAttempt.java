@@ -91,12 +91,10 @@ final class WriteAttempt {
         if (!calls.hasSeveralNodes()) {
             return Optional.empty();
         }
-        return Optional.of(identify(
-                        SetRequest.newBuilder().setKey(WireEncoder.key(key)).build()))
-                .filter(SetRequest::hasWriteId)
-                .map(set -> SetStreamRequest.newBuilder()
-                        .setWriteId(set.getWriteId())
-                        .build());
+        SetRequest set =
+                identify(SetRequest.newBuilder().setKey(WireEncoder.key(key)).build());
+        var part = SetStreamRequest.newBuilder().setWriteId(set.getWriteId());
+        return set.hasWriteId() ? Optional.of(part.build()) : Optional.empty();
     }
 
     /// Takes the answer, and returns it.

@@ -39,8 +39,8 @@ final class LeaseClock {
     }
 
     /// Returns whether a lease would still be held after this time without a renewal.
-    boolean isHeldAfter(ServerLease kept, Duration time) {
+    boolean isHeldAfter(RenewalDriver kept, Duration time) {
         LeaseTimer.Moment now = now();
-        return kept.renewals().isHeld(new LeaseTimer.Moment(now.nanos() + time.toNanos(), now.wallMillis()));
+        return kept.isHeld(new LeaseTimer.Moment(now.nanos() + time.toNanos(), now.wallMillis()));
     }
 }

@@ -108,7 +108,7 @@ class LeaseTest {
 
     @Test
     void keptLease_isRenewedUntilItIsClosed_andThenRevoked() {
-        ServerLease kept = client.keepLease(HOUR, clock::now);
+        RenewalDriver kept = client.keepLease(HOUR, clock::now);
         set("a", kept.lifetime());
         for (int renewals = 0; renewals < 2; renewals++) {
             clock.advance(Duration.ofMinutes(40));
@@ -127,7 +127,7 @@ class LeaseTest {
     @Test
     void keptLease_isBelievedInNoLongerThanItWasGivenFor() {
         server.door().beforeLeaseAnswer = () -> clock.skip(Duration.ofMinutes(1));
-        try (ServerLease kept = client.keepLease(HOUR, clock::now)) {
+        try (RenewalDriver kept = client.keepLease(HOUR, clock::now)) {
             assertThat(clock.isHeldAfter(kept, Duration.ofMinutes(58))).isTrue();
             assertThat(clock.isHeldAfter(kept, Duration.ofMinutes(59))).isFalse();
 
@@ -141,7 +141,7 @@ class LeaseTest {
     void keptLease_whoseConnectionDiedSilently_isRenewedOnAnother() throws Exception {
         try (DeadConnections way = new DeadConnections(server.port());
                 LongboatClient far = TestClients.connect(way.endpoint());
-                ServerLease kept = far.keepLease(HOUR, clock::now)) {
+                RenewalDriver kept = far.keepLease(HOUR, clock::now)) {
             way.die();
             clock.advance(Duration.ofMinutes(20));
             clock.advance(Duration.ofMinutes(10));
@@ -152,7 +152,7 @@ class LeaseTest {
 
     @Test
     void keptLease_thatTheServerKnowsNoMore_isLost() throws Exception {
-        ServerLease kept = client.keepLease(HOUR, clock::now);
+        RenewalDriver kept = client.keepLease(HOUR, clock::now);
         client.revoke(kept.lease().id());
         clock.advance(Duration.ofMinutes(20));
         assertThat(kept.lost().get(HangTimeout.SECONDS, TimeUnit.SECONDS))
@@ -172,7 +172,7 @@ class LeaseTest {
 
     @Test
     void keptLease_ofWhichNothingIsHeard_isLost() throws Exception {
-        ServerLease kept = client.keepLease(HOUR, clock::now);
+        RenewalDriver kept = client.keepLease(HOUR, clock::now);
         server.door().holdRenewals = true;
         clock.advance(Duration.ofMinutes(20));
         clock.advance(Duration.ofMinutes(40));
@@ -248,7 +248,7 @@ class LeaseTest {
         RenewalDriver renewals = new RenewalDriver(calls(), new Lease(7, HOUR, 1), asked, RenewalDriver::now);
         server.order(new Fault.Refuse(Faults.lost()));
         renewals.start();
-        assertThat(renewals.lost().get(HangTimeout.SECONDS, TimeUnit.SECONDS).reason())
+        assertThat(((LongboatException) renewals.lost().get(HangTimeout.SECONDS, TimeUnit.SECONDS)).reason())
                 .isEqualTo("LEASE_NOT_FOUND");
     }
 

@@ -31,7 +31,7 @@ final class PortabilityTest {
     void providers_thatAShadedJarHasLost_areRegistered() {
         resolvers.register(new UdsNameResolverProvider());
 
-        GrpcProviders.complete(resolvers, balancers);
+        Channels.addProviders(resolvers, balancers);
 
         assertThat(resolvers.getDefaultScheme()).isEqualTo("dns");
         assertThat(balancers.getProvider("pick_first")).isNotNull();
@@ -39,11 +39,11 @@ final class PortabilityTest {
 
     @Test
     void providers_thatAreThere_stay() {
-        GrpcProviders.complete(resolvers, balancers);
+        Channels.addProviders(resolvers, balancers);
         NameResolverProvider resolver = resolvers.getProviderForScheme("dns");
         LoadBalancerProvider balancer = balancers.getProvider("pick_first");
 
-        GrpcProviders.complete(resolvers, balancers);
+        Channels.addProviders(resolvers, balancers);
 
         assertThat(resolvers.getProviderForScheme("dns")).isSameAs(resolver);
         assertThat(balancers.getProvider("pick_first")).isSameAs(balancer);

@@ -97,7 +97,7 @@ class SeveralNodesTest {
 
     @Test
     void uploadThatHasEndedOnTheWire_isNotKept() {
-        ManagedChannel nodes = Nodes.of(
+        ManagedChannel nodes = new Nodes(
                 Endpoint.parseAll(all),
                 endpoint ->
                         Channels.builder(endpoint, PATIENT, Optional.empty()).build(),
@@ -288,7 +288,7 @@ class SeveralNodesTest {
     @Test
     void keptLease_isRenewedAtAnotherNode() {
         LeaseClock clock = new LeaseClock();
-        try (ServerLease kept = client.keepLease(Duration.ofDays(3), clock::now)) {
+        try (RenewalDriver kept = client.keepLease(Duration.ofDays(3), clock::now)) {
             killLeader();
             clock.advance(Duration.ofDays(1));
             while (third.calls() == 0) {
