@@ -229,7 +229,7 @@ public abstract class AbstractStore implements TypedStore {
     public final boolean putIfAbsent(Operation.Put put) {
         Attempt attempt = joined(View.NEWEST);
         return attempt == null
-                ? structures().direct(put.key()).putIfAbsent(put)
+                ? new DirectWrite(structures().port, put.key()).putIfAbsent(put)
                 : new JoinedCalls(attempt).putIfAbsent(put);
     }
 
@@ -244,7 +244,7 @@ public abstract class AbstractStore implements TypedStore {
     public final Transacted<Long> incrementAndReport(Key key, long delta) {
         Attempt attempt = joined(View.NEWEST);
         return attempt == null
-                ? structures().direct(key).increment(delta)
+                ? new DirectWrite(structures().port, key).increment(delta)
                 : Transacted.pending(new JoinedCalls(attempt).increment(key, delta));
     }
 
@@ -258,27 +258,9 @@ public abstract class AbstractStore implements TypedStore {
         return structures().takeFirst(prefix, timeout);
     }
 
-    /// A put may give the key another lease meanwhile, so this reads it again if one has ended.
     @Override
     public final Optional<Duration> renew(Key key) {
-        return structures().transactor().outside(() -> {
-            long ended = 0;
-            for (long lease = leaseOf(key); lease != 0 && lease != ended; lease = leaseOf(key)) {
-                Optional<Duration> ttl = renew(lease);
-                if (ttl.isPresent()) {
-                    return ttl;
-                }
-                ended = lease;
-            }
-            return Optional.empty();
-        });
-    }
-
-    private long leaseOf(Key key) {
-        try (RangeCursor found =
-                structures().store().range(RangeQuery.of(KeyRange.only(key)).withoutValues())) {
-            return found.hasNext() ? found.next().version().lease() : 0;
-        }
+        return structures().transactor().outside(() -> structures().port.askLease(key, 0, this::renew));
     }
 
     @Override
@@ -293,11 +275,11 @@ public abstract class AbstractStore implements TypedStore {
 
     @Override
     public final FencedLock lock(String name, Duration ttl) throws InterruptedException {
-        return structures().locks().lock(name, ttl);
+        return structures().locks.lock(name, ttl);
     }
 
     @Override
     public final Optional<FencedLock> tryLock(byte[] name, Duration timeout, Duration ttl) throws InterruptedException {
-        return structures().locks().tryLock(name, timeout, ttl);
+        return structures().locks.tryLock(name, timeout, ttl);
     }
 }

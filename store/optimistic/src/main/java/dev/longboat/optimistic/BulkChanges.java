@@ -3,7 +3,9 @@ package dev.longboat.optimistic;
 import static java.util.Objects.requireNonNull;
 
 import dev.longboat.api.internal.ChangeChain;
+import dev.longboat.api.internal.Sha256;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
@@ -20,15 +22,15 @@ record BulkChanges<K, V>(MapLayout<K, V> layout, Selection selection) {
     private static final int BATCH_KEYS_MAX = 1000;
     private static final int BATCH_BYTES_MAX = 1 << 20;
 
+    /// Of a longer value only the digest is kept, so that many removals can wait for one commit.
+    private static final int KEPT_BYTES_MAX = 4096;
+
     private MapSlot<K, V> slot(Attempt attempt, byte[] key) {
         return new MapSlot<>(layout, selection, attempt, key);
     }
 
     void putAll(Map<? extends K, ? extends V> entries) {
-        selection.port().transactor().changes().asOne(chain -> {
-            putAll(entries, chain);
-            return true;
-        });
+        selection.port().transactor().changes().asOne(chain -> putAll(entries, chain));
     }
 
     private void putAll(Map<? extends K, ? extends V> entries, ChangeChain chain) {
@@ -87,11 +89,18 @@ record BulkChanges<K, V>(MapLayout<K, V> layout, Selection selection) {
 
     private Function<Attempt, Boolean> removalOf(Selection.Row seen) {
         byte[] key = seen.key();
-        Predicate<byte[]> isSame = SameBytes.as(seen.value());
+        int length = seen.value().length;
+        byte[] kept = shortened(seen.value());
         return attempt -> {
             MapSlot<K, V> slot = slot(attempt, key);
-            return slot.setIf(slot.matches(now -> isSame.test(now.value())), null);
+            return slot.setIf(
+                    slot.matches(now -> now.value().length == length && Arrays.equals(kept, shortened(now.value()))),
+                    null);
         };
+    }
+
+    private static byte[] shortened(byte[] value) {
+        return value.length <= KEPT_BYTES_MAX ? value : Sha256.of(value);
     }
 
     /// Removes a key without decoding its value, and returns whether it existed.

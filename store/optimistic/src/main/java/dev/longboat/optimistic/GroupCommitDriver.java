@@ -143,7 +143,7 @@ final class GroupCommitDriver {
             try {
                 send(parts, isInterruptible);
             } finally {
-                handOn();
+                start(afterAnswer());
             }
         } else if (!isInterruptible || !leavesAtInterrupt(call)) {
             try {
@@ -194,10 +194,6 @@ final class GroupCommitDriver {
         }
         start(full);
         return call;
-    }
-
-    private void handOn() {
-        start(afterAnswer());
     }
 
     private void start(List<Call> first) {

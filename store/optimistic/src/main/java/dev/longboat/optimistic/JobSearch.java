@@ -164,7 +164,7 @@ final class JobSearch<T> implements AutoCloseable {
             feed.lost(candidate);
             return Optional.empty();
         } else if (claim.isSuspect()) {
-            queue.logSuspect(job.id());
+            queue.warn(job.id(), "may have ended its last worker, so other jobs of this JVM may have to wait for it");
         }
         return Optional.of(new LeasedJob<>(queue, policy, claim, value));
     }
@@ -188,7 +188,11 @@ final class JobSearch<T> implements AutoCloseable {
         queue.hints().refuse(job.id(), time);
         if (state.refusedMillis() == 0) {
             Write note = layout.put(OPEN, job.id(), state.refused(now, reason).encode());
-            claims.commitIfUnchanged(layout, job, List.of(note)).ifPresent(done -> queue.logLeft(job.id()));
+            if (claims.commitIfUnchanged(layout, job, List.of(note)).isPresent()) {
+                queue.warn(
+                        job.id(),
+                        "cannot be decoded, and is left to other workers; pending() lists it with the reason");
+            }
         }
     }
 

@@ -22,9 +22,9 @@ final class Locks {
     private final LeaseDriver leases;
     private final Overlaps overlaps;
 
-    Locks(StorePort port, Waiters waiters, LeaseDriver leases, Overlaps overlaps) {
+    Locks(StorePort port, Waiters waiters, LeaseDriver leases) {
         this.leases = leases;
-        this.overlaps = overlaps;
+        this.overlaps = port.transactor().overlaps;
         this.port = port;
         this.waiters = waiters;
         this.commits = new GroupCommitDriver(port);
@@ -64,10 +64,8 @@ final class Locks {
     }
 
     private boolean holdsData(byte[] key) {
-        return port.at(
-                        0,
-                        backend ->
-                                backend.get(key).filter(pair -> pair.version().lease() == 0))
+        return port.at(0, backend -> backend.get(key))
+                .filter(pair -> pair.version().lease() == 0)
                 .isPresent();
     }
 

@@ -80,9 +80,16 @@ final class MapLayout<K, V> {
         return decode(values, value, "the value of ", key);
     }
 
+    V value(KeyValue pair) {
+        return decodeValue(pair.key().stored(), pair.value().bytes());
+    }
+
+    V value(Selection.Row row) {
+        return decodeValue(row.key(), row.value());
+    }
+
     Map.Entry<K, V> entry(KeyValue pair) {
-        byte[] key = pair.key().stored();
-        return Map.entry(decodeKey(key), decodeValue(key, pair.value().bytes()));
+        return Map.entry(decodeKey(pair.key().stored()), value(pair));
     }
 
     Event<K, V> event(WatchEvent event) {
@@ -116,7 +123,7 @@ final class MapLayout<K, V> {
 
     /// Returns the test whether a stored value is the same as this one.
     Predicate<Selection.Row> holding(@Nullable Object given) {
-        return row -> isSame(decodeValue(row.key(), row.value()), given);
+        return row -> isSame(value(row), given);
     }
 
     /// Returns bytes that are the same as a value when they are stored; null if it knows none.

@@ -62,11 +62,7 @@ final class MapViews<K, V> {
 
     /// Whether two readings of a row differ. `retainAll` cannot tell if it is wanted, so it stays.
     private boolean varies(Selection.Row row) {
-        return !layout.isSame(valueOf(row), valueOf(row));
-    }
-
-    private V valueOf(Selection.Row row) {
-        return layout.decodeValue(row.key(), row.value());
+        return !layout.isSame(layout.value(row), layout.value(row));
     }
 
     private boolean removeRows(Predicate<Selection.Row> filter) {
@@ -151,7 +147,7 @@ final class MapViews<K, V> {
             Predicate<K> hasKey = among(keys, MapViews.this::keyBytes);
             return removeRows(row -> {
                 K key = layout.decodeKey(row.key());
-                return !isEqual.test(Map.entry(key, valueOf(row))) && !(hasKey.test(key) && varies(row));
+                return !isEqual.test(Map.entry(key, layout.value(row))) && !(hasKey.test(key) && varies(row));
             });
         }
 
@@ -209,7 +205,7 @@ final class MapViews<K, V> {
 
         @Override
         public Iterator<V> iterator() {
-            return new Walk<>(false, MapViews.this::valueOf);
+            return new Walk<>(false, layout::value);
         }
 
         @Override
@@ -267,7 +263,7 @@ final class MapViews<K, V> {
 
         private Predicate<Selection.Row> holdingAny(Collection<?> values) {
             Predicate<V> isEqual = among(values, MapViews.this::valueBytes);
-            return row -> isEqual.test(valueOf(row));
+            return row -> isEqual.test(layout.value(row));
         }
 
         @Override
@@ -281,7 +277,7 @@ final class MapViews<K, V> {
         private Selection.Row row;
 
         WritableEntry(Selection.Row row) {
-            super(layout.decodeKey(row.key()), layout.decodeValue(row.key(), row.value()));
+            super(layout.decodeKey(row.key()), layout.value(row));
             this.row = row;
         }
 

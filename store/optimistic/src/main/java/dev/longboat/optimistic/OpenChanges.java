@@ -6,6 +6,7 @@ import dev.longboat.api.Transaction;
 import dev.longboat.api.internal.ChangeChain;
 import dev.longboat.concurrent.ChangeScope;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -58,11 +59,11 @@ public final class OpenChanges {
 
     /// Runs a call that may take several revisions as one change, or as a part of the open one. It
     /// must [open][ChangeChain#open] the chain before a revision that is not its last.
-    <T> T asOne(Function<ChangeChain, T> call) {
+    void asOne(Consumer<ChangeChain> call) {
         ChangeChain chain = chain();
         ChangeScope scope = begin(chain);
         try {
-            return call.apply(chain);
+            call.accept(chain);
         } finally {
             scope.close();
         }

@@ -2,16 +2,23 @@ package dev.longboat.optimistic;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.longboat.api.DiffPage;
 import dev.longboat.api.DiffQuery;
+import dev.longboat.api.HistoryPage;
+import dev.longboat.api.HistoryQuery;
 import dev.longboat.api.Key;
-import dev.longboat.api.KeyValue;
 import dev.longboat.api.LogEntry;
+import dev.longboat.api.LogPage;
+import dev.longboat.api.LogQuery;
 import dev.longboat.api.Operation;
 import dev.longboat.api.PointInTime;
+import dev.longboat.api.View;
+import dev.longboat.api.WatchQuery;
 import dev.longboat.concurrent.Codec;
 import dev.longboat.concurrent.MapCache;
 import dev.longboat.concurrent.MapWatch;
 import dev.longboat.concurrent.StoreMap;
+import dev.longboat.concurrent.TypedStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.AbstractMap;
@@ -25,7 +32,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +40,8 @@ import org.jspecify.annotations.Nullable;
 final class PrefixMap<K, V> extends AbstractMap<K, V> implements StoreMap<K, V> {
     /// With longer values, a condition on the value costs more than to read the key first.
     private static final int COMPARED_BYTES_MAX = 64 << 10;
+
+    private static final int HISTORY_PAGE = 100;
 
     private final Waiters waiters;
     private final MapLayout<K, V> layout;
@@ -89,7 +97,7 @@ final class PrefixMap<K, V> extends AbstractMap<K, V> implements StoreMap<K, V> 
             throw new IllegalArgumentException("a limit is never negative: " + limit);
         }
         return selection.first(limit).stream()
-                .map(row -> Map.entry(layout.decodeKey(row.key()), layout.decodeValue(row.key(), row.value())))
+                .map(row -> Map.entry(layout.decodeKey(row.key()), layout.value(row)))
                 .toList();
     }
 
@@ -129,9 +137,7 @@ final class PrefixMap<K, V> extends AbstractMap<K, V> implements StoreMap<K, V> 
     public Optional<Duration> renew(K key) {
         selection.requireWritable();
         byte[] stored = layout.encodeKey(key);
-        return selection.span().contains(stored)
-                ? selection.port().store().renew(Key.ofStored(stored))
-                : Optional.empty();
+        return selection.span().contains(stored) ? store().renew(Key.ofStored(stored)) : Optional.empty();
     }
 
     @Override
@@ -164,36 +170,22 @@ final class PrefixMap<K, V> extends AbstractMap<K, V> implements StoreMap<K, V> 
         return direct != null && selection.port().keepsReplaced() ? direct : null;
     }
 
-    private V valueOf(KeyValue pair) {
-        return layout.decodeValue(pair.key().stored(), pair.value().bytes());
-    }
-
     @Override
     public @Nullable V put(K key, V value) {
         Write.Put put = putOf(key, value, 0);
         DirectWrite direct = exchanging(put.key());
-        if (direct != null) {
-            return direct.exchange(put.operation(), this::valueOf).orElse(null);
-        }
-        return edit(key, slot -> {
-                    slot.attempt.write(put);
-                    return slot.value();
-                })
-                .orElse(null);
+        return direct == null
+                ? exchange(key, slot -> slot.attempt.write(put))
+                : direct.exchange(put.operation(), layout::value).orElse(null);
     }
 
     @Override
     public @Nullable V putIfAbsent(K key, V value) {
         Write.Put put = putOf(key, value, 0);
         DirectWrite direct = selection.direct(put.key());
-        if (direct != null) {
-            return direct.getOrPut(put.operation()).map(this::valueOf).orElse(null);
-        }
-        return edit(key, slot -> {
-                    slot.setIf(!slot.exists(), value);
-                    return slot.value();
-                })
-                .orElse(null);
+        return direct == null
+                ? exchange(key, slot -> slot.setIf(!slot.exists(), value))
+                : direct.getOrPut(put.operation()).map(layout::value).orElse(null);
     }
 
     @Override
@@ -201,8 +193,8 @@ final class PrefixMap<K, V> extends AbstractMap<K, V> implements StoreMap<K, V> 
         requireNonNull(value, "the value is null");
         DirectWrite direct = exchanging(layout.encodeKey(key));
         return direct == null
-                ? replaceIfPresent(key, value)
-                : direct.replace(layout.encodeValue(value), this::valueOf).orElse(null);
+                ? exchange(key, slot -> slot.setIf(slot.exists(), value))
+                : direct.replace(layout.encodeValue(value), layout::value).orElse(null);
     }
 
     @Override
@@ -214,8 +206,8 @@ final class PrefixMap<K, V> extends AbstractMap<K, V> implements StoreMap<K, V> 
     public @Nullable V remove(Object key) {
         DirectWrite direct = exchanging(layout.encodeKey(key));
         return direct == null
-                ? replaceIfPresent(key, null)
-                : direct.exchange(Operation.delete(direct.key()), this::valueOf).orElse(null);
+                ? exchange(key, slot -> slot.setIf(slot.exists(), null))
+                : direct.exchange(Operation.delete(direct.key()), layout::value).orElse(null);
     }
 
     @Override
@@ -223,12 +215,12 @@ final class PrefixMap<K, V> extends AbstractMap<K, V> implements StoreMap<K, V> 
         return replaceIf(key, expected, null);
     }
 
-    private @Nullable V replaceIfPresent(Object key, @Nullable V value) {
-        return edit(key, slot -> {
-                    slot.setIf(slot.exists(), value);
-                    return slot.value();
-                })
-                .orElse(null);
+    /// Changes a key in a transaction, and returns its old value.
+    private @Nullable V exchange(Object key, Consumer<MapSlot<K, V>> change) {
+        return editValue(key, slot -> {
+            change.accept(slot);
+            return slot.value();
+        });
     }
 
     private boolean replaceIf(Object key, Object expected, @Nullable V value) {
@@ -238,15 +230,14 @@ final class PrefixMap<K, V> extends AbstractMap<K, V> implements StoreMap<K, V> 
             return edit(key, slot -> slot.setIf(slot.holds(expected), value));
         }
         return direct.replaceIf(
-                pair -> layout.isSame(valueOf(pair), expected),
+                pair -> layout.isSame(layout.value(pair), expected),
                 passing,
                 value == null ? null : layout.encodeValue(value));
     }
 
     @Override
     public @Nullable V compute(K key, BiFunction<? super K, ? super @Nullable V, ? extends @Nullable V> function) {
-        return edit(key, slot -> slot.set(function.apply(key, slot.value().orElse(null))))
-                .orElse(null);
+        return editValue(key, slot -> slot.set(function.apply(key, slot.value().orElse(null))));
     }
 
     @Override
@@ -256,26 +247,22 @@ final class PrefixMap<K, V> extends AbstractMap<K, V> implements StoreMap<K, V> 
         V found = get(key); // Readers of a cached value need not take turns.
         return found != null
                 ? found
-                : edit(key, slot -> slot.exists() ? slot.value() : slot.set(function.apply(key)))
-                        .orElse(null);
+                : editValue(key, slot -> slot.exists() ? slot.value() : slot.set(function.apply(key)));
     }
 
     @Override
     public @Nullable V computeIfPresent(K key, BiFunction<? super K, ? super V, ? extends @Nullable V> function) {
         requireNonNull(function);
-        return edit(key, slot -> slot.value().flatMap(old -> slot.set(function.apply(key, old))))
-                .orElse(null);
+        return editValue(key, slot -> slot.value().flatMap(old -> slot.set(function.apply(key, old))));
     }
 
     @Override
     public @Nullable V merge(K key, V value, BiFunction<? super V, ? super V, ? extends @Nullable V> function) {
         requireNonNull(value, "the value is null");
         requireNonNull(function);
-        return edit(
-                        key,
-                        slot -> slot.set(
-                                slot.exists() ? function.apply(slot.value().orElseThrow(), value) : value))
-                .orElse(null);
+        return editValue(
+                key,
+                slot -> slot.set(slot.exists() ? function.apply(slot.value().orElseThrow(), value) : value));
     }
 
     @Override
@@ -291,6 +278,10 @@ final class PrefixMap<K, V> extends AbstractMap<K, V> implements StoreMap<K, V> 
     private <T> T edit(Object key, Function<MapSlot<K, V>, T> function) {
         byte[] stored = layout.encodeKey(key);
         return selection.change(attempt -> function.apply(new MapSlot<>(layout, selection, attempt, stored)));
+    }
+
+    private @Nullable V editValue(Object key, Function<MapSlot<K, V>, Optional<V>> function) {
+        return edit(key, function).orElse(null);
     }
 
     @Override
@@ -368,7 +359,7 @@ final class PrefixMap<K, V> extends AbstractMap<K, V> implements StoreMap<K, V> 
 
     @Override
     public StoreMap<K, V> asOf(Instant time) {
-        PointInTime found = selection.port().store().findRevision(time);
+        PointInTime found = store().findRevision(time);
         return new PrefixMap<>(waiters, layout, selection.at(found.revision()), Optional.of(found.time()));
     }
 
@@ -389,12 +380,22 @@ final class PrefixMap<K, V> extends AbstractMap<K, V> implements StoreMap<K, V> 
 
     @Override
     public Stream<Event<K, V>> history(K key) {
-        return new MapHistory<>(layout, selection).of(key);
+        byte[] stored = layout.encodeKey(key);
+        if (!selection.span().contains(stored)) {
+            return Stream.empty();
+        }
+        HistoryQuery query =
+                new HistoryQuery(Key.ofStored(stored), View.at(selection.revision()), 0, HISTORY_PAGE, false);
+        Function<HistoryPage, Optional<HistoryPage>> older = page -> page.more()
+                ? Optional.of(store().history(query.before(page.events().getLast())))
+                : Optional.empty();
+        return paged(store().history(query), HistoryPage::events, older).map(layout::event);
     }
 
     @Override
     public Stream<LogEntry> log() {
-        return new MapHistory<>(layout, selection).log();
+        LogPage newest = store().log(LogQuery.of(selection.keys()).at(selection.revision()));
+        return paged(newest, LogPage::entries, page -> page.next().map(store()::log));
     }
 
     @Override
@@ -407,22 +408,39 @@ final class PrefixMap<K, V> extends AbstractMap<K, V> implements StoreMap<K, V> 
     @Override
     public Stream<Difference<K, V>> diff(long from, long to) {
         requireRevision(Math.min(from, to));
-        return new MapHistory<>(layout, selection).diff(DiffQuery.between(selection.keys(), from, to));
+        return diff(DiffQuery.between(selection.keys(), from, to));
     }
 
     @Override
     public Stream<Difference<K, V>> diff(LogEntry change) {
-        return new MapHistory<>(layout, selection).diff(DiffQuery.ofChange(selection.keys(), change.change()));
+        return diff(DiffQuery.ofChange(selection.keys(), change.change()));
+    }
+
+    private Stream<Difference<K, V>> diff(DiffQuery query) {
+        DiffPage first = store().diff(query);
+        return paged(first, DiffPage::differences, page -> page.next().map(store()::diff))
+                .map(each -> new Difference<>(
+                        layout.decodeKey(each.key().stored()),
+                        each.before().map(layout::value),
+                        each.after().map(layout::value)));
+    }
+
+    /// Returns the items of all pages, and reads a later page only when the stream has come to it.
+    private static <P, T> Stream<T> paged(P first, Function<P, List<T>> items, Function<P, Optional<P>> next) {
+        return Stream.iterate(Optional.of(first), Optional::isPresent, page -> page.flatMap(next))
+                .flatMap(page -> items.apply(page.orElseThrow()).stream());
     }
 
     @Override
     public MapWatch<K, V> watch() {
-        return new MapHistory<>(layout, selection).watch(UnaryOperator.identity());
+        WatchQuery query = WatchQuery.of(selection.keys());
+        long past = selection.revision();
+        return new TypedWatch<>(store().watch(past == 0 ? query : query.from(past + 1)), layout);
     }
 
     @Override
     public MapWatch<K, V> watch(String position) {
-        return new MapHistory<>(layout, selection.at(0)).watch(query -> query.after(position));
+        return new TypedWatch<>(store().watch(WatchQuery.of(selection.keys()).after(position)), layout);
     }
 
     @Override
@@ -435,6 +453,10 @@ final class PrefixMap<K, V> extends AbstractMap<K, V> implements StoreMap<K, V> 
 
     private StoreMap<K, V> showing(Selection other) {
         return new PrefixMap<>(waiters, layout, other, time);
+    }
+
+    private TypedStore store() {
+        return selection.port().store();
     }
 
     @Override

@@ -134,19 +134,11 @@ record PrefixQueue<T>(
 
     /// Leaves out the reason, which may quote the job.
     void logSetAside(String id) {
-        LOGGER.log(System.Logger.Level.WARNING, shown(id) + " is set aside; failed() lists it with the reason");
+        warn(id, "is set aside; failed() lists it with the reason");
     }
 
-    void logSuspect(String id) {
-        LOGGER.log(
-                System.Logger.Level.WARNING,
-                shown(id) + " may have ended its last worker, so other jobs of this JVM may have to wait for it");
-    }
-
-    void logLeft(String id) {
-        LOGGER.log(
-                System.Logger.Level.WARNING,
-                shown(id) + " cannot be decoded, and is left to other workers; pending() lists it with the reason");
+    void warn(String id, String what) {
+        LOGGER.log(System.Logger.Level.WARNING, shown(id) + " " + what);
     }
 
     void logThrown(LeasedJob<T> job, Throwable failure) {
@@ -225,10 +217,8 @@ record PrefixQueue<T>(
         return folder(FAILED).stream().flatMap(row -> {
             String id = layout.name(FAILED, row.key());
             JobState state = JobState.decode(row.value());
-            byte[] bytes = folder(JOB).get(layout.key(JOB, id));
-            return bytes == null
-                    ? Stream.empty()
-                    : Stream.of(new FailedJob(id, state.tries(), state.reason(), bytes.clone()));
+            return Stream.ofNullable(folder(JOB).get(layout.key(JOB, id)))
+                    .map(bytes -> new FailedJob(id, state.tries(), state.reason(), bytes.clone()));
         });
     }
 

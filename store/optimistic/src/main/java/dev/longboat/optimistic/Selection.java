@@ -5,7 +5,6 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.api.LeaseStatus;
-import dev.longboat.api.RangeCursor;
 import dev.longboat.api.RangeQuery;
 import dev.longboat.api.Sweep;
 import dev.longboat.api.View;
@@ -122,13 +121,10 @@ record Selection(StorePort port, Span span, boolean reverse, long revision, bool
 
     /// The backend stays open meanwhile, because values may still be on disk.
     private <T> boolean visit(List<T> items, List<byte[]> keys, BiPredicate<T, Optional<KeyValue>> visitor) {
-        Backend backend = port.backend(revision);
-        try {
+        return port.at(revision, backend -> {
             List<Optional<KeyValue>> found = read(span, () -> backend.getAll(keys));
             return IntStream.range(0, keys.size()).allMatch(i -> visitor.test(items.get(i), found.get(i)));
-        } finally {
-            backend.release();
-        }
+        });
     }
 
     private static <T> boolean visitIn(
@@ -263,8 +259,7 @@ record Selection(StorePort port, Span span, boolean reverse, long revision, bool
                 }));
     }
 
-    /// Returns the time that a key has left. A put may give it another lease meanwhile, so this
-    /// reads it again if one has ended.
+    /// Returns the time that a key has left.
     Optional<Duration> ttl(byte[] key) {
         Attempt attempt = attempt();
         if (!span.contains(key)) {
@@ -274,22 +269,7 @@ record Selection(StorePort port, Span span, boolean reverse, long revision, bool
                 && own.ttlMillis() != 0) {
             return Optional.of(Duration.ofMillis(own.ttlMillis()));
         }
-        long ended = 0;
-        for (long lease = leaseOf(key); lease != 0 && lease != ended; lease = leaseOf(key)) {
-            Optional<LeaseStatus> status = port.store().lease(lease);
-            if (status.isPresent()) {
-                return status.map(LeaseStatus::remaining);
-            }
-            ended = lease;
-        }
-        return Optional.empty();
-    }
-
-    private long leaseOf(byte[] key) {
-        RangeQuery query = RangeQuery.of(Span.only(key).keys()).in(View.at(revision));
-        try (RangeCursor found = port.store().range(query.withoutValues())) {
-            return found.hasNext() ? found.next().version().lease() : 0;
-        }
+        return port.askLease(Key.ofStored(key), revision, port.store()::lease).map(LeaseStatus::remaining);
     }
 
     /// @param wanted the most rows that the caller will take

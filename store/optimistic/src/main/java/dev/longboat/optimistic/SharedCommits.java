@@ -91,10 +91,9 @@ final class SharedCommits {
         if (commits.isInTransaction) {
             call.accept(commits);
         } else {
-            commits.transactor.changes().asOne(chain -> {
-                commits.transactor.sharing(commits, () -> commits.complete(call));
-                return true;
-            });
+            commits.transactor
+                    .changes()
+                    .asOne(chain -> commits.transactor.sharing(commits, () -> commits.complete(call)));
         }
         return commits.changed;
     }

@@ -4,9 +4,12 @@ import dev.longboat.api.Commit;
 import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.KeptLease;
 import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Outcome;
+import dev.longboat.api.RangeCursor;
+import dev.longboat.api.RangeQuery;
 import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.StoreFailedException;
@@ -21,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /// What transactions, maps, locks and queues need of a store. Keys are in the form of
@@ -146,6 +150,27 @@ public interface StorePort {
     default byte @Nullable [] get(byte[] key, long revision) {
         Optional<KeyValue> found = store().get(Key.ofStored(key), View.at(revision));
         return found.isPresent() ? found.get().value().bytes() : null;
+    }
+
+    /// Asks something of the lease that a key has at a revision. A put may give the key another
+    /// lease meanwhile, so this reads the key again if one has ended.
+    default <T> Optional<T> askLease(Key key, long revision, LongFunction<Optional<T>> asking) {
+        long ended = 0;
+        for (long lease = leaseOf(key, revision); lease != 0 && lease != ended; lease = leaseOf(key, revision)) {
+            Optional<T> answer = asking.apply(lease);
+            if (answer.isPresent()) {
+                return answer;
+            }
+            ended = lease;
+        }
+        return Optional.empty();
+    }
+
+    private long leaseOf(Key key, long revision) {
+        RangeQuery query = RangeQuery.of(KeyRange.only(key)).in(View.at(revision));
+        try (RangeCursor found = store().range(query.withoutValues())) {
+            return found.hasNext() ? found.next().version().lease() : 0;
+        }
     }
 
     /// Commits writes if the reads still hold, as [ReadSet] describes.

@@ -1,7 +1,6 @@
 package dev.longboat.optimistic;
 
 import dev.longboat.api.KeptLease;
-import dev.longboat.api.Key;
 import dev.longboat.api.KeyValue;
 import dev.longboat.concurrent.Codec;
 import dev.longboat.concurrent.FencedLock;
@@ -26,12 +25,11 @@ public final class Structures {
     private static final Duration NOTICE_WAIT = Duration.ofSeconds(1);
     private static final Duration RELEASE_WAIT = Duration.ofSeconds(3);
 
-    private final StorePort port;
+    final StorePort port;
+    final Locks locks;
     private final Transactor transactor;
     private final Waiters waiters;
-    private final Locks locks;
     private final LeaseDriver leases;
-    private final Overlaps overlaps;
     private final JobClaims claims;
     private final AtomicBoolean hasWarned = new AtomicBoolean();
 
@@ -40,17 +38,12 @@ public final class Structures {
         this.transactor = port.transactor();
         this.waiters = new Waiters(port);
         this.leases = new LeaseDriver(port);
-        this.overlaps = transactor.overlaps;
-        this.locks = new Locks(port, waiters, leases, overlaps);
+        this.locks = new Locks(port, waiters, leases);
         this.claims = new JobClaims(port, waiters, leases);
     }
 
     public Transactor transactor() {
         return transactor;
-    }
-
-    TypedStore store() {
-        return port.store();
     }
 
     <K, V> StoreMap<K, V> map(String prefix, Codec<K> keys, Codec<V> values) {
@@ -61,7 +54,7 @@ public final class Structures {
                     + prefix + "/");
         }
         MapLayout<K, V> layout = new MapLayout<>(prefix, span.from(), keys, values);
-        overlaps.add("map", prefix);
+        transactor.overlaps.add("map", prefix);
         return new PrefixMap<>(waiters, layout, new Selection(port, span));
     }
 
@@ -69,7 +62,7 @@ public final class Structures {
         Objects.requireNonNull(jobs, "the codec of the jobs is null");
         String prefix = name.isEmpty() || name.endsWith("/") ? name : name + "/";
         QueueLayout layout = new QueueLayout(prefix, span(prefix).from());
-        overlaps.add("queue", prefix);
+        transactor.overlaps.add("queue", prefix);
         return new PrefixQueue<>(claims, layout, jobs, new SearchHints(), OptionalInt.empty(), FencedLock.TTL_DEFAULT);
     }
 
@@ -89,14 +82,6 @@ public final class Structures {
     <T> Transacted<T> transact(Function<Attempt, T> function) {
         Attempt current = transactor.current();
         return current == null ? transactor.run(port, true, function) : Transacted.pending(current.nested(function));
-    }
-
-    DirectWrite direct(Key key) {
-        return new DirectWrite(port, key);
-    }
-
-    Locks locks() {
-        return locks;
     }
 
     /// Returns a lease of [StorePort#keepLease] that ends with the store's close, as a lock does.

@@ -82,7 +82,9 @@ final class Waiters {
     private <T> Optional<T> awaitInLine(Span span, Object kind, Countdown countdown, Trying<T> trying)
             throws InterruptedException {
         List<Object> name = List.of(ByteBuffer.wrap(span.from()), ByteBuffer.wrap(span.to()), kind);
-        Semaphore head = join(name);
+        Line alone = new Line(new Semaphore(1, true), 1);
+        Semaphore head = lines.merge(name, alone, (line, added) -> new Line(line.head(), line.length() + 1))
+                .head();
         boolean isFirst = false;
         try {
             isFirst = head.tryAcquire(countdown.leftNanos(), TimeUnit.NANOSECONDS);
@@ -118,12 +120,6 @@ final class Waiters {
             throw new IllegalStateException("a transaction sees one revision and may run again, so it cannot wait:"
                     + " take a lock or claim a job before it, and use takeFirst without a timeout in it");
         }
-    }
-
-    private Semaphore join(List<Object> name) {
-        Line alone = new Line(new Semaphore(1, true), 1);
-        return lines.merge(name, alone, (line, added) -> new Line(line.head(), line.length() + 1))
-                .head();
     }
 
     private <T> Optional<T> repeat(Span span, Countdown countdown, Trying<T> trying) throws InterruptedException {

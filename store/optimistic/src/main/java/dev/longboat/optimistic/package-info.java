@@ -10,8 +10,7 @@
 ///
 /// [Structures] builds on these through a [StorePort]. A [PrefixMap] shows a [Selection] of keys by
 /// a [MapLayout]. It changes one key by a [DirectWrite] or in a [MapSlot], and its [BulkChanges]
-/// have [SharedCommits]. [MapHistory] reads its past, and a [CacheDriver] follows it in an
-/// [EntryTree].
+/// have [SharedCommits]. A [CacheDriver] follows it in an [EntryTree].
 /// [Locks] takes locks, and [Waiters] wait for those and for the heads of queues.
 /// A [PrefixQueue] stores jobs by a [QueueLayout], a [JobFeed] reads them as [ReadyJobs], and a
 /// [JobSearch] makes one a [LeasedJob]. A [RetryPolicy] judges its [JobState], and sets its

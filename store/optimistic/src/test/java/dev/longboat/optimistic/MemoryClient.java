@@ -30,7 +30,7 @@ final class MemoryClient implements StorePort, AutoCloseable {
     }
 
     FencedLock lock(String name) throws InterruptedException {
-        return structures.locks().lock(name, FencedLock.TTL_DEFAULT);
+        return structures.locks.lock(name, FencedLock.TTL_DEFAULT);
     }
 
     JobQueue<String> queue() {
