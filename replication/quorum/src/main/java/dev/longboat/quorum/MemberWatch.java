@@ -2,7 +2,6 @@ package dev.longboat.quorum;
 
 import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.StoreClosedException;
-import dev.longboat.api.Watch;
 import dev.longboat.api.WatchBatch;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
@@ -27,20 +26,13 @@ final class MemberWatch extends AbstractWatch {
 
     private record Source(Store store, StoreWatch watch) {}
 
-    private MemberWatch(MemberStores stores, Transactor transactor, WatchQuery query, Source source) {
-        super(source.watch().revision());
+    MemberWatch(MemberStores stores, Transactor transactor, WatchQuery query) {
+        Source first = stores.call(store -> new Source(store, store.core().watch(query)));
+        super(first.watch().revision());
         this.stores = stores;
         this.transactor = transactor;
         this.query = query;
-        this.source = source;
-    }
-
-    static Watch begin(MemberStores stores, Transactor transactor, WatchQuery query) {
-        return new MemberWatch(
-                stores,
-                transactor,
-                query,
-                stores.call(store -> new Source(store, store.core().watch(query))));
+        this.source = first;
     }
 
     @Override

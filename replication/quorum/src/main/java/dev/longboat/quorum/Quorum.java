@@ -290,7 +290,7 @@ public final class Quorum extends AbstractStore {
 
     @Override
     public Watch watch(WatchQuery query) {
-        return MemberWatch.begin(stores, transactor, query);
+        return new MemberWatch(stores, transactor, query);
     }
 
     @Override

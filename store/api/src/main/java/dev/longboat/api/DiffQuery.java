@@ -14,8 +14,7 @@ public record DiffQuery(KeyRange keys, long from, long to, long change, int limi
     /// Checks the numbers, and brings the limit within its bounds.
     public DiffQuery {
         if (from < 0 || to < 0 || change < 0 || limit < 0 || (change == 0 ? from == 0 : from + to != 0)) {
-            throw new InvalidRequestException(
-                    InvalidRequestException.Reason.NUMBER_OUT_OF_RANGE,
+            throw InvalidRequestException.outOfRange(
                     "a diff takes either revisions from 1 or the number of a change, and no negative limit");
         }
         limit = limit == 0 ? LIMIT_MAX : Math.min(limit, LIMIT_MAX);

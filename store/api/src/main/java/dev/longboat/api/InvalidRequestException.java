@@ -30,6 +30,10 @@ public final class InvalidRequestException extends StoreException {
                 Reason.KEY_TWICE, "the key " + key + " is changed twice in one transaction", Optional.of(key));
     }
 
+    static InvalidRequestException outOfRange(String message) {
+        return new InvalidRequestException(Reason.NUMBER_OUT_OF_RANGE, message);
+    }
+
     /// Returns the exception for a revert whose keys are not as its caller has seen them.
     ///
     /// @param key one that has changed

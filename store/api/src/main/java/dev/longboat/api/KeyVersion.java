@@ -56,38 +56,32 @@ public record KeyVersion(
 
     @Override
     public long revision() {
-        requireCommitted();
-        return revision;
+        return committed(revision);
     }
 
     @Override
     public int subRevision() {
-        requireCommitted();
-        return subRevision;
+        return (int) committed(subRevision);
     }
 
     @Override
     public long createRevision() {
-        requireCommitted();
-        return createRevision;
+        return committed(createRevision);
     }
 
     @Override
     public long version() {
-        requireCommitted();
-        return version;
+        return committed(version);
     }
 
     @Override
     public long ordinal() {
-        requireCommitted();
-        return ordinal;
+        return committed(ordinal);
     }
 
     @Override
     public long stampMs() {
-        requireCommitted();
-        return stampMs;
+        return committed(stampMs);
     }
 
     @Override
@@ -100,10 +94,11 @@ public record KeyVersion(
                 + author + ", valueBytes=" + valueBytes + "]";
     }
 
-    private void requireCommitted() {
+    private long committed(long field) {
         if (isPending()) {
             throw uncommitted();
         }
+        return field;
     }
 
     static IllegalStateException uncommitted() {

@@ -27,15 +27,13 @@ public record Note(String message, String onBehalfOf, long change) {
         requireShort("a message", message, MESSAGE_BYTES_MAX);
         requireShort("the name of a person", onBehalfOf, Transaction.AUTHOR_BYTES_MAX);
         if (change < OPENS) {
-            throw new InvalidRequestException(
-                    InvalidRequestException.Reason.NUMBER_OUT_OF_RANGE, "there is no change " + change);
+            throw InvalidRequestException.outOfRange("there is no change " + change);
         }
     }
 
     private static void requireShort(String what, String text, int bytesMax) {
         if (text.length() > bytesMax || Utf8.encode(text).length > bytesMax) {
-            throw new InvalidRequestException(
-                    InvalidRequestException.Reason.NUMBER_OUT_OF_RANGE, what + " has at most " + bytesMax + " bytes");
+            throw InvalidRequestException.outOfRange(what + " has at most " + bytesMax + " bytes");
         }
     }
 

@@ -67,8 +67,7 @@ public sealed interface Operation {
             Objects.requireNonNull(key, "key");
             Objects.requireNonNull(value, "value");
             if (lease < 0) {
-                throw new InvalidRequestException(
-                        InvalidRequestException.Reason.NUMBER_OUT_OF_RANGE, "the lease " + lease + " is negative");
+                throw InvalidRequestException.outOfRange("the lease " + lease + " is negative");
             }
             if (ttlMillis != 0) {
                 checkTtl(ttlMillis);
@@ -185,8 +184,7 @@ public sealed interface Operation {
         public Trim {
             keys.requireNamed();
             if (keep < 1) {
-                throw new InvalidRequestException(
-                        InvalidRequestException.Reason.NUMBER_OUT_OF_RANGE, "at least 1 version is kept, not " + keep);
+                throw InvalidRequestException.outOfRange("at least 1 version is kept, not " + keep);
             }
         }
     }
@@ -200,9 +198,7 @@ public sealed interface Operation {
         public TrimBefore {
             keys.requireNamed();
             if (revision < 1) {
-                throw new InvalidRequestException(
-                        InvalidRequestException.Reason.NUMBER_OUT_OF_RANGE,
-                        "a trim goes up to a revision from 1, not " + revision);
+                throw InvalidRequestException.outOfRange("a trim goes up to a revision from 1, not " + revision);
             }
         }
     }
@@ -233,9 +229,7 @@ public sealed interface Operation {
         public Revoke {
             checkLease(lease);
             if (keysMax < 1 || keysMax > KEYS_MAX) {
-                throw new InvalidRequestException(
-                        InvalidRequestException.Reason.NUMBER_OUT_OF_RANGE,
-                        "1 to " + KEYS_MAX + " keys end at once, not " + keysMax);
+                throw InvalidRequestException.outOfRange("1 to " + KEYS_MAX + " keys end at once, not " + keysMax);
             }
         }
 
@@ -258,8 +252,7 @@ public sealed interface Operation {
 
     private static void checkLease(long lease) {
         if (lease < 1) {
-            throw new InvalidRequestException(
-                    InvalidRequestException.Reason.NUMBER_OUT_OF_RANGE, "a lease has an id from 1, not " + lease);
+            throw InvalidRequestException.outOfRange("a lease has an id from 1, not " + lease);
         }
     }
 
@@ -278,8 +271,7 @@ public sealed interface Operation {
             Objects.requireNonNull(keys, "keys");
             Objects.requireNonNull(order, "order");
             if (limit < 0) {
-                throw new InvalidRequestException(
-                        InvalidRequestException.Reason.NUMBER_OUT_OF_RANGE, "a read has a limit from 0, not " + limit);
+                throw InvalidRequestException.outOfRange("a read has a limit from 0, not " + limit);
             }
         }
 

@@ -62,12 +62,9 @@ public final class ResourceExhaustedException extends StoreException {
     /// Returns the exception for deletes and removals while the disk is full and the remaining
     /// space is kept for work that frees some. The parameters are those of [#diskFull].
     public static ResourceExhaustedException diskFullForRemovals(String met, long freeBytes, long freeBytesNeeded) {
-        return new ResourceExhaustedException(
-                Reason.DISK_FULL,
-                "the disk is full (" + met + "): this is refused until " + lacking(freeBytes, freeBytesNeeded)
-                        + ", which compaction needs to free space; try again a moment later, or make room on the disk",
-                freeBytes,
-                freeBytesNeeded);
+        String message = "the disk is full (" + met + "): this is refused until " + lacking(freeBytes, freeBytesNeeded)
+                + ", which compaction needs to free space; try again a moment later, or make room on the disk";
+        return new ResourceExhaustedException(Reason.DISK_FULL, message, freeBytes, freeBytesNeeded);
     }
 
     /// Returns the exception for new values while the live files take more than the quota, or did
@@ -76,23 +73,17 @@ public final class ResourceExhaustedException extends StoreException {
         String until = usedBytes > quotaBytes
                 ? "it takes " + size(usedBytes - quotaBytes) + " less"
                 : "it has fitted again for a moment";
-        return new ResourceExhaustedException(
-                Reason.QUOTA_REACHED,
-                "the store has reached its quota of " + size(quotaBytes) + ": puts are refused until " + until
-                        + "; reads, deletes, trims and purges go on: purge or trim, or raise the quota"
-                        + " (purged keys still take the space of their names)",
-                usedBytes,
-                quotaBytes);
+        String message = "the store has reached its quota of " + size(quotaBytes) + ": puts are refused until " + until
+                + "; reads, deletes, trims and purges go on: purge or trim, or raise the quota"
+                + " (purged keys still take the space of their names)";
+        return new ResourceExhaustedException(Reason.QUOTA_REACHED, message, usedBytes, quotaBytes);
     }
 
     /// Returns the exception for a new lease while the store has as many leases as it may have.
     public static ResourceExhaustedException tooManyLeases(int count, int countMax) {
-        return new ResourceExhaustedException(
-                Reason.TOO_MANY_LEASES,
-                "there are " + count + " leases, at most " + countMax + " may be: revoke some, wait until some end, "
-                        + "or allow more",
-                count,
-                countMax);
+        String message = "there are " + count + " leases, at most " + countMax
+                + " may be: revoke some, wait until some end, or allow more";
+        return new ResourceExhaustedException(Reason.TOO_MANY_LEASES, message, count, countMax);
     }
 
     private static String lacking(long freeBytes, long freeBytesNeeded) {

@@ -40,11 +40,7 @@ public record Revert(KeyRange keys, long revision, boolean keepsNewer, long unch
     /// Returns this request without the keys under some prefixes, usually those whose retention has
     /// forgotten the revision. A transaction may then be taken back only in part.
     public Revert without(List<Key> prefixes) {
-        return new Revert(
-                keys,
-                revision,
-                keepsNewer,
-                unchangedSince,
-                Stream.concat(leftOut.stream(), prefixes.stream()).toList());
+        List<Key> all = Stream.concat(leftOut.stream(), prefixes.stream()).toList();
+        return new Revert(keys, revision, keepsNewer, unchangedSince, all);
     }
 }

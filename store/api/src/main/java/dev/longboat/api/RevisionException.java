@@ -54,32 +54,22 @@ public final class RevisionException extends StoreException {
 
     /// Returns the exception for a revision below the horizon.
     public static RevisionException trimmed(long asked, long horizon) {
-        return new RevisionException(
-                Reason.TRIMMED,
-                asked,
-                horizon,
-                "revision " + asked + " has been trimmed, the oldest readable is " + horizon);
+        String message = "revision " + asked + " has been trimmed, the oldest readable is " + horizon;
+        return new RevisionException(Reason.TRIMMED, asked, horizon, message);
     }
 
     /// Returns the exception for a revision below the horizon of a prefix.
     public static RevisionException trimmed(long asked, long horizon, Key prefix) {
-        return new RevisionException(
-                Reason.TRIMMED,
-                asked,
-                horizon,
-                "revision " + asked + " has been trimmed under the prefix " + prefix + ", the oldest readable there is "
-                        + horizon,
-                prefix.bytes());
+        String message = "revision " + asked + " has been trimmed under the prefix " + prefix
+                + ", the oldest readable there is " + horizon;
+        return new RevisionException(Reason.TRIMMED, asked, horizon, message, prefix.bytes());
     }
 
     /// Returns the exception for a time at which the store had not reached the horizon. Which
     /// revision it had then is forgotten, so the one just below the horizon counts as asked for.
     public static RevisionException trimmedTime(long horizon) {
-        return new RevisionException(
-                Reason.TRIMMED,
-                horizon - 1,
-                horizon,
-                "what the store was at that time has been trimmed, the oldest readable revision is " + horizon);
+        String message = "what the store was at that time has been trimmed, the oldest readable revision is " + horizon;
+        return new RevisionException(Reason.TRIMMED, horizon - 1, horizon, message);
     }
 
     /// Returns the exception for a revision that a restore has made unknown.
@@ -95,12 +85,10 @@ public final class RevisionException extends StoreException {
     ///
     /// @param oldest the revision of the oldest change of the key that is left
     public static RevisionException forgotten(Key key, long asked, long oldest) {
-        return new RevisionException(
-                Reason.FORGOTTEN,
-                asked,
-                oldest,
+        String message =
                 "the version that the key " + key + " had then has been forgotten: the oldest change of it that is"
-                        + " kept is that of revision " + oldest);
+                        + " kept is that of revision " + oldest;
+        return new RevisionException(Reason.FORGOTTEN, asked, oldest, message);
     }
 
     /// Returns the exception for an undo that cannot tell whether it is whole.
@@ -128,22 +116,17 @@ public final class RevisionException extends StoreException {
     ///
     /// @param oldest the revision of the oldest change of the key that is left
     public static RevisionException unreported(Key key, long next, long oldest) {
-        return new RevisionException(
-                Reason.FORGOTTEN,
-                next,
-                oldest,
+        String message =
                 "changes of the key " + key + " before revision " + oldest + " have been forgotten, so the watch"
                         + " cannot report all from revision " + next
-                        + " on: read the keys again, and watch from there");
+                        + " on: read the keys again, and watch from there";
+        return new RevisionException(Reason.FORGOTTEN, next, oldest, message);
     }
 
     /// Returns the exception for a version that has been removed since it was found.
     public static RevisionException removed(long revision) {
-        return new RevisionException(
-                Reason.FORGOTTEN,
-                revision,
-                revision,
-                "the version of revision " + revision + " has been removed meanwhile");
+        String message = "the version of revision " + revision + " has been removed meanwhile";
+        return new RevisionException(Reason.FORGOTTEN, revision, revision, message);
     }
 
     /// Says why the read is refused.

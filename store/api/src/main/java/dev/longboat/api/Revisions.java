@@ -30,12 +30,13 @@ public record Revisions(List<Span> spans) {
     public Revisions {
         spans = List.copyOf(spans);
         if (spans.isEmpty()) {
-            throw refusal("no revision is named");
+            throw InvalidRequestException.outOfRange("no revision is named");
         }
         long previous = 0;
         for (Span span : spans) {
             if (span.first() <= previous || span.last() < span.first()) {
-                throw refusal("revisions begin at 1 and must be in ascending order, but here is " + span);
+                throw InvalidRequestException.outOfRange(
+                        "revisions begin at 1 and must be in ascending order, but here is " + span);
             }
             previous = span.last();
         }
@@ -61,7 +62,7 @@ public record Revisions(List<Span> spans) {
         for (String part : text.split(",", -1)) {
             Matcher span = SPAN.matcher(part.strip());
             if (!span.matches()) {
-                throw refusal("revisions are written as 7 or 7-9,12");
+                throw InvalidRequestException.outOfRange("revisions are written as 7 or 7-9,12");
             }
             long first = Long.parseLong(span.group(1));
             spans.add(new Span(first, span.group(2) == null ? first : Long.parseLong(span.group(2))));
@@ -94,10 +95,6 @@ public record Revisions(List<Span> spans) {
     private int indexUpTo(long revision) {
         int found = Collections.binarySearch(spans, new Span(revision, revision), BY_FIRST);
         return found >= 0 ? found : -found - 2;
-    }
-
-    private static RuntimeException refusal(String message) {
-        return new InvalidRequestException(InvalidRequestException.Reason.NUMBER_OUT_OF_RANGE, message);
     }
 
     @Override

@@ -19,9 +19,7 @@ public sealed interface Sweep {
     record Keep(int versions) implements Sweep {
         public Keep {
             if (versions < 1) {
-                throw new InvalidRequestException(
-                        InvalidRequestException.Reason.NUMBER_OUT_OF_RANGE,
-                        "at least 1 version is kept, not " + versions);
+                throw InvalidRequestException.outOfRange("at least 1 version is kept, not " + versions);
             }
         }
     }
@@ -30,9 +28,7 @@ public sealed interface Sweep {
     record Before(long revision) implements Sweep {
         public Before {
             if (revision < 1) {
-                throw new InvalidRequestException(
-                        InvalidRequestException.Reason.NUMBER_OUT_OF_RANGE,
-                        "a trim goes up to a revision from 1, not " + revision);
+                throw InvalidRequestException.outOfRange("a trim goes up to a revision from 1, not " + revision);
             }
         }
     }

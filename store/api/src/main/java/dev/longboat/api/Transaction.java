@@ -47,8 +47,7 @@ public record Transaction(
         byte[] name = author.substring(0, Math.min(author.length(), AUTHOR_BYTES_MAX + 1))
                 .getBytes(StandardCharsets.UTF_8);
         if (name.length > AUTHOR_BYTES_MAX) {
-            throw new InvalidRequestException(
-                    InvalidRequestException.Reason.NUMBER_OUT_OF_RANGE,
+            throw InvalidRequestException.outOfRange(
                     "the name of an author has at most " + AUTHOR_BYTES_MAX + " bytes");
         }
         author = new String(name, StandardCharsets.UTF_8);

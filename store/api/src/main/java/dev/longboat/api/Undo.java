@@ -43,11 +43,8 @@ public record Undo(Revisions revisions, KeyRange keys, List<Key> leftOut, boolea
     /// Returns this request without the keys under some prefixes, usually those whose retention has
     /// forgotten the revisions. A transaction may then be taken back only in part.
     public Undo without(List<Key> prefixes) {
-        return new Undo(
-                revisions,
-                keys,
-                Stream.concat(leftOut.stream(), prefixes.stream()).toList(),
-                skipsConflicts);
+        List<Key> all = Stream.concat(leftOut.stream(), prefixes.stream()).toList();
+        return new Undo(revisions, keys, all, skipsConflicts);
     }
 
     /// Returns a request that leaves [conflicts][LeftKey#isConflict] alone, and takes back the

@@ -13,8 +13,7 @@ public record View(long revision, Bound bound, boolean skipsForgotten) {
 
     public View {
         if (revision < 0) {
-            throw new InvalidRequestException(
-                    InvalidRequestException.Reason.NUMBER_OUT_OF_RANGE, "the revision " + revision + " is negative");
+            throw InvalidRequestException.outOfRange("the revision " + revision + " is negative");
         }
     }
 

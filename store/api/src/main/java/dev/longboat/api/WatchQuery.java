@@ -29,9 +29,7 @@ public record WatchQuery(
         String position) {
     public WatchQuery {
         if (fromRevision < 0) {
-            throw new InvalidRequestException(
-                    InvalidRequestException.Reason.NUMBER_OUT_OF_RANGE,
-                    "the revision " + fromRevision + " is negative");
+            throw InvalidRequestException.outOfRange("the revision " + fromRevision + " is negative");
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.longboat.etcdproto.internal.copy;
 
 import com.google.protobuf.ByteString;
+import dev.longboat.etcdproto.internal.connection.EtcdException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -58,6 +59,15 @@ public final class Comparison {
         Comparison comparison = new Comparison(sides, revision);
         comparison.run(serverRevision, eachKey);
         return comparison;
+    }
+
+    /// Whether the server has what etcd had at a revision; false if etcd has compacted that.
+    static boolean isEqualAt(Sides sides, long revision) {
+        try {
+            return of(sides, revision, 0).differing().findAny().isEmpty();
+        } catch (EtcdException.Compacted _) {
+            return false;
+        }
     }
 
     private void run(long serverRevision, Runnable eachKey) {

@@ -24,7 +24,7 @@ public record CopyCheck(Sides sides, ByteString folder) {
             pause();
         }
         requireRepaired();
-        Checkpoint checkpoint = checkpoint(sides);
+        Checkpoint checkpoint = checkpoint();
         long goal = sides.etcd().revision(folder);
         if (checkpoint.stage() != Checkpoint.Stage.FOLLOWING) {
             throw lags(goal - checkpoint.revision());
@@ -33,7 +33,7 @@ public record CopyCheck(Sides sides, ByteString folder) {
         requireSource(checkpoint, goal);
         for (int polls = 0; checkpoint.revision() < goal && polls < POLLS_MAX; polls++) {
             pause();
-            checkpoint = checkpoint(sides);
+            checkpoint = checkpoint();
         }
         if (checkpoint.revision() < goal && (sides.prefix().isEmpty() || differsFrom(goal))) {
             throw lags(goal - checkpoint.revision());
@@ -43,7 +43,7 @@ public record CopyCheck(Sides sides, ByteString folder) {
     /// Fails unless the copy is live, and of the etcd that answers now.
     public void requireSource() {
         requireRepaired();
-        requireSource(checkpoint(sides), sides.etcd().revision(folder));
+        requireSource(checkpoint(), sides.etcd().revision(folder));
     }
 
     private void requireSource(Checkpoint checkpoint, long newest) {
@@ -53,7 +53,7 @@ public record CopyCheck(Sides sides, ByteString folder) {
         }
     }
 
-    private static Checkpoint checkpoint(Sides sides) {
+    private Checkpoint checkpoint() {
         return sides.server()
                 .get(Checkpoint.key(sides))
                 .flatMap(Checkpoint::decode)
@@ -63,12 +63,7 @@ public record CopyCheck(Sides sides, ByteString folder) {
 
     /// The import of a prefix may not hear of revisions that concern only other keys.
     private boolean differsFrom(long revision) {
-        try {
-            Sides planned = new Sides(sides.log(), sides.etcd(), sides.server(), folder);
-            return Comparison.of(planned, revision, 0).differing().findAny().isPresent();
-        } catch (EtcdException.Compacted _) {
-            return true;
-        }
+        return !Comparison.isEqualAt(new Sides(sides.log(), sides.etcd(), sides.server(), folder), revision);
     }
 
     private boolean needsRepair() {

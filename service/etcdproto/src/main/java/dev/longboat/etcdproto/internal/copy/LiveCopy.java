@@ -137,23 +137,12 @@ public final class LiveCopy implements AutoCloseable {
                 throw CopyGuard.changed(key);
             });
             sides.log().say("the server has forgotten what happened since the last import; comparing all keys");
-            Stage stage = start.stage() == Stage.FOLLOWING && (hasJumped || isIntact(sides, start))
-                    ? Stage.FOLLOWING
-                    : Stage.COPYING;
+            // If the keys are etcd's at the checkpoint, its later changes can be copied one by one,
+            // so a prefix with a short history costs the others none of theirs.
+            boolean goesOn =
+                    start.stage() == Stage.FOLLOWING && (hasJumped || Comparison.isEqualAt(sides, start.revision()));
+            Stage stage = goesOn ? Stage.FOLLOWING : Stage.COPYING;
             return openAt(sides, lock, anew.at(stage, start.revision(), 0), takeover);
-        }
-    }
-
-    /// Whether the keys are those of etcd at a checkpoint. Its later changes can then be copied one
-    /// by one, so a prefix with a short history costs the others none of theirs.
-    private static boolean isIntact(Sides sides, Checkpoint checkpoint) {
-        try {
-            return Comparison.of(sides, checkpoint.revision(), 0)
-                    .differing()
-                    .findAny()
-                    .isEmpty();
-        } catch (EtcdException.Compacted _) {
-            return false;
         }
     }
 
